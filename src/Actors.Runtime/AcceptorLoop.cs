@@ -15,10 +15,17 @@ internal sealed class AcceptorLoop : IDisposable
     private const int MessagesMax = 4096,
         BytesMax = 4 * 1024 * 1024;
 
-    // A plain monitor, not a BlockingCollection: that one spins before it sleeps, which cost a fifth of a core at one caller.
-    private readonly object _lock = new();
+    /// <summary>Up to so many replies are sent sooner than another thread wakes up for them.</summary>
+    private const int BriefMessagesMax = 16;
+
+    private readonly Lock _lock = new();
+
+    // Set outside the lock. A monitor wakes the thread while its lock is held, so the thread falls asleep and is woken three times more.
+    // A BlockingCollection spins before it sleeps, which costs a fifth of a core at one caller.
+    private readonly AutoResetEvent _alarm = new(false);
     private Queue<Request> _arrived = new();
-    private bool _stopping;
+    private bool _isAsleep,
+        _stopping;
     private readonly AcceptorEngine _engine;
     private readonly Action<IReadOnlyList<KeyValuePair<RegisterKey, Proposal>>> _onChosen;
     private readonly Action<IReadOnlyList<string>> _onViolated;
@@ -58,34 +65,42 @@ internal sealed class AcceptorLoop : IDisposable
     public StoreMark Mark => _engine.Mark;
 
     /// <summary>Completes with the replies when all that they rest on is durable; fails if there will be none.</summary>
-    public Task<AcceptorResult> ProcessAsync(AcceptorRequest asked) => EnqueueAsync(new Request(asked));
+    /// <param name="asked">The request.</param>
+    /// <param name="goesOnBriefly">Whether the caller only passes the replies on, and never blocks. If the request is small and the thread
+    /// has nothing else to do, the caller then goes on in this thread. A busy one leaves that to others: all requests would wait.</param>
+    public Task<AcceptorResult> ProcessAsync(AcceptorRequest asked, bool goesOnBriefly = false) =>
+        EnqueueAsync(asked, does: null, goesOnBriefly && asked.Messages.Count <= BriefMessagesMax);
 
     /// <summary>Does something that the node wants for itself, between two batches. Completes when it is durable: all that is answered
     /// later is answered after it.</summary>
-    public Task DoAsync(Action<AcceptorEngine> does) => EnqueueAsync(new Request(new AcceptorRequest("", default, [])) { Does = does });
+    public Task DoAsync(Action<AcceptorEngine> does) => EnqueueAsync(new AcceptorRequest("", default, []), does, isBrief: false);
 
-    private Task<AcceptorResult> EnqueueAsync(Request request)
+    private Task<AcceptorResult> EnqueueAsync(AcceptorRequest asked, Action<AcceptorEngine>? does, bool isBrief)
     {
+        Request request;
+        bool wakes;
         lock (_lock)
         {
             if (_stopping)
                 return Task.FromException<AcceptorResult>(new StoreException("The node is stopping."));
-            _arrived.Enqueue(request);
-            if (_arrived.Count == 1)
-                Monitor.Pulse(_lock);
+            (wakes, _isAsleep) = (_isAsleep, false);
+            _arrived.Enqueue(request = new Request(asked, does, goesOnHere: wakes && isBrief));
         }
+        if (wakes)
+            _alarm.Set();
         return request.Task;
     }
 
     /// <summary>Answers what has arrived, then stops.</summary>
     public void Dispose()
     {
+        bool wakes;
         lock (_lock)
-        {
-            _stopping = true;
-            Monitor.Pulse(_lock);
-        }
+            (wakes, _isAsleep, _stopping) = (_isAsleep, false, true);
+        if (wakes)
+            _alarm.Set();
         _thread.Join();
+        _alarm.Dispose();
     }
 
     private void Run()
@@ -126,12 +141,18 @@ internal sealed class AcceptorLoop : IDisposable
     /// <summary>Waits for requests and exchanges the empty queue for theirs; false when there will be none any more.</summary>
     private bool TakeAll(ref Queue<Request> taken)
     {
-        lock (_lock)
+        while (true)
         {
-            while (_arrived.Count == 0 && !_stopping)
-                Monitor.Wait(_lock);
-            (_arrived, taken) = (taken, _arrived);
-            return taken.Count > 0;
+            lock (_lock)
+            {
+                if (_arrived.Count > 0 || _stopping)
+                {
+                    (_arrived, taken) = (taken, _arrived);
+                    return taken.Count > 0;
+                }
+                _isAsleep = true;
+            }
+            _alarm.WaitOne();
         }
     }
 
@@ -201,8 +222,8 @@ internal sealed class AcceptorLoop : IDisposable
         _onVoting(reason);
     }
 
-    private sealed class Request(AcceptorRequest request)
-        : TaskCompletionSource<AcceptorResult>(TaskCreationOptions.RunContinuationsAsynchronously)
+    private sealed class Request(AcceptorRequest request, Action<AcceptorEngine>? does, bool goesOnHere)
+        : TaskCompletionSource<AcceptorResult>(goesOnHere ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public string From => request.From;
 
@@ -213,7 +234,7 @@ internal sealed class AcceptorLoop : IDisposable
         public IReadOnlyList<RegisterMessage> Messages => request.Messages;
 
         /// <summary>What the node does for itself, in whatever epoch; null if this is a request to its acceptors.</summary>
-        public Action<AcceptorEngine>? Does { get; init; }
+        public Action<AcceptorEngine>? Does => does;
 
         public void RequireEpoch(AcceptorEngine engine) => engine.RequireEpoch(request);
     }

@@ -140,20 +140,21 @@ internal sealed class RegisterNode : IDisposable
     public NodeProposer AddProposer() => _proposers.Add();
 
     /// <summary>Answers messages to this node's acceptors once all that the replies rest on is durable.</summary>
+    /// <inheritdoc cref="AcceptorLoop.ProcessAsync" path="/param"/>
     /// <exception cref="NotVotingException">The node does not vote, or not on one of them.</exception>
     /// <exception cref="StoreException">Nothing may be answered.</exception>
-    public async Task<AcceptorAnswer> ProcessAsync(AcceptorRequest request)
+    public async Task<AcceptorAnswer> ProcessAsync(AcceptorRequest asked, bool goesOnBriefly = false)
     {
-        if (_rules.OnRequest(request) is { } refusal)
+        if (_rules.OnRequest(asked) is { } refusal)
             throw new NotVotingException(Name, refusal);
         try
         {
-            return _rules.Answer(request, await _acceptors.ProcessAsync(request).ConfigureAwait(false));
+            return _rules.Answer(asked, await _acceptors.ProcessAsync(asked, goesOnBriefly).ConfigureAwait(false));
         }
         catch (StoreException exception)
         {
             StopIfBehind(exception);
-            if (_rules.AnswerWithoutStore(request) is { } answer)
+            if (_rules.AnswerWithoutStore(asked) is { } answer)
                 return answer;
             throw;
         }
@@ -356,7 +357,7 @@ internal sealed class RegisterNode : IDisposable
     private Task<AcceptorAnswer> DeliverAsync(string node, AcceptorRequest request, CancellationToken cancellationToken)
     {
         if (node == Name)
-            return ProcessAsync(request);
+            return ProcessAsync(request, goesOnBriefly: true);
         if (request.Messages.Count > 0)
             Metrics?.OnPeerBatch(request.Messages.Count);
         return _settings.Transport.SendAsync(node, request, cancellationToken);

@@ -52,6 +52,33 @@ public sealed class AcceptorLoopTests : IDisposable
         Assert.Equal([1, 2], _store.Writes);
     }
 
+    [Fact(Timeout = 300_000)]
+    public async Task Only_a_brief_caller_that_finds_the_thread_idle_goes_on_in_it()
+    {
+        var first = SendAsync(1);
+        await _store.Busy.WaitAsync(TimeSpan.FromMinutes(5));
+        var behind = GoesOnInThreadAsync(messages: 1, isBrief: true);
+        _store.GoOn();
+        await first;
+        Assert.False(await behind);
+
+        // The thread is idle a moment after its last answer, and may have answered before the caller waits.
+        for (var hasGoneOn = 0; hasGoneOn < 20; hasGoneOn += await GoesOnInThreadAsync(messages: 16, isBrief: true) ? 1 : 0)
+        {
+            Assert.False(await GoesOnInThreadAsync(messages: 1, isBrief: false));
+            Assert.False(await GoesOnInThreadAsync(messages: 17, isBrief: true));
+        }
+    }
+
+    private async Task<bool> GoesOnInThreadAsync(int messages, bool isBrief)
+    {
+        var reads = Enumerable.Repeat(new RegisterMessage(TestNodes.Key(), new Read()), messages).ToList();
+        await _loop.ProcessAsync(new AcceptorRequest("n2", default, reads), isBrief).ConfigureAwait(false);
+        var thread = Thread.CurrentThread.Name;
+        await Task.Yield();
+        return thread == "acceptor n1";
+    }
+
     /// <summary>The bytes of the values in each write after the first, during which batches of so many bytes arrive.</summary>
     private async Task<IReadOnlyList<int>> WritesOfAsync(int[] batches)
     {

@@ -167,7 +167,7 @@ internal sealed partial class SiloNode(
     public NodeView Describe() => new(Name, Answers: true, Node.NotVotingReason, Node.Incarnation, Node.StoreId);
 
     private static async Task<byte[]> AnswerAsync(RegisterNode node, AcceptorRequest request) =>
-        BatchCodec.Encode(await node.ProcessAsync(request).ConfigureAwait(false));
+        BatchCodec.Encode(await node.ProcessAsync(request, goesOnBriefly: true).ConfigureAwait(false));
 
     /// <summary>By identity registers nodes know each other and their stores: a client has no part in them.</summary>
     private static void RequireNoIdentity(AcceptorRequest request, RegisterKey? but = null)
