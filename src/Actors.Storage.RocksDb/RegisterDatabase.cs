@@ -125,8 +125,12 @@ internal sealed class RegisterDatabase : IDisposable
     /// <summary>Deletes the slots of a log in a range, each by its own key, because other registers may have names between them.</summary>
     internal static void Delete(WriteBatch batch, SlotKey first, SlotKey below)
     {
+        var key = Utf8(first);
         for (var slot = first.Slot; slot < below.Slot; slot++)
-            batch.Delete(Utf8(new SlotKey(first.Log, slot)));
+        {
+            SlotKey.Renumber(key, slot);
+            batch.Delete(key);
+        }
     }
 
     /// <summary>Deletes existing slots of a log below one, from a key on. It searches for existing slots, because slot numbers may have

@@ -12,11 +12,15 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     /// <summary>As much as it remembers, and as a look at a store may read at once.</summary>
     public const int BytesMax = 8 * 1024 * 1024;
 
-    private const int UndecidedMax = 256;
+    private const int UndecidedMax = 256,
+        FloorsMax = 32 * 1024;
 
     /// <summary>Some of the registers with a vote and no known decision, as they are. The decision mostly follows at once, and reading a
     /// large value back from <see cref="_recent"/> would copy it.</summary>
     private readonly Dictionary<RegisterKey, AcceptorState> _undecided = [];
+
+    /// <summary>The stored floors of some logs, by their names. Each message about a slot asks for one.</summary>
+    private readonly Dictionary<string, long> _floors = [];
 
     private readonly RecentMap<AcceptorState> _recent = new(BytesMax, PaxosCodec.Write, PaxosCodec.ReadState);
     private bool _isUncertain;
@@ -46,7 +50,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     /// <param name="key">The register.</param>
     /// <param name="expected">A proposal that it probably holds: see <see cref="WireReader.Expected"/>.</param>
     public AcceptorState Read(RegisterKey key, Proposal? expected = null) =>
-        SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || (SlotKey.TryParse(key, out var slot) && slot.Slot < FloorOf(slot))
+        SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || (SlotKey.TrySplit(key, out var log, out var slot) && slot < FloorOf(log))
             ? TrimmedSlot.State
             : _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected) ?? store.Read(key);
 
@@ -60,6 +64,9 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         {
             _recent.Set(key, state);
             _undecided.Remove(key);
+            // A backup brings floors among its registers.
+            if (SlotKey.IsFloor(key))
+                _floors.Clear();
             if (state is not { Chosen: null, Accepted: not null })
                 continue;
             if (_undecided.Count == UndecidedMax)
@@ -72,6 +79,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     public void Clear()
     {
         _recent.Clear();
+        _floors.Clear();
         _undecided.Clear();
     }
 
@@ -92,18 +100,19 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     /// <summary>Forgets the slots of a log below one, unless more is forgotten.</summary>
     public void Trim(SlotKey below)
     {
-        if (below.Slot <= FloorOf(below))
+        if (below.Slot <= FloorOf(below.Log))
             return;
+        _floors.Remove(below.Log);
         store.Trim(below);
-        _recent.Set(below.FloorKey, store.Read(below.FloorKey));
     }
 
-    private long FloorOf(SlotKey slot)
+    private long FloorOf(ReadOnlySpan<char> log)
     {
-        if (_recent.Get(slot.FloorKey) is { } known)
-            return TrimmedSlot.FloorOf(known);
-        var stored = store.Read(slot.FloorKey);
-        _recent.Set(slot.FloorKey, stored);
-        return TrimmedSlot.FloorOf(stored);
+        if (_floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var known))
+            return known;
+        if (_floors.Count == FloorsMax)
+            _floors.Clear();
+        var first = new SlotKey(log.ToString(), 0);
+        return _floors[first.Log] = TrimmedSlot.FloorOf(store.Read(first.FloorKey));
     }
 }

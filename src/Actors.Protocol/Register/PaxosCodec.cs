@@ -199,7 +199,8 @@ internal static class PaxosCodec
     public static Proposal ReadProposal(ref WireReader input)
     {
         var id = new Guid(input.ReadExactly(16), bigEndian: true);
-        var contentType = input.ReadText(RegisterValue.MaxContentTypeLength, UsualContentType);
+        var usual = input.LastContentType ?? input.Expected?.Value.ContentType ?? UsualContentType;
+        var contentType = input.LastContentType = input.ReadText(RegisterValue.MaxContentTypeLength, usual);
         var bytes = input.ReadBytes(RegisterValue.MaxBytes);
         if (
             input.Expected is { } expected

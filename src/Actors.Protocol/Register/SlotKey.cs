@@ -39,7 +39,7 @@ public readonly record struct SlotKey
     public long Slot { get; }
 
     /// <summary>The register.</summary>
-    public RegisterKey Key => new($"{Prefix}{Log}/{Slot.ToString("D16", CultureInfo.InvariantCulture)}");
+    public RegisterKey Key => new(string.Create(CultureInfo.InvariantCulture, $"{Prefix}{Log}/{Slot:D16}"));
 
     /// <summary>The key of a local record, only in a node's own store: the slot below which it has forgotten the log. No
     /// acceptor votes on it.</summary>
@@ -48,7 +48,16 @@ public readonly record struct SlotKey
     /// <summary>Reads a slot from a key; false if the register is no slot.</summary>
     public static bool TryParse(RegisterKey key, out SlotKey slot)
     {
-        slot = default;
+        var isSlot = TrySplit(key, out var log, out var number);
+        slot = isSlot ? new SlotKey(log.ToString(), number) : default;
+        return isSlot;
+    }
+
+    /// <summary>The same without a new string, for each message to an acceptor.</summary>
+    internal static bool TrySplit(RegisterKey key, out ReadOnlySpan<char> log, out long slot)
+    {
+        log = default;
+        slot = 0;
         var name = key.Value;
         var digits = name.Length - Digits;
         if (digits <= Prefix.Length + 1 || name[digits - 1] != '/' || !name.StartsWith(Prefix, StringComparison.Ordinal))
@@ -56,12 +65,13 @@ public readonly record struct SlotKey
         // Parsing alone would accept a number that ends in NULs. Then a register that is no slot could be forgotten.
         if (name.AsSpan(digits).ContainsAnyExceptInRange('0', '9'))
             return false;
-        slot = new SlotKey(
-            name[Prefix.Length..(digits - 1)],
-            long.Parse(name.AsSpan(digits), NumberStyles.None, CultureInfo.InvariantCulture)
-        );
+        log = name.AsSpan()[Prefix.Length..(digits - 1)];
+        slot = long.Parse(name.AsSpan(digits), NumberStyles.None, CultureInfo.InvariantCulture);
         return true;
     }
+
+    /// <summary>Makes the UTF-8 of the key of a slot that of another slot of the same log.</summary>
+    internal static void Renumber(Span<byte> key, long slot) => slot.TryFormat(key[^Digits..], out _, "D16", CultureInfo.InvariantCulture);
 
     /// <summary>Whether a key is a <see cref="FloorKey"/>.</summary>
     public static bool IsFloor(RegisterKey key) => key.Value.StartsWith(FloorPrefix, StringComparison.Ordinal);

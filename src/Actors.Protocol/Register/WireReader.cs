@@ -11,6 +11,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> input)
     /// copy of its value.</summary>
     public Proposal? Expected { get; init; }
 
+    /// <summary>The content type of the last proposal that was read. The next one mostly has the same, and then shares the string.</summary>
+    public string? LastContentType { get; set; }
+
     /// <summary>Whether everything has been read.</summary>
     public readonly bool AtEnd => Left == 0;
 

@@ -40,6 +40,20 @@ public sealed class RestoreTests
         Assert.Equal(new Chosen(Old), acceptors.Process(Request().Messages, default).Replies[0]);
     }
 
+    [Fact]
+    public void A_floor_of_the_backup_counts_although_the_acceptors_have_looked_at_its_log_before()
+    {
+        var acceptors = Start();
+        RegisterMessage[] read = [new(new SlotKey("history", 3).Key, new Read())];
+        Assert.IsType<Report>(acceptors.Process(read, default).Replies[0]);
+        var below = new SlotKey("history", 4);
+        acceptors.Restore.Begin(Backup, First);
+        acceptors.Restore.Take(First, [new(below.FloorKey, TrimmedSlot.FloorState(below))]);
+        acceptors.Restore.End(First);
+        acceptors.Restore.Open(First);
+        Assert.Equal(new Chosen(TrimmedSlot.Proposal), acceptors.Process(read, default).Replies[0]);
+    }
+
     /// <summary>The parts are not synced before the end, so the store may have lost some.</summary>
     [Fact]
     public void A_restart_ends_an_attempt()
