@@ -28,6 +28,7 @@ internal sealed class LogDriver : IAsyncDisposable
     private Task _following = Task.CompletedTask;
     private long _ownMoveAt;
     private readonly AppendBackoff _backoff;
+    private readonly AppendGathering _gathering;
 
     /// <param name="slots">The log.</param>
     /// <param name="replica">Used by this driver only.</param>
@@ -38,6 +39,7 @@ internal sealed class LogDriver : IAsyncDisposable
     {
         (_slots, _replica, _options, _time, _apply) = (slots, replica, options, time, apply);
         _backoff = new AppendBackoff(time, _stopping.Token);
+        _gathering = new AppendGathering(Pump);
         _peer = new LogPeer(slots, AppendForPeerAsync, time);
     }
 
@@ -290,7 +292,7 @@ internal sealed class LogDriver : IAsyncDisposable
 
     private void Advance()
     {
-        var before = _replica.Next;
+        var (before, open) = (_replica.Next, _appends.Count);
         try
         {
             while (_replica.TakeApplied() is { } applied)
@@ -304,6 +306,8 @@ internal sealed class LogDriver : IAsyncDisposable
         {
             Break(exception);
         }
+        if (_appends.Count < open)
+            _gathering.OnAnswered(open - _appends.Count, _appends.Count);
         if (_replica.Next == before)
             return;
         SignalMove();
@@ -361,14 +365,16 @@ internal sealed class LogDriver : IAsyncDisposable
     private SlotBatch? TakeForward()
     {
         lock (_lock)
-            return Broken is null ? _replica.TakeForward() : null;
+            return Broken is null && !Gathers() ? _replica.TakeForward() : null;
     }
 
     private SlotProposal? TakeProposal()
     {
         lock (_lock)
-            return Broken is null && !_backoff.IsActive ? _replica.TakeProposal() : null;
+            return Broken is null && !_backoff.IsActive && !Gathers() ? _replica.TakeProposal() : null;
     }
+
+    private bool Gathers() => _replica.IsBetweenSlots && _gathering.Waits(_appends.Count, _replica.FillsASlot);
 
     private async Task ProposeAsync(SlotProposal wanted)
     {

@@ -7,6 +7,9 @@ internal sealed class PendingAppends
 {
     private readonly Dictionary<Guid, Waiting> _waiting = [];
 
+    /// <summary>How many entries have callers.</summary>
+    public int Count => _waiting.Count;
+
     /// <summary>Waits for an entry, together with other callers of the same entry.</summary>
     public Task<AppliedEntry> Add(Guid id)
     {

@@ -1,5 +1,6 @@
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Log.Tests;
 
@@ -8,6 +9,26 @@ public sealed class LogDriverTests
     private const string Log = "orders";
     private const int Slots = 10,
         Window = 4;
+
+    /// <summary>After a slot of several entries, the next entry waits a moment for the others.</summary>
+    [Fact(Timeout = 300_000)]
+    public async Task An_entry_does_not_wait_for_callers_that_never_come_back_although_the_clock_stands_still()
+    {
+        for (var attempt = 0; attempt < 20; attempt++)
+        {
+            var (registers, gate) = (new MemoryRegisters(), new TaskCompletionSource());
+            var slots = new LogSlots(registers, Log);
+            await using var driver = await LogDriver.StartAtEndAsync(slots, Window, new LogOptions(), new FakeTimeProvider(), default);
+            registers.Fault = RegisterFaults.DelayUntil(gate.Task).OfProposals();
+            Task[] first = [AppendAsync(), AppendAsync(), AppendAsync()];
+            gate.SetResult();
+            await Task.WhenAll(first);
+
+            Assert.Equal(2, (await AppendAsync()).FirstSlot);
+
+            Task<AppliedEntry> AppendAsync() => driver.AppendAsync(new EntryId(Guid.NewGuid(), 0), new byte[1], default);
+        }
+    }
 
     /// <summary>Whatever the driver reads next, the log may just have been trimmed.</summary>
     [Fact]

@@ -39,6 +39,12 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// <summary>Whether entries of its own are waiting or under way.</summary>
     public bool IsProposing => _waiting.Count > 0 || _underWay.Count > 0 || _forwarded > 0;
 
+    /// <summary>Whether entries wait, and none are under way: see <see cref="Gathering"/>.</summary>
+    public bool IsBetweenSlots => _waiting.Count > 0 && _underWay.Count + _forwarded == 0;
+
+    /// <summary>Whether the waiting entries fill a slot.</summary>
+    public bool FillsASlot => _waiting.Count >= batchMax || WaitingSize > SlotBatch.SizeMax;
+
     /// <summary>The size that the waiting entries take in slots, in bytes.</summary>
     public long WaitingSize { get; private set; }
 
@@ -116,8 +122,6 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
         var slot = Next++;
         return new AppliedSlot(slot, [.. batch.Entries.Select(entry => window.Admit(entry, slot))]);
     }
-
-    private bool FillsASlot => _waiting.Count >= batchMax || WaitingSize > SlotBatch.SizeMax;
 
     private SlotProposal Propose(long slot, SlotBatch batch)
     {
