@@ -115,6 +115,9 @@ internal sealed class BenchOptions
     /// <summary>The build of our command line.</summary>
     public static string Client => Metadata("Client");
 
+    /// <summary>The program of the sample of this name.</summary>
+    public static string Counter => Metadata("Counter");
+
     public ActorsSystem Own(ParseResult parsed) => new(Silo(parsed));
 
     public BenchSettings Settings(ParseResult parsed)

@@ -65,6 +65,7 @@ public sealed class RoomsTests
             "Actors.Storage.RocksDb",
             "Actors.Streaming",
             "Client",
+            "Counter",
             "Silo",
         ],
         ["Actors.Bench.DotNext"] = [],

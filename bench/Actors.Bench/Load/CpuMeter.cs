@@ -18,7 +18,8 @@ internal sealed class CpuMeter(IReadOnlyList<int> servers)
         return new CpuUsage(Environment.CpuUsage.TotalTime - _own, used);
     }
 
-    private static TimeSpan? UsedBy(int server)
+    /// <summary>What a process has used since its start; null if it has ended.</summary>
+    public static TimeSpan? UsedBy(int server)
     {
         try
         {

@@ -11,6 +11,9 @@ internal static class StartComparison
         Quiet = "restart, quiet",
         Loaded = "restart, 256 callers";
 
+    /// <summary>All silos of a new cluster of the sample <c>Counter</c> start.</summary>
+    public const string Application = "application";
+
     /// <summary>Nothing is asked of the nodes.</summary>
     public const string Idle = "idle";
 
@@ -21,6 +24,8 @@ internal static class StartComparison
             [],
             [
                 new("s until all nodes of a new cluster are ready", NewCluster, 0, one => one.ReadyS, 1),
+                new("CPU s of each process until then", NewCluster, 0, one => one.ReadyCpuS, 1, Target.AtMost(new Bound(3.5))),
+                new("the same for the sample Counter", Application, 0, one => one.ReadyCpuS, 1, Target.AtMost(new Bound(2.2))),
                 new("s until a node is ready again, no load", Quiet, 0, one => one.ReadyS, 1, Target.AtMost(new Bound(2))),
                 new("s until a node is ready again, 256 callers", Loaded, 0, one => one.ReadyS, 1, Target.AtMost(new Bound(5))),
                 new("% of a core, three idle nodes, first minute", Idle, 0, one => one.CorePercent, 1, Target.AtMost(new Bound(3))),

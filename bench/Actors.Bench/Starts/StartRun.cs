@@ -14,7 +14,8 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
 {
     private const int Callers = 256,
         Nodes = 3,
-        Restarted = 1;
+        Restarted = 1,
+        SamplePort = 5100;
 
     private static readonly TimeSpan Idle = TimeSpan.FromMinutes(1);
 
@@ -26,6 +27,7 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
         for (var round = 0; round < settings.Rounds; round++)
         {
             await StartAsync(round, cancellationToken);
+            await StartApplicationAsync(round, cancellationToken);
             await IdleAsync(round, cancellationToken);
         }
     }
@@ -38,7 +40,7 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
         await using (var running = await RunningSystem.StartAsync(system, directory, cancellationToken))
         {
             await running.GuardAsync(token => ReadyAsync(Enumerable.Range(0, Nodes), token));
-            Add(round, StartComparison.NewCluster, started);
+            Add(round, StartComparison.NewCluster, started, running.ProcessIds);
             await using var client = await running.ConnectAsync<IRegisterClient>();
             await RestartAsync(StartComparison.Quiet);
             var callers = new SteadyCallers(client, Callers, cancellationToken);
@@ -51,8 +53,38 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
                 var killed = Stopwatch.GetTimestamp();
                 await running.RestartAsync(Restarted);
                 await running.GuardAsync(token => ReadyAsync([Restarted], token));
-                Add(round, workload, killed);
+                Add(round, workload, killed, [running.ProcessIds[Restarted]]);
             }
+        }
+        Directory.Delete(directory, recursive: true);
+    }
+
+    /// <summary>The three silos of an application, which chooses its ports and keeps its data below its working directory.</summary>
+    private async Task StartApplicationAsync(int round, CancellationToken cancellationToken)
+    {
+        var directory = settings.EmptyPlace("application");
+        var started = Stopwatch.GetTimestamp();
+        var silos = new List<ServerProcess>();
+        try
+        {
+            for (var n = 1; n <= Nodes; n++)
+                silos.Add(
+                    ServerProcess.Start(
+                        new($"Counter n{n}", Path.Combine(directory, $"n{n}"), "dotnet", [BenchOptions.Counter, $"n{n}"], [SamplePort + n])
+                        {
+                            RunsInDirectory = true,
+                        }
+                    )
+                );
+            foreach (var silo in silos)
+                await ReadyAsync(silo, $"http://127.0.0.1:{silo.Spec.Ports[0]}", cancellationToken);
+            Add(round, StartComparison.Application, started, silos.Select(silo => silo.Id));
+        }
+        finally
+        {
+            foreach (var silo in silos)
+                using (silo)
+                    await silo.EndAsync();
         }
         Directory.Delete(directory, recursive: true);
     }
@@ -65,10 +97,7 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
         {
             try
             {
-                var ready = system.ReadyAsync(_http, 0, cancellationToken);
-                if (await Task.WhenAny(ready, server.Ended) != ready)
-                    throw server.Died();
-                await ready;
+                await ReadyAsync(server, system.Url(0), cancellationToken);
                 var cpu = new CpuMeter([server.Id]);
                 await Task.Delay(Idle, cancellationToken);
                 var percent = 100 * (cpu.Read().Servers / Idle);
@@ -83,6 +112,14 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
         Directory.Delete(directory, recursive: true);
     }
 
+    private async Task ReadyAsync(ServerProcess server, string url, CancellationToken cancellationToken)
+    {
+        var ready = ActorsSystem.ReadyAsync(_http, url, cancellationToken);
+        if (await Task.WhenAny(ready, server.Ended) != ready)
+            throw server.Died();
+        await ready;
+    }
+
     private async Task<bool> ReadyAsync(IEnumerable<int> nodes, CancellationToken cancellationToken)
     {
         foreach (var node in nodes)
@@ -90,10 +127,11 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
         return true;
     }
 
-    private void Add(int round, string workload, long started)
+    private void Add(int round, string workload, long started, IEnumerable<int> processes)
     {
         var ready = Stopwatch.GetElapsedTime(started).TotalSeconds;
-        Add(new Measurement(round + 1, SystemNames.Actors, workload, 0, ReadyS: ready));
-        progress.Say($"{workload}: ready after {ready:0.0} s");
+        var cpu = processes.Average(process => CpuMeter.UsedBy(process)?.TotalSeconds);
+        Add(new Measurement(round + 1, SystemNames.Actors, workload, 0, ReadyS: ready, ReadyCpuS: cpu));
+        progress.Say($"{workload}: ready after {ready:0.0} s, and {cpu:0.0} s of CPU time for each process");
     }
 }

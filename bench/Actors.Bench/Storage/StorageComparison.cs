@@ -19,7 +19,7 @@ internal static class StorageComparison
             [
                 new("writes/s, 1 grain", Write, 1, one => one.OpsS, 0),
                 new("writes/s, 100 grains", Write, 100, one => one.OpsS, 0),
-                new("writes/s, 1,000 grains", Write, 1000, one => one.OpsS, 0, Target.AtLeast(new Bound(0.8, Decisions))),
+                new("writes/s, 1,000 grains", Write, 1000, one => one.OpsS, 0, Target.AtLeast(new Bound(0.7, Decisions))),
                 new("p50 ms, 1 grain", Write, 1, one => one.P50Ms, 2, Target.AtMost(new Bound(1.2, Decisions))),
                 new("p50 ms, 100 grains", Write, 100, one => one.P50Ms, 2),
                 new("p50 ms, 1,000 grains", Write, 1000, one => one.P50Ms, 2),

@@ -1,8 +1,10 @@
 using Actors.Bench.Load;
+using Orleans.Placement;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>The measured grains, by the way in which they store a value.</summary>
+/// <summary>The measured grains, by the way in which they store a value. Two thirds of each kind are on other silos than their callers:
+/// Orleans' default goes by the load of the moment, and would place one kind better than the other.</summary>
 internal static class StoringGrains
 {
     /// <summary>The names of grain types and storages alike.</summary>
@@ -11,6 +13,7 @@ internal static class StoringGrains
         Memory = "memory",
         Redis = "redis";
 
+    [RandomPlacement]
     internal abstract class StateGrain(IPersistentState<StoredValue> state) : Grain, IStoringGrain
     {
         public Task StoreAsync(string value)
@@ -31,6 +34,7 @@ internal static class StoringGrains
 
     /// <summary>Decides a fresh register for each value: the least that a durable write can cost in a grain.</summary>
     [GrainType(Registers)]
+    [RandomPlacement]
     internal sealed class DecidingGrain(IRegisters registers) : Grain, IStoringGrain
     {
         private readonly Keys _keys = new();

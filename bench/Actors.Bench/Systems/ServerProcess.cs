@@ -35,6 +35,8 @@ internal sealed class ServerProcess : IDisposable
             ["-c", "exec \"$0\" \"$@\" </dev/null >>\"$BENCH_LOG\" 2>&1", spec.Program, .. spec.Arguments]
         );
         start.Environment["BENCH_LOG"] = spec.Log;
+        if (spec.RunsInDirectory)
+            start.WorkingDirectory = spec.Directory;
         try
         {
             return new ServerProcess(spec, Process.Start(start)!);

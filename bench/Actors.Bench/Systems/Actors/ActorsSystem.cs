@@ -155,13 +155,17 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
     public string Url(int node) => $"http://127.0.0.1:{HttpPortOf(node)}";
 
     /// <summary>A node is ready once it votes and its silo is active, and so in the list of gateways.</summary>
-    public async Task ReadyAsync(HttpClient http, int node, CancellationToken cancellationToken)
+    public Task ReadyAsync(HttpClient http, int node, CancellationToken cancellationToken) =>
+        ReadyAsync(http, Url(node), cancellationToken);
+
+    /// <summary>The same for any application with this probe.</summary>
+    public static async Task ReadyAsync(HttpClient http, string url, CancellationToken cancellationToken)
     {
         while (true)
         {
             try
             {
-                using var answer = await http.GetAsync($"{Url(node)}/health/ready", cancellationToken);
+                using var answer = await http.GetAsync($"{url}/health/ready", cancellationToken);
                 if (answer.StatusCode == HttpStatusCode.OK)
                     return;
             }
