@@ -39,6 +39,16 @@ public sealed class LooksTests(Browser browser)
         visitor.AssertQuiet();
     }
 
+    [Fact]
+    public async Task A_picture_without_a_text_is_found()
+    {
+        await using var visitor = await browser.VisitAsync();
+        await visitor.OpenAsync("/explore");
+        await visitor.Page.EvaluateAsync("document.body.append(document.createElement('img'))");
+        var found = await Assert.ThrowsAnyAsync<Xunit.Sdk.XunitException>(() => Axe.CheckAsync(visitor, "changed"));
+        Assert.Contains("image-alt", found.Message, StringComparison.Ordinal);
+    }
+
     private static async Task RaceAsync(Visitor visitor)
     {
         await visitor.OpenAsync("/");

@@ -35,7 +35,7 @@ public sealed class SpanTests
     [Fact]
     public async Task A_call_that_found_no_quorum_is_an_error()
     {
-        using var nodes = await StartAsync();
+        using var nodes = await StartAsync(limit: TimeSpan.FromMilliseconds(300));
         var (key, spans) = (new RegisterKey("spans/4712"), new ConcurrentQueue<Activity>());
         nodes.Remove("n2");
         nodes.Remove("n3");
