@@ -23,7 +23,7 @@ internal sealed partial class NodeRun
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _sayGoodbye;
     private volatile NodeSilo? _silo;
-    private volatile NodeServices? _faces;
+    private volatile NodeServices? _services;
     private volatile string _lastAttempt = "";
     private volatile IPAddress? _address;
 
@@ -50,7 +50,7 @@ internal sealed partial class NodeRun
     public bool IsWanted => !_stop.IsCancellationRequested;
 
     /// <summary>The interfaces of the node; null unless it serves.</summary>
-    public NodeServices? Services => _faces;
+    public NodeServices? Services => _services;
 
     /// <summary>The address of its latest silo; null until it is known.</summary>
     public IPAddress? Address => _address;
@@ -63,7 +63,7 @@ internal sealed partial class NodeRun
 
     /// <summary>Why it does not serve yet; null if it does, or is to stop.</summary>
     public string? StartingBecause =>
-        !IsWanted || _faces is not null
+        !IsWanted || _services is not null
             ? null
             : $"Node {_name} does not serve yet. {Cluster?.NotVotingReason ?? "Its silo is starting."}{_lastAttempt}";
 
@@ -136,7 +136,7 @@ internal sealed partial class NodeRun
 
     private void Serve(NodeSilo? silo)
     {
-        _faces = silo?.Services;
+        _services = silo?.Services;
         if (silo is not null)
             _started.TrySetResult();
         _changed();

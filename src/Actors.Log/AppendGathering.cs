@@ -14,7 +14,7 @@ internal sealed class AppendGathering(Action lookAgain)
 
     private TimeSpan Now => Stopwatch.GetElapsedTime(_started);
 
-    /// <summary>See <see cref="Gathering.OnAnswered"/>.</summary>
+    /// <summary>A slot has answered so many entries, and so many are still open.</summary>
     public void OnAnswered(int answered, int open) => _rules.OnAnswered(answered, open, Now);
 
     /// <summary>Whether so many entries wait for more: see <see cref="Gathering.TakeWait"/>.</summary>

@@ -11,7 +11,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> input)
     /// copy of its value.</summary>
     public Proposal? Expected { get; init; }
 
-    /// <summary>The content type of the last proposal that was read. The next one mostly has the same, and then shares the string.</summary>
+    /// <summary>The content type of the last proposal that was read. The next one mostly has the same, and shares the string.</summary>
     public string? LastContentType { get; set; }
 
     /// <summary>Whether everything has been read.</summary>
