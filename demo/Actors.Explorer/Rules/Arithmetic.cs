@@ -20,7 +20,7 @@ internal static class Arithmetic
         commands.Aggregate(1, (number, command) => command == Add ? number + 3 : number * 2).ToString(CultureInfo.InvariantCulture);
 
     /// <summary>A replica: the commands that it has applied, in its order.</summary>
-    internal sealed record Replica(ImmutableArray<string> Applied) : NodeState
+    internal sealed record Replica(ImmutableArray<string> Applied) : LocalState
     {
         public override string Holds => Result(Applied);
 

@@ -30,16 +30,16 @@ public sealed class ArrivalOrder : Algorithm
             : new Reaction(new Arithmetic.Replica([]), "");
 
     /// <inheritdoc/>
-    public override bool MayCrash(ImmutableArray<NodeState> nodes, int node) => false;
+    public override bool MayCrash(ImmutableArray<LocalState> nodes, int node) => false;
 
     /// <inheritdoc/>
-    public override Reaction Receive(ImmutableArray<NodeState> nodes, int node, Message message)
+    public override Reaction Receive(ImmutableArray<LocalState> nodes, int node, Message message)
     {
         var replica = ((Arithmetic.Replica)nodes[node]).With(((Order)message.Payload).Command);
         return new Reaction(replica, $"applies it and has {replica.Holds}");
     }
 
-    private sealed record Sender(string Command) : NodeState
+    private sealed record Sender(string Command) : LocalState
     {
         public override string Holds => Command;
 

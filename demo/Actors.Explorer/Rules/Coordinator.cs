@@ -26,7 +26,7 @@ public sealed class Coordinator : Algorithm
             : new Reaction(new Knowledge(null), "", [(_coordinator, new Ask(Choice.Of(node)))]);
 
     /// <inheritdoc/>
-    public override Reaction Receive(ImmutableArray<NodeState> nodes, int node, Message message) =>
+    public override Reaction Receive(ImmutableArray<LocalState> nodes, int node, Message message) =>
         (nodes[node], message.Payload) switch
         {
             (Memory { Content: null } memory, Ask ask) => new(
@@ -47,7 +47,7 @@ public sealed class Coordinator : Algorithm
         };
 
     /// <summary>The variable was in memory.</summary>
-    public override NodeState AfterCrash(NodeState state, int node) => new Memory(null, ((Memory)state).Content);
+    public override LocalState AfterCrash(LocalState state, int node) => new Memory(null, ((Memory)state).Content);
 
     /// <summary>Whether the coordinator's decision is lost: no other node has heard of it.</summary>
     public bool HasLostDecision(World world) =>
@@ -66,7 +66,7 @@ public sealed class Coordinator : Algorithm
                 : "The answer is lost. The coordinator is gone with everything it knew, and its callers wait in vain."
         );
 
-    private sealed record Memory(string? Content, string? Forgotten) : NodeState
+    private sealed record Memory(string? Content, string? Forgotten) : LocalState
     {
         public override string Holds => Content ?? (Forgotten is null ? "empty" : "forgotten");
         public override string? Value => Content;
@@ -78,7 +78,7 @@ public sealed class Coordinator : Algorithm
         }
     }
 
-    private sealed record Knowledge(string? Outcome) : NodeState
+    private sealed record Knowledge(string? Outcome) : LocalState
     {
         public override string Holds => Outcome is null ? "asked" : $"knows: {Outcome}";
         public override string? Decided => Outcome;

@@ -49,7 +49,7 @@ public sealed class MajorityVote : Algorithm
             : new Reaction(new Vote(null), "");
 
     /// <inheritdoc/>
-    public override Reaction Receive(ImmutableArray<NodeState> nodes, int node, Message message) =>
+    public override Reaction Receive(ImmutableArray<LocalState> nodes, int node, Message message) =>
         (nodes[node], message.Payload) switch
         {
             (Vote { Given: null }, Ask ask) => new(
@@ -63,11 +63,11 @@ public sealed class MajorityVote : Algorithm
         };
 
     /// <inheritdoc/>
-    public override bool IsInert(ImmutableArray<NodeState> nodes, Message message) =>
+    public override bool IsInert(ImmutableArray<LocalState> nodes, Message message) =>
         nodes[message.To] is Vote { Given: not null } or Tally { Outcome: not null };
 
     /// <inheritdoc/>
-    public override string? Action(ImmutableArray<NodeState> nodes, int node) =>
+    public override string? Action(ImmutableArray<LocalState> nodes, int node) =>
         _tieBreak == TieBreak.GoOnWithoutChair
         && nodes[node] is Tally { Outcome: null } tally
         && tally.Votes[^1] is null
@@ -76,7 +76,7 @@ public sealed class MajorityVote : Algorithm
             : null;
 
     /// <inheritdoc/>
-    public override Reaction Act(ImmutableArray<NodeState> nodes, int node)
+    public override Reaction Act(ImmutableArray<LocalState> nodes, int node)
     {
         var tally = (Tally)nodes[node];
         var outcome = tally.MajorityOf(_voters - 1)!;
@@ -84,7 +84,7 @@ public sealed class MajorityVote : Algorithm
     }
 
     /// <summary>Where voters wait for the chair, the chair is the one to watch.</summary>
-    public override bool MayCrash(ImmutableArray<NodeState> nodes, int node) =>
+    public override bool MayCrash(ImmutableArray<LocalState> nodes, int node) =>
         HasChair ? node == Lanes.Count - 1 : base.MayCrash(nodes, node);
 
     /// <inheritdoc/>
@@ -115,7 +115,7 @@ public sealed class MajorityVote : Algorithm
             : new Reaction(tally with { Outcome = outcome }, $"counts {tally.For(outcome)} for {outcome} and concludes: {outcome}");
     }
 
-    private sealed record Vote(string? Given) : NodeState
+    private sealed record Vote(string? Given) : LocalState
     {
         public override string Holds => Given ?? "no vote yet";
         public override string? Value => Given;

@@ -46,10 +46,10 @@ public sealed class SharedVariable : Algorithm
     public override Reaction Begin(int node) => new(node == Memory ? new Variable(null, null) : new ThreadState(0, Stage.Before, null), "");
 
     /// <inheritdoc/>
-    public override bool MayCrash(ImmutableArray<NodeState> nodes, int node) => false;
+    public override bool MayCrash(ImmutableArray<LocalState> nodes, int node) => false;
 
     /// <inheritdoc/>
-    public override string? Action(ImmutableArray<NodeState> nodes, int node)
+    public override string? Action(ImmutableArray<LocalState> nodes, int node)
     {
         if (nodes[node] is not ThreadState thread || thread.Turn == _wants[node].Length)
             return null;
@@ -63,7 +63,7 @@ public sealed class SharedVariable : Algorithm
     }
 
     /// <inheritdoc/>
-    public override Reaction Act(ImmutableArray<NodeState> nodes, int node)
+    public override Reaction Act(ImmutableArray<LocalState> nodes, int node)
     {
         var (thread, variable) = ((ThreadState)nodes[node], (Variable)nodes[Memory]);
         if (thread.Stage == Stage.Before && _locked)
@@ -100,7 +100,7 @@ public sealed class SharedVariable : Algorithm
         Looked,
     }
 
-    private sealed record Variable(string? Content, string? LockedBy) : NodeState
+    private sealed record Variable(string? Content, string? LockedBy) : LocalState
     {
         public override string Holds => (Content ?? "empty") + (LockedBy is null ? "" : ", locked");
         public override string? Value => Content;
@@ -112,7 +112,7 @@ public sealed class SharedVariable : Algorithm
         }
     }
 
-    private sealed record ThreadState(int Turn, Stage Stage, string? Saw, string? Outcome = null) : NodeState
+    private sealed record ThreadState(int Turn, Stage Stage, string? Saw, string? Outcome = null) : LocalState
     {
         public override string Holds =>
             Stage switch

@@ -36,10 +36,10 @@ public sealed class SlottedLog : Algorithm
         );
 
     /// <inheritdoc/>
-    public override bool MayCrash(ImmutableArray<NodeState> nodes, int node) => false;
+    public override bool MayCrash(ImmutableArray<LocalState> nodes, int node) => false;
 
     /// <inheritdoc/>
-    public override string? Action(ImmutableArray<NodeState> nodes, int node) =>
+    public override string? Action(ImmutableArray<LocalState> nodes, int node) =>
         nodes[node] switch
         {
             Writer { Done: false } writer => Text($"propose {writer.Command} for entry {writer.Slot + 1}"),
@@ -50,7 +50,7 @@ public sealed class SlottedLog : Algorithm
         };
 
     /// <inheritdoc/>
-    public override Reaction Act(ImmutableArray<NodeState> nodes, int node)
+    public override Reaction Act(ImmutableArray<LocalState> nodes, int node)
     {
         if (nodes[node] is Arithmetic.Replica replica)
         {
@@ -83,11 +83,11 @@ public sealed class SlottedLog : Algorithm
             );
     }
 
-    private static Entry EntryAt(ImmutableArray<NodeState> nodes, int slot) => (Entry)nodes[Writers + slot];
+    private static Entry EntryAt(ImmutableArray<LocalState> nodes, int slot) => (Entry)nodes[Writers + slot];
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private sealed record Writer(string Command, int Slot, bool Done) : NodeState
+    private sealed record Writer(string Command, int Slot, bool Done) : LocalState
     {
         public override string Holds => Done ? $"wrote {Command}" : Command;
 
@@ -98,7 +98,7 @@ public sealed class SlottedLog : Algorithm
         }
     }
 
-    private sealed record Entry(string? Command) : NodeState
+    private sealed record Entry(string? Command) : LocalState
     {
         public override string Holds => Command ?? "empty";
 

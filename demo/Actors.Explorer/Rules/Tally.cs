@@ -7,7 +7,7 @@ namespace Actors.Explorer.Rules;
 /// <summary>What a caller has counted.</summary>
 /// <param name="Votes">The vote of each voter, null where none has come.</param>
 /// <param name="Outcome">What it believes to be decided.</param>
-internal sealed record Tally(ImmutableArray<string?> Votes, string? Outcome) : NodeState
+internal sealed record Tally(ImmutableArray<string?> Votes, string? Outcome) : LocalState
 {
     private const int FirstVoter = 2;
 

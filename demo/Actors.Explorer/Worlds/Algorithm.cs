@@ -12,23 +12,23 @@ public abstract class Algorithm
     public abstract Reaction Begin(int node);
 
     /// <summary>A message arrives at <paramref name="node"/>.</summary>
-    public virtual Reaction Receive(ImmutableArray<NodeState> nodes, int node, Message message) => new(nodes[node], "does not care");
+    public virtual Reaction Receive(ImmutableArray<LocalState> nodes, int node, Message message) => new(nodes[node], "does not care");
 
     /// <summary>Whether the arrival of a message would change nothing, now or ever.</summary>
-    public virtual bool IsInert(ImmutableArray<NodeState> nodes, Message message) => false;
+    public virtual bool IsInert(ImmutableArray<LocalState> nodes, Message message) => false;
 
     /// <summary>The step that a node could take on its own now, as an order to it; null if there is none.</summary>
-    public virtual string? Action(ImmutableArray<NodeState> nodes, int node) => null;
+    public virtual string? Action(ImmutableArray<LocalState> nodes, int node) => null;
 
     /// <summary>The node does it.</summary>
-    public virtual Reaction Act(ImmutableArray<NodeState> nodes, int node) =>
+    public virtual Reaction Act(ImmutableArray<LocalState> nodes, int node) =>
         throw new InvalidOperationException("This rule has no actions.");
 
     /// <summary>Whether faults strike this node.</summary>
-    public virtual bool MayCrash(ImmutableArray<NodeState> nodes, int node) => Lanes[node].Kind == LaneKind.Voter;
+    public virtual bool MayCrash(ImmutableArray<LocalState> nodes, int node) => Lanes[node].Kind == LaneKind.Voter;
 
     /// <summary>What is left of a node's memory after a crash.</summary>
-    public virtual NodeState AfterCrash(NodeState state, int node) => state;
+    public virtual LocalState AfterCrash(LocalState state, int node) => state;
 
     /// <summary>Whether a run without a decision ends only because this world is small: in a larger one, another round could
     /// begin.</summary>
@@ -48,8 +48,8 @@ public abstract class Algorithm
 /// <param name="Sends">The messages it sends, in this order.</param>
 /// <param name="Touched">Shared memory that it changed or looked at in the same instant.</param>
 public readonly record struct Reaction(
-    NodeState State,
+    LocalState State,
     string Note,
     IReadOnlyList<(int To, Payload Payload)>? Sends = null,
-    (int Node, NodeState State)? Touched = null
+    (int Node, LocalState State)? Touched = null
 );

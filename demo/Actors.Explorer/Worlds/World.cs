@@ -11,7 +11,7 @@ public sealed record World
     public Algorithm Algorithm { get; }
 
     /// <summary>What each node remembers.</summary>
-    public ImmutableArray<NodeState> Nodes { get; private init; } = [];
+    public ImmutableArray<LocalState> Nodes { get; private init; } = [];
 
     /// <summary>Which nodes are down.</summary>
     public ImmutableArray<bool> Down { get; private init; } = [];

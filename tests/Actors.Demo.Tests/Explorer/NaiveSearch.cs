@@ -60,5 +60,5 @@ internal sealed class NaiveSearch
         );
 
     // A tally shows its counts only; whose votes they are follows from the messages that are left.
-    private static string Describe(NodeState node) => $"{node.Holds}/{node.Decided}";
+    private static string Describe(LocalState node) => $"{node.Holds}/{node.Decided}";
 }

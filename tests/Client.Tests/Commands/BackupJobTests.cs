@@ -8,7 +8,7 @@ namespace Actors.Client.Tests;
 public sealed class BackupJobTests : IDisposable
 {
     private readonly TempDirectory _directory = new();
-    private readonly BackupNode _node = new("a", "b", "c");
+    private readonly FakeBackupNode _node = new("a", "b", "c");
 
     private string File => Path.Combine(_directory.Path, "backup");
 
@@ -73,7 +73,7 @@ public sealed class BackupJobTests : IDisposable
     }
 
     /// <summary>Has one register a page.</summary>
-    private sealed class BackupNode(params string[] keys) : IBackupNode
+    private sealed class FakeBackupNode(params string[] keys) : IBackupNode
     {
         private Guid _backup;
 

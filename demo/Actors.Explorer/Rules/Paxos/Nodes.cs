@@ -5,7 +5,7 @@ using Actors.Schedules;
 namespace Actors.Explorer.Rules.Paxos;
 
 /// <summary>What the product's acceptor remembers.</summary>
-internal sealed record AcceptorNode(AcceptorState State) : NodeState
+internal sealed record AcceptorNode(AcceptorState State) : LocalState
 {
     public override string Holds =>
         (State.Promised.IsFast, State.Accepted) switch
@@ -24,7 +24,7 @@ internal sealed record AcceptorNode(AcceptorState State) : NodeState
 /// <summary>What the product's proposer remembers.</summary>
 /// <param name="Proposer">The proposer.</param>
 /// <param name="Puzzle">What it cannot tell, when the quorums are too small for it to tell.</param>
-internal sealed record ProposerNode(SmallProposer Proposer, string? Puzzle = null) : NodeState
+internal sealed record ProposerNode(SmallProposer Proposer, string? Puzzle = null) : LocalState
 {
     private const int FirstAcceptor = 2;
 

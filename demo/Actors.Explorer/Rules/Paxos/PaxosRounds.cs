@@ -85,20 +85,20 @@ public sealed class PaxosRounds : Algorithm
     }
 
     /// <inheritdoc/>
-    public override string? Action(ImmutableArray<NodeState> nodes, int node) =>
+    public override string? Action(ImmutableArray<LocalState> nodes, int node) =>
         nodes[node] is ProposerNode { Puzzle: null, Proposer.NextRound: { } round }
             ? string.Create(CultureInfo.InvariantCulture, $"begin round {round}")
             : null;
 
     /// <inheritdoc/>
-    public override Reaction Act(ImmutableArray<NodeState> nodes, int node)
+    public override Reaction Act(ImmutableArray<LocalState> nodes, int node)
     {
         var (next, message) = ((ProposerNode)nodes[node]).Proposer.BeginRound();
         return new Reaction(new ProposerNode(next), $"begins round {Words.Of(next.Ballot)} and asks for promises", ToAll(message));
     }
 
     /// <inheritdoc/>
-    public override Reaction Receive(ImmutableArray<NodeState> nodes, int node, Message message) =>
+    public override Reaction Receive(ImmutableArray<LocalState> nodes, int node, Message message) =>
         (nodes[node], message.Payload) switch
         {
             (AcceptorNode acceptor, ToAcceptor request) => Answer(acceptor, message.From, request.Message),
@@ -111,16 +111,16 @@ public sealed class PaxosRounds : Algorithm
         };
 
     /// <summary>Replies to what a proposer has given up, and replies to one that knows. Ballots only grow, so they stay so.</summary>
-    public override bool IsInert(ImmutableArray<NodeState> nodes, Message message) =>
+    public override bool IsInert(ImmutableArray<LocalState> nodes, Message message) =>
         nodes[message.To] is ProposerNode proposer
         && (proposer.Puzzle is not null || !proposer.Proposer.IsAnsweredBy(((ToProposer)message.Payload).Reply));
 
     /// <inheritdoc/>
-    public override bool MayCrash(ImmutableArray<NodeState> nodes, int node) =>
+    public override bool MayCrash(ImmutableArray<LocalState> nodes, int node) =>
         base.MayCrash(nodes, node) && (!_crashLate || nodes.Any(state => state.Decided is not null));
 
     /// <inheritdoc/>
-    public override NodeState AfterCrash(NodeState state, int node) => _forgetful ? new AcceptorNode(AcceptorState.Initial) : state;
+    public override LocalState AfterCrash(LocalState state, int node) => _forgetful ? new AcceptorNode(AcceptorState.Initial) : state;
 
     /// <inheritdoc/>
     public override Verdict Hopeless(World world) =>

@@ -4,7 +4,7 @@ using Actors.Protocol.Scheduling;
 namespace Actors.Scheduling.Tests;
 
 /// <summary>What is stored stays readable: nodes of two versions apply the same commands, and begin with each other's snapshots.</summary>
-public sealed class FormatTests
+public sealed class StoredScheduleTests
 {
     private static readonly string Stored = (
         "{'schedules':{'report':{'known':{'n1':{'calendar':'0 2 * * * UTC','at':'20000.00:00:00'}},'calendar':'0 2 * * * UTC',"

@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Actors.DistributedLock;
 using Actors.Log.Locks;
 using Medallion.Threading;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Actors.Log.Tests;
+namespace Actors.DistributedLock.Tests;
 
 /// <summary>The locks, semaphores and reader-writer locks of <c>Actors.DistributedLock</c>, as its users see them.</summary>
 public sealed class DistributedLockTests : IAsyncLifetime

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 
-namespace Actors.Server.Tests;
+namespace Actors.Testing;
 
 /// <summary>An application of three processes, each a silo and a node, as its own code sets them up; here they are hosts of one
 /// process.</summary>

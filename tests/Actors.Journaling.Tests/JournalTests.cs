@@ -1,12 +1,11 @@
 using System.Buffers;
 using System.Text;
-using Actors.Journaling;
 using Actors.Log.KeyValues;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Journaling;
 using Orleans.Storage;
 
-namespace Actors.Server.Tests;
+namespace Actors.Journaling.Tests;
 
 /// <summary>Journals of durable grains and jobs in registers.</summary>
 public sealed class JournalTests

@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Actors.Scheduling.Tests;
 
 /// <summary>Schedules on silos, whose clocks are those of the machine.</summary>
-public sealed class SiloTests
+public sealed class ScheduledSilosTests
 {
     [Fact(Timeout = 600_000)]
     public async Task Silos_run_each_occurrence_once()

@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Actors.Pages.Tests;
 
 /// <summary>The page of the map.</summary>
-public sealed class MapTests(Browser browser)
+public sealed class MapPageTests(Browser browser)
 {
     [Fact]
     public async Task A_change_shows_on_every_page_until_it_is_removed_or_expires()

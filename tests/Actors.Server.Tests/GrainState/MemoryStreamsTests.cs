@@ -4,7 +4,7 @@ using Orleans.Streams;
 namespace Actors.Server.Tests;
 
 /// <summary>Orleans' memory streams keep their subscriptions in our storage.</summary>
-public sealed class StreamsTests
+public sealed class MemoryStreamsTests
 {
     [Fact(Timeout = 600_000)]
     public async Task Subscriptions_survive_the_death_of_all_silos()

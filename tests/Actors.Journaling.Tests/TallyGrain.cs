@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Orleans.DurableJobs;
 using Orleans.Journaling;
 
-namespace Actors.Server.Tests;
+namespace Actors.Journaling.Tests;
 
 /// <summary>Counts what it is told, and what its jobs do.</summary>
 internal interface ITallyGrain : IGrainWithStringKey

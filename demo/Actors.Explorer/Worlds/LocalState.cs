@@ -3,7 +3,7 @@ using Actors.Schedules;
 namespace Actors.Explorer.Worlds;
 
 /// <summary>All that one node remembers. Immutable.</summary>
-public abstract record NodeState
+public abstract record LocalState
 {
     /// <summary>What it holds, in a word or two.</summary>
     public abstract string Holds { get; }

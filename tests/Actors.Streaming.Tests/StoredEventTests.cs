@@ -5,7 +5,7 @@ using Orleans.Serialization;
 namespace Actors.Streaming.Tests;
 
 /// <summary>What queues write into their logs: clusters hold it, so it never changes.</summary>
-public sealed class GoldenTests
+public sealed class StoredEventTests
 {
     private const string Entry = "AQVzcGFjZQNrZXkCDiABA0EFYnlIBQdBZGHgIAAFCQMdSAULc2V2ZW7g",
         Failure = "ARAzIhEAVUR3ZoiZqrvM3e7/gKDxwrE0BQEFc3BhY2UDa2V5Ag4gAQNBBWJ5SAUHQWRh4CAABQkDHUgFC3NldmVu4A==",

@@ -3,7 +3,7 @@ using Actors.Protocol.Scheduling;
 namespace Actors.Scheduling.Tests;
 
 /// <summary>What becomes of the occurrences of a schedule when clocks are wrong, and nodes stop or stand still.</summary>
-public sealed class ScheduleTests : IAsyncDisposable
+public sealed class ScheduleServiceTests : IAsyncDisposable
 {
     private const string Daily = "0 18 * * *";
 
