@@ -147,15 +147,5 @@ internal static class ApiApplicationExtensions
         application.MapPages();
         if (settings.Login.HasPage)
             application.MapLogin();
-        BuildOnce(application);
-    }
-
-    /// <summary>Routing and authorization each ask for all endpoints, and each time their handlers would be compiled. Call it
-    /// last.</summary>
-    private static void BuildOnce(IEndpointRouteBuilder routes)
-    {
-        var kept = new CompositeEndpointDataSource([.. routes.DataSources]);
-        routes.DataSources.Clear();
-        routes.DataSources.Add(kept);
     }
 }
