@@ -5,14 +5,9 @@ using Actors.Protocol.Register;
 namespace Actors.Runtime;
 
 /// <summary>What a node asks acceptors besides votes: each question travels alone, and is asked once.</summary>
-/// <param name="settings">What the node is made of.</param>
 /// <param name="rules">Those of the node.</param>
-/// <param name="send">Sends a request to the acceptors of a node, possibly its own.</param>
-internal sealed class Inquiries(
-    RegisterNodeSettings settings,
-    NodeRules rules,
-    Func<string, AcceptorRequest, CancellationToken, Task<AcceptorAnswer>> send
-)
+/// <param name="ask">Asks the acceptors of a node, possibly its own, and waits as long as a message may take.</param>
+internal sealed class Inquiries(NodeRules rules, Func<string, AcceptorRequest, CancellationToken, Task<AcceptorAnswer>> ask)
 {
     /// <summary>Any key will do on which only nodes vote that vote on everything: the question is not what an acceptor holds.</summary>
     private static readonly RegisterKey Sample = new($"{KeySpace.Future}quorum");
@@ -50,12 +45,7 @@ internal sealed class Inquiries(
     {
         try
         {
-            var answer = await send(node, rules.Request(node, message), cancellationToken)
-                .WaitAsync(settings.MessageTimeout, settings.Time, cancellationToken)
-                .ConfigureAwait(false);
-            // The thread that has received the answer also reads for others, and callers may do anything next.
-            await Task.Yield();
-            return answer.Replies[0];
+            return (await ask(node, rules.Request(node, message), cancellationToken).ConfigureAwait(false)).Replies[0];
         }
         catch (Exception) when (!cancellationToken.IsCancellationRequested)
         {

@@ -41,7 +41,7 @@ internal sealed class RegisterNode : IDisposable
         _violated = new LogThrottle(settings.Time);
         Incarnation = start.Incarnation;
         Epochs = new EpochWait(settings, _rules, _stopping.Token);
-        Inquiries = new Inquiries(settings, _rules, SendAsync);
+        Inquiries = new Inquiries(_rules, AskAsync);
         var ids = new ProposerIds(Name, Incarnation, Random.Shared);
         _proposers = new NodeProposers(settings, _rules, ids, AskVotesAsync, VotesAsync, Metrics, _logger);
         _acceptors = new AcceptorLoop(
@@ -363,6 +363,22 @@ internal sealed class RegisterNode : IDisposable
         return _settings.Transport.SendAsync(node, request, cancellationToken);
     }
 
+    /// <summary>Sends a request for a caller that may do anything next.</summary>
+    private async Task<AcceptorAnswer> AskAsync(string node, AcceptorRequest request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await SendAsync(node, request, cancellationToken)
+                .WaitAsync(_settings.MessageTimeout, _settings.Time, cancellationToken)
+                .ConfigureAwait(false);
+        }
+        finally
+        {
+            // The thread that brings the answer or the failure also works for others.
+            await Task.Yield();
+        }
+    }
+
     private async Task<AcceptorAnswer> AskVotesAsync(string node, AcceptorRequest request, CancellationToken cancellationToken)
     {
         var answer = await SendAsync(node, request, cancellationToken).ConfigureAwait(false);
@@ -383,11 +399,7 @@ internal sealed class RegisterNode : IDisposable
     private async Task AskWhatWasSeenAsync(string node, CancellationToken cancellationToken)
     {
         var request = _rules.Request(node);
-        var answer = await SendAsync(node, request, cancellationToken)
-            .WaitAsync(_settings.MessageTimeout, _settings.Time, cancellationToken)
-            .ConfigureAwait(false);
-        // The thread that has received the answer also reads for others.
-        await Task.Yield();
+        var answer = await AskAsync(node, request, cancellationToken).ConfigureAwait(false);
         _rules.OnAnswer(node, request, answer);
         await CompareAsync().ConfigureAwait(false);
     }

@@ -137,10 +137,16 @@ internal sealed class DirectConnection : IDisposable
     /// <exception cref="IOException">The node may have appended them.</exception>
     public async Task<ReadOnlyMemory<byte>> AppendAsync(byte[] entries)
     {
-        var answer = await AskAsync(FrameKind.Entries, entries).ConfigureAwait(false);
-        // What follows may take long, and the thread that has received the answer also reads for others.
-        await Task.Yield();
-        return answer.Kind == FrameKind.Answer ? answer.Body : throw new IOException(Encoding.UTF8.GetString(answer.Body.Span));
+        try
+        {
+            var answer = await AskAsync(FrameKind.Entries, entries).ConfigureAwait(false);
+            return answer.Kind == FrameKind.Answer ? answer.Body : throw new IOException(Encoding.UTF8.GetString(answer.Body.Span));
+        }
+        finally
+        {
+            // What follows may take long, and the thread that brings the answer or the failure also works for others.
+            await Task.Yield();
+        }
     }
 
     public void Dispose() => End(new ObjectDisposedException(nameof(DirectConnection)));
