@@ -1,3 +1,4 @@
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
@@ -15,12 +16,26 @@ internal static class ClusterSetup
     {
         // A node that votes has its own store, so it need not ask the acceptors of this register again: they may be down.
         var votes = node.NotVotingReason is null;
-        if (votes && node.Inspect(NodeKeys.Setup).Chosen is { } known)
+        if (votes && FindStored(node) is { } known)
             return known;
         var own = new Proposal(ProposalId.New(), new RegisterValue(default, "text/plain"));
         var setup = (await propose(NodeKeys.Setup, own).ConfigureAwait(false)).Proposal;
+        // A quorum has it. If this node's disk fails, the node only has to ask again after its next start.
         if (votes && setup is not null)
-            await node.LearnAsync(NodeKeys.Setup, setup).ConfigureAwait(false);
+            await node.LearnAsync(NodeKeys.Setup, setup).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return setup;
+    }
+
+    /// <summary>What the node's own store says; null if it does not know, or cannot be read.</summary>
+    private static Proposal? FindStored(RegisterNode node)
+    {
+        try
+        {
+            return node.Inspect(NodeKeys.Setup).Chosen;
+        }
+        catch (StoreException)
+        {
+            return null;
+        }
     }
 }

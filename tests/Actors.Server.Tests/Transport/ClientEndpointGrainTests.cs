@@ -74,6 +74,14 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
         Assert.Equal("n1", (await cluster.Grains("n1").GetGrain<IClientEndpointGrain>(0).HandshakeAsync()).Node);
     }
 
+    [Fact]
+    public async Task A_node_whose_disk_fails_during_its_first_handshake_answers_it()
+    {
+        await using var cluster = await SiloCluster.StartAsync();
+        cluster.Disks["n1"].FailsWrites = true;
+        Assert.Equal("n1", (await cluster.Grains("n1").GetGrain<IClientEndpointGrain>(0).HandshakeAsync()).Node);
+    }
+
     [Fact(Timeout = 600_000)]
     public async Task A_node_tells_another_what_a_client_has_seen_of_it()
     {
