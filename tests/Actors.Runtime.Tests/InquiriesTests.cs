@@ -1,3 +1,4 @@
+using Actors.Protocol.Node.Identity;
 using static Actors.Runtime.Tests.TestNodes;
 
 namespace Actors.Runtime.Tests;
@@ -13,7 +14,7 @@ public sealed class InquiriesTests
         using var nodes = await StartAsync();
         var node = nodes["n1"];
         if (theyRefuse)
-            await node.DoAsync(acceptors => acceptors.Restore.Begin(Guid.NewGuid(), Guid.NewGuid()));
+            await node.DoAsync(acceptors => acceptors.Move("n1", new ClusterLayout(Layout.Nodes, 3, epoch: 1)));
         for (var i = 0; i < 500; i++)
         {
             var (isAnswered, thread) = await InspectAsync();
