@@ -3,6 +3,8 @@ using System.Reflection;
 using Actors.Testing;
 using Aspire.Hosting;
 using Aspire.Hosting.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using TempDirectory = Actors.Testing.TempDirectory;
 
 namespace Actors.AspireTests;
@@ -39,11 +41,21 @@ public sealed class WriteOnceClusterTests
         builder.Configuration["Aspire:Store:Path"] = store;
         // It does not start, and must have a path.
         builder.Configuration["DcpPublisher:DashboardPath"] = "none";
+        var log = new LogLines();
+        builder.Services.AddSingleton<ILoggerProvider>(log);
         var orders = builder.AddWriteOnceCluster<Orders>("orders", port: port);
         await using var application = await builder.BuildAsync(Token);
         await application.StartAsync(Token);
-        foreach (var node in orders.Nodes)
-            await application.ResourceNotifications.WaitForResourceHealthyAsync(node.Resource.Name, Token);
+        try
+        {
+            foreach (var node in orders.Nodes)
+                await application.ResourceNotifications.WaitForResourceHealthyAsync(node.Resource.Name, Token);
+        }
+        catch (DistributedApplicationException exception)
+        {
+            // It does not say why; what the processes have printed does.
+            Assert.Fail(string.Join('\n', log.All.Select(line => $"{line}").Prepend(exception.Message)));
+        }
         await use(application);
     }
 
