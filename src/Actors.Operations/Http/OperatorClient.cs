@@ -114,9 +114,15 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
         PostAsync($"schedules/{Uri.EscapeDataString(name)}/{action}", cancellationToken);
 
     /// <summary>Asks for the events that subscriptions did not take.</summary>
+    /// <param name="provider">The stream provider, which the node must have; null for all.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
     /// <inheritdoc cref="GetStatusAsync" path="/exception"/>
-    public Task<IReadOnlyList<StreamFailureStatus>> GetStreamFailuresAsync(CancellationToken cancellationToken) =>
-        GetAsync("streams/failures", OperatorJson.Default.IReadOnlyListStreamFailureStatus, cancellationToken);
+    public Task<IReadOnlyList<StreamFailureStatus>> GetStreamFailuresAsync(string? provider, CancellationToken cancellationToken) =>
+        GetAsync(
+            provider is null ? "streams/failures" : $"streams/failures?provider={Uri.EscapeDataString(provider)}",
+            OperatorJson.Default.IReadOnlyListStreamFailureStatus,
+            cancellationToken
+        );
 
     /// <summary>Sends such events again, or removes them.</summary>
     /// <param name="provider">The stream provider.</param>

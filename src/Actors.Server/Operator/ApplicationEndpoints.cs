@@ -41,7 +41,7 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, MapEndpoin
             (_, ["kv", .. var key]) => map.AnswerAsync(context, string.Join('/', key)),
             ("GET", ["schedules"]) => context.WriteAsync(Schedules.ListAsync(context.RequestAborted)),
             ("POST", ["schedules", .. { Length: > 0 } name, var action]) => SteerAsync(string.Join('/', name), action, context),
-            ("GET", ["streams", "failures"]) => context.WriteAsync(FindFailuresAsync(context.RequestAborted)),
+            ("GET", ["streams", "failures"]) => context.WriteAsync(FindFailuresAsync(context)),
             ("POST", ["streams", { Length: > 0 } provider, "failures", var id, var action]) => SteerAsync(provider, id, action, context),
             _ => throw NoSuchCall(),
         };
@@ -176,18 +176,34 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, MapEndpoin
         context.Response.StatusCode = StatusCodes.Status202Accepted;
     }
 
-    private async Task<IReadOnlyList<StreamFailureStatus>> FindFailuresAsync(CancellationToken end)
+    /// <summary>Those of the provider that the query names; without one, of all providers.</summary>
+    private async Task<IReadOnlyList<StreamFailureStatus>> FindFailuresAsync(HttpContext context)
     {
-        var lists = services.GetServices<IFailedDeliveries>().Select(failures => failures.ListAsync(end));
-        return [.. (await Task.WhenAll(lists)).SelectMany(list => list)];
+        var asked = context.Request.Query["provider"] is [{ } provider]
+            ? [FailuresOf(provider)]
+            : services.GetServices<IFailedDeliveries>();
+        return [.. (await Task.WhenAll(asked.Select(failures => failures.ListAsync(context.RequestAborted)))).SelectMany(list => list)];
+    }
+
+    private IFailedDeliveries FailuresOf(string provider)
+    {
+        var all = services.GetServices<IFailedDeliveries>().ToList();
+        return all.Find(each => each.Provider == provider)
+            ?? throw NotThere(
+                OperatorProblems.NotFound,
+                "Not found",
+                $"This silo has no stream provider '{provider}' that keeps its events. "
+                    + (
+                        all is []
+                            ? "It does not call AddWriteOnceStreams."
+                            : $"It has: {string.Join(", ", all.Select(each => each.Provider))}."
+                    )
+            );
     }
 
     private async Task SteerAsync(string provider, string id, string action, HttpContext context)
     {
-        var all = services.GetServices<IFailedDeliveries>().ToList();
-        if (all.All(each => each.Provider != provider))
-            throw NotThere(OperatorProblems.NotFound, "Not found", $"This silo has no stream provider '{provider}' that keeps its events.");
-        var steer = all.Find(provider, id, action) ?? throw NoSuchCall();
+        var steer = FailuresOf(provider).Find(id, action) ?? throw NoSuchCall();
         if (!await steer(context.RequestAborted))
             throw NotThere(OperatorProblems.NotFound, "Nothing was changed", $"Stream provider '{provider}' has no failure {id} any more.");
         context.Response.StatusCode = StatusCodes.Status202Accepted;

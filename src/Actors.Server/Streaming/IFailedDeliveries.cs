@@ -27,19 +27,12 @@ internal interface IFailedDeliveries
 internal static class FailedDeliveries
 {
     /// <summary>Finds what an operator asks for.</summary>
-    /// <param name="all">Those of all providers.</param>
-    /// <param name="provider">The name of the provider.</param>
+    /// <param name="failures">Those of a provider.</param>
     /// <param name="id">The failure.</param>
     /// <param name="action"><c>send</c> or <c>remove</c>.</param>
-    /// <returns>Null if there is no such action or provider, or if the id is no number.</returns>
-    public static Func<CancellationToken, Task<bool>>? Find(
-        this IEnumerable<IFailedDeliveries> all,
-        string provider,
-        string id,
-        string action
-    ) =>
+    /// <returns>Null if there is no such action, or if the id is no number.</returns>
+    public static Func<CancellationToken, Task<bool>>? Find(this IFailedDeliveries failures, string id, string action) =>
         long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        && all.FirstOrDefault(each => each.Provider == provider) is { } failures
             ? action switch
             {
                 "send" => ended => failures.SendAgainAsync(number, ended),

@@ -31,7 +31,7 @@ internal static class StreamCommands
         runner.Handle(list, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
-            var failures = await cluster.AskAsync(node => node.GetStreamFailuresAsync(cancellationToken), cancellationToken);
+            var failures = await cluster.AskAsync(node => node.GetStreamFailuresAsync(null, cancellationToken), cancellationToken);
             return new Answer(ExitCode.Done, failures, terminal => Print(failures, terminal));
         });
         return list;
@@ -82,7 +82,8 @@ internal static class StreamCommands
             var (of, one) = (parsed.GetRequiredValue(provider), parsed.GetValue(id));
             var all = one is { } given
                 ? [given]
-                : from failure in await cluster.AskAsync(node => node.GetStreamFailuresAsync(cancellationToken), cancellationToken)
+                : from failure in await cluster.AskAsync(node => node.GetStreamFailuresAsync(of, cancellationToken), cancellationToken)
+                // A node of an earlier build lists those of all providers.
                 where failure.Provider == of
                 select failure.Id;
             var (count, refusal) = (0, (string?)null);

@@ -183,6 +183,15 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
     }
 
     [Fact]
+    public async Task A_stream_provider_that_the_node_lacks_is_refused_and_not_taken_for_one_without_failures()
+    {
+        using var node = new OperatorClient(OperatedNodes.CallerOf(cluster.Nodes.Nodes["n2"]));
+        Assert.Empty(await node.GetStreamFailuresAsync(null, Token));
+        var refused = await Assert.ThrowsAsync<RefusedException>(() => node.GetStreamFailuresAsync("evnets", Token));
+        Assert.Contains("no stream provider 'evnets'", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_guest_has_a_node_do_it()
     {
         var guest = cluster.Nodes.Services("guest").GetRequiredService<IClusterOperator>();
