@@ -30,6 +30,35 @@ public sealed class BrowsedDashboardTests(Browser browser, Application applicati
         visitor.AssertQuiet();
     }
 
+    [Fact]
+    public async Task Events_are_removed_only_if_the_visitor_confirms_it()
+    {
+        application.Failures.All =
+        [
+            new()
+            {
+                Provider = "events",
+                Id = 7,
+                Stream = "payments/ada",
+            },
+        ];
+        await using var visitor = await browser.VisitAsync(url: application.Url);
+        var questions = new List<string>();
+        visitor.Page.Dialog += (_, dialog) =>
+        {
+            questions.Add(dialog.Message);
+            _ = questions.Count == 1 ? dialog.DismissAsync() : dialog.AcceptAsync();
+        };
+        await visitor.Page.GotoAsync("/cluster/streams");
+        await visitor.Page.Locator("[value=remove]").ClickAsync();
+        await visitor.Page.Locator("[value=send]").ClickAsync();
+        await visitor.Page.Locator("[value=remove]").ClickAsync();
+        await Eventually.IsAsync("two buttons have asked the silo", () => Task.FromResult(application.Failures.Asked.Count >= 2));
+        Assert.Equal(["send 7", "remove 7"], application.Failures.Asked);
+        Assert.Equal(2, questions.Count(question => question.Contains("payments/ada", StringComparison.Ordinal)));
+        visitor.AssertQuiet();
+    }
+
     [Theory]
     [InlineData("nodes", 3, "")]
     [InlineData("many-nodes", 50, "?node=n17")]

@@ -22,3 +22,9 @@ const look = async () => {
   setTimeout(look, 1000);
 };
 setTimeout(look, 1000);
+
+// A row may move just before a click, so a button that removes something names it and asks.
+document.addEventListener("submit", event => {
+  const question = event.submitter?.dataset.confirm;
+  if (question && !confirm(question)) event.preventDefault();
+});
