@@ -149,13 +149,9 @@ public sealed class DirectTests : IAsyncLifetime
     [InlineData(new byte[] { Greeting.Version }, true)]
     public async Task Only_a_node_that_knows_confirmations_gets_them(byte[] answer, bool knows)
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        var address = new NodeAddress("127.0.0.1", ((IPEndPoint)listener.LocalEndpoint).Port);
-        var opened = DirectConnection.OpenAsync(address, Greeted, null, TimeProvider.System, Token);
-        using var node = await listener.AcceptTcpClientAsync(Token);
-        await node.GetStream().WriteAsync(Greeting.Mark.ToArray(), Token);
-        using var connection = await opened;
+        var (opened, accepted) = await OpenToSocketAsync();
+        using var node = accepted;
+        using var connection = opened;
 
         Assert.False(connection.TakesConfirmations);
         var frame = new ArrayBufferWriter<byte>();
@@ -163,6 +159,20 @@ public sealed class DirectTests : IAsyncLifetime
         await node.GetStream().WriteAsync(frame.WrittenMemory, Token);
         await Eventually.IsAsync("the node takes entries", () => Task.FromResult(connection.TakesEntries));
         Assert.Equal(knows, connection.TakesConfirmations);
+    }
+
+    /// <summary>That thread may be one of the sockets, which work for all callers.</summary>
+    [Fact]
+    public async Task The_caller_of_an_append_does_not_go_on_in_the_thread_that_ends_the_connection()
+    {
+        var (connection, node) = await OpenToSocketAsync();
+        using var socket = node;
+        var caller = connection
+            .AppendAsync([1])
+            .ContinueWith(_ => Thread.CurrentThread, Token, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        var ending = new Thread(connection.Dispose);
+        ending.Start();
+        Assert.NotSame(ending, await caller);
     }
 
     /// <summary>Otherwise the server would wait for the rest, and keep what comes.</summary>
@@ -225,6 +235,18 @@ public sealed class DirectTests : IAsyncLifetime
 
     private Task<DirectConnection> OpenAsync(TimeProvider? time = null) =>
         DirectConnection.OpenAsync(_address, Greeted, null, time ?? TimeProvider.System, Token);
+
+    /// <summary>A connection to a node that greets, and then says only what the test writes.</summary>
+    private static async Task<(DirectConnection Connection, TcpClient Node)> OpenToSocketAsync()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var address = new NodeAddress("127.0.0.1", ((IPEndPoint)listener.LocalEndpoint).Port);
+        var opened = DirectConnection.OpenAsync(address, Greeted, null, TimeProvider.System, Token);
+        var node = await listener.AcceptTcpClientAsync(Token);
+        await node.GetStream().WriteAsync(Greeting.Mark.ToArray(), Token);
+        return (await opened, node);
+    }
 
     private sealed class SetTime : TimeProvider
     {
