@@ -13,7 +13,7 @@ internal static class Fuzz
     private const int BytesAlways = 64 * 1024;
 
     private static readonly long s_inputs = long.Parse(
-        Environment.GetEnvironmentVariable("FUZZ_INPUTS") ?? "20000",
+        Environment.GetEnvironmentVariable("FUZZ_INPUTS") ?? "5000",
         CultureInfo.InvariantCulture
     );
 

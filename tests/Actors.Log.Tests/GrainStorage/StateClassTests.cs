@@ -18,6 +18,7 @@ public sealed class StateClassTests : IDisposable
     [Fact]
     public async Task A_plain_class_is_a_state_and_a_released_silo_reads_it()
     {
+        var (writer, reader, released) = (Silo(), Silo(), ReleasedSilo());
         var line = new Line("book", 1);
         await StaysAsync(new Basket { Lines = { line }, Notes = ["wrap it"] });
         await StaysAsync(line);
@@ -30,9 +31,9 @@ public sealed class StateClassTests : IDisposable
         async Task StaysAsync<T>(T state)
         {
             var name = typeof(T).Name;
-            await WriteAsync(Silo(), state, name);
-            Assert.Equivalent(state, await ReadAsync<T>(Silo(), name), strict: true);
-            Assert.Equivalent(state, await ReadAsync<T>(ReleasedSilo(), name), strict: true);
+            await WriteAsync(writer, state, name);
+            Assert.Equivalent(state, await ReadAsync<T>(reader, name), strict: true);
+            Assert.Equivalent(state, await ReadAsync<T>(released, name), strict: true);
         }
     }
 

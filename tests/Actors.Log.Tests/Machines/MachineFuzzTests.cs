@@ -86,12 +86,12 @@ public sealed class MachineFuzzTests
         }
     }
 
+    /// <summary>With a small window: Brotli fills all of it before it gives out the first byte.</summary>
     private static byte[] Packed(ReadOnlySpan<byte> json)
     {
-        var packed = new MemoryStream();
-        using (var compressed = new BrotliStream(packed, CompressionLevel.Fastest))
-            compressed.Write(json);
-        return packed.ToArray();
+        var packed = new byte[BrotliEncoder.GetMaxCompressedLength(json.Length)];
+        Assert.True(BrotliEncoder.TryCompress(json, packed, out var length, quality: 4, window: 16));
+        return packed[..length];
     }
 
     private static byte[] Written<T>(T value) => JsonSerializer.SerializeToUtf8Bytes(value, Json);
