@@ -70,13 +70,7 @@ public sealed class BrowsedDashboardTests(Browser browser, Application applicati
         application.Cluster.Nodes = [.. Enumerable.Range(1, nodes).Select(i => ($"n{i}", i == 2 ? "It does not answer." : null))];
         await using var visitor = await browser.VisitAsync(url: application.Url);
         await visitor.Page.GotoAsync($"/cluster{address}");
-        await visitor.InEveryLookAsync(
-            async (theme, width) =>
-            {
-                await Pictures.TakeAsync(visitor, $"dashboard-{name}", width, theme);
-                await Axe.CheckAsync(visitor, $"{name}, {theme}, {width}");
-            }
-        );
+        await visitor.AssertLooksWellAsync($"dashboard-{name}");
         visitor.AssertQuiet();
     }
 }

@@ -9,7 +9,6 @@ public sealed class LooksTests(Browser browser)
     private static readonly Dictionary<string, Func<Visitor, Task>> Pages = new()
     {
         ["desk"] = visitor => visitor.OpenAsync("/"),
-        ["race"] = RaceAsync,
         ["order-missing"] = visitor => visitor.OpenAsync("/?order=not-placed"),
         ["today"] = AskAsync,
         ["cluster"] = WatchAsync,
@@ -29,13 +28,7 @@ public sealed class LooksTests(Browser browser)
     {
         await using var visitor = await browser.VisitAsync();
         await Pages[page](visitor);
-        await visitor.InEveryLookAsync(
-            async (theme, width) =>
-            {
-                await Pictures.TakeAsync(visitor, page, width, theme);
-                await Axe.CheckAsync(visitor, $"{page}, {theme}, {width}");
-            }
-        );
+        await visitor.AssertLooksWellAsync(page);
         visitor.AssertQuiet();
     }
 
@@ -47,16 +40,6 @@ public sealed class LooksTests(Browser browser)
         await visitor.Page.EvaluateAsync("document.body.append(document.createElement('img'))");
         var found = await Assert.ThrowsAnyAsync<Xunit.Sdk.XunitException>(() => Axe.CheckAsync(visitor, "changed"));
         Assert.Contains("image-alt", found.Message, StringComparison.Ordinal);
-    }
-
-    private static async Task RaceAsync(Visitor visitor)
-    {
-        await visitor.OpenAsync("/");
-        await visitor.Page.Locator("[data-hundred]").ClickAsync();
-        await Expect(visitor.Page.Locator("[data-tally='100'][data-running=no]")).ToBeVisibleAsync();
-        await visitor.Page.Locator("[data-race]").ClickAsync();
-        await Expect(visitor.RaceVerdict).ToBeVisibleAsync();
-        await Expect(visitor.Page.Locator("[data-event]")).ToHaveCountAsync(12);
     }
 
     private static async Task AskAsync(Visitor visitor)

@@ -74,6 +74,11 @@ public sealed partial class OrderDeskPageTests(Browser browser)
         );
         Assert.Equal(100, cancelled + shipped);
         await Expect(tally.Locator("[data-disagreements]")).ToHaveTextAsync("0");
+        // With one more race, the desk shows all that it can.
+        await visitor.Page.Locator("[data-race]").ClickAsync();
+        await Expect(visitor.RaceVerdict).ToBeVisibleAsync();
+        await Expect(visitor.Page.Locator("[data-event]")).ToHaveCountAsync(12);
+        await visitor.AssertLooksWellAsync("race");
         visitor.AssertQuiet();
     }
 

@@ -24,13 +24,7 @@ public sealed class ScreenshotTests(Browser browser)
     {
         await using var visitor = await browser.VisitAsync();
         await visitor.OpenAsync(moves.Length == 0 ? path : $"{path}&m={moves}");
-        await visitor.InEveryLookAsync(
-            async (theme, width) =>
-            {
-                await Pictures.TakeAsync(visitor, $"explore-{name}", width, theme);
-                await Axe.CheckAsync(visitor, $"{name}, {theme}, {width}");
-            }
-        );
+        await visitor.AssertLooksWellAsync($"explore-{name}");
         visitor.AssertQuiet();
     }
 }

@@ -68,15 +68,17 @@ internal sealed class Visitor : IAsyncDisposable
     public Task OpenStepAsync(int step, string scenario, string? moves = null) =>
         OpenAsync($"/explore/{step}?w={scenario}{(moves is null ? "" : $"&m={moves}")}");
 
-    /// <summary>The page as it is, on a desktop and on a phone, in a light theme and in a dark one.</summary>
-    /// <param name="check">What must be so each time.</param>
-    public async Task InEveryLookAsync(Func<ColorScheme, int, Task> check)
+    /// <summary>On a desktop and on a phone, in a light theme and in a dark one: nothing sticks out, and axe finds nothing
+    /// serious.</summary>
+    /// <param name="name">What its pictures are called.</param>
+    public async Task AssertLooksWellAsync(string name)
     {
         foreach (var (theme, width) in Pictures.Looks)
         {
             await Page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = theme });
             await Page.SetViewportSizeAsync(width, width < 500 ? 844 : 900);
-            await check(theme, width);
+            await Pictures.TakeAsync(this, name, width, theme);
+            await Axe.CheckAsync(this, $"{name}, {theme}, {width}");
         }
     }
 
