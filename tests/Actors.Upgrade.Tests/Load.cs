@@ -10,7 +10,7 @@ internal sealed class Load : IAsyncDisposable
     private const int Callers = 4;
 
     /// <summary>Of a caller between its calls. Without it, the processes that start would wait for those that answer.</summary>
-    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(100);
 
     private readonly UpgradeCluster _nodes;
     private readonly CancellationTokenSource _enough = new();
