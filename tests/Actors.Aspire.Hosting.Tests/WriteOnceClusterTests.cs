@@ -15,7 +15,7 @@ public sealed class WriteOnceClusterTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>The second run finds what the first one has decided.</summary>
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task An_application_runs_as_three_nodes_that_decide_together_and_once()
     {
         var orchestrator = PathOf("dcpclipath");

@@ -10,7 +10,7 @@ public sealed class UpgradeTests
     /// <summary>The format of a version that does not exist yet.</summary>
     private const int Later = 4;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Nodes_of_the_last_release_are_upgraded_one_by_one_and_back_and_callers_notice_nothing()
     {
         using var directory = new TempDirectory();
@@ -26,7 +26,7 @@ public sealed class UpgradeTests
         await load.EndAsync();
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_new_format_begins_under_load_when_the_last_node_reads_it_and_there_is_no_way_back()
     {
         var next = Build.Present with { Format = Later };

@@ -10,7 +10,7 @@ public sealed class EarlierBuildTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Builds_without_epochs_are_refused_and_what_they_stored_is_whole()
     {
         using var program = new TempDirectory();

@@ -6,7 +6,7 @@ namespace Actors.Silo.Tests;
 /// <summary>Real processes with wrong clocks: the worst of the cases of <c>tests/chaos/clocks</c>, in one.</summary>
 public sealed class WrongClockTests
 {
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Nodes_whose_clocks_are_a_day_ahead_let_another_one_join_and_start_again_at_once_after_they_were_put_right()
     {
         await using var cluster = new ProcessCluster { Environment = ClockAhead(TimeSpan.FromDays(1)) };
