@@ -199,11 +199,7 @@ internal sealed class DashboardPages
     public Task<IResult> SteerFailureAsync(HttpContext context, CancellationToken aborted) =>
         SteerAsync(
             context,
-            form =>
-                _services
-                    .GetServices<IFailedDeliveries>()
-                    .FirstOrDefault(failures => failures.Provider == $"{form["provider"]}")
-                    ?.Find($"{form["id"]}", $"{form["action"]}"),
+            form => _services.GetServices<IFailedDeliveries>().Of($"{form["provider"]}")?.Find($"{form["id"]}", $"{form["action"]}"),
             _ => "these events were sent again or removed before.",
             aborted
         );

@@ -16,4 +16,7 @@ public abstract class DashboardPage : ComponentBase
     /// <summary>Why there is nothing to show; null if there is.</summary>
     [Parameter]
     public string? Problem { get; set; }
+
+    /// <summary>A time as the pages show it, in UTC; empty for null.</summary>
+    private protected static string TimeOf(DateTimeOffset? time) => $"{time?.UtcDateTime:yyyy-MM-dd HH:mm:ss}";
 }

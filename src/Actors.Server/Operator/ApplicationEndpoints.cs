@@ -188,17 +188,16 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, MapEndpoin
     private IFailedDeliveries FailuresOf(string provider)
     {
         var all = services.GetServices<IFailedDeliveries>().ToList();
-        return all.Find(each => each.Provider == provider)
-            ?? throw NotThere(
-                OperatorProblems.NotFound,
-                "Not found",
-                $"This silo has no stream provider '{provider}' that keeps its events. "
-                    + (
-                        all is []
-                            ? "It does not call AddWriteOnceStreams."
-                            : $"It has: {string.Join(", ", all.Select(each => each.Provider))}."
-                    )
-            );
+        if (all.Of(provider) is { } failures)
+            return failures;
+        var advice = all is []
+            ? "It does not call AddWriteOnceStreams."
+            : $"It has: {string.Join(", ", all.Select(each => each.Provider))}.";
+        throw NotThere(
+            OperatorProblems.NotFound,
+            "Not found",
+            $"This silo has no stream provider '{provider}' that keeps its events. {advice}"
+        );
     }
 
     private async Task SteerAsync(string provider, string id, string action, HttpContext context)

@@ -26,6 +26,10 @@ internal interface IFailedDeliveries
 /// <summary>What operators can do with a failure, for the page and for HTTP.</summary>
 internal static class FailedDeliveries
 {
+    /// <summary>Those of one provider; null if there is no such provider.</summary>
+    public static IFailedDeliveries? Of(this IEnumerable<IFailedDeliveries> all, string provider) =>
+        all.FirstOrDefault(each => each.Provider == provider);
+
     /// <summary>Finds what an operator asks for.</summary>
     /// <param name="failures">Those of a provider.</param>
     /// <param name="id">The failure.</param>
