@@ -194,6 +194,10 @@ public sealed class CommandTests : IAsyncLifetime
         Assert.Equal(1, await _tool.RunAsync("stream", "resend", "events"));
         Assert.EndsWith("1 sent again.\n", _tool.Error, StringComparison.Ordinal);
         Assert.Equal(["1", "3", "3", "3"], sent);
+        _node.Answers["GET streams/failures"] = context =>
+            FakeNode.Problem(StatusCodes.Status404NotFound, "not-found", $"No provider '{context.Request.Query["provider"]}'.")(context);
+        Assert.Equal(1, await _tool.RunAsync("stream", "resend", "evnets"));
+        Assert.Contains("No provider 'evnets'.", _tool.Error, StringComparison.Ordinal);
 
         static StreamFailureStatus Failure(int id, string provider) =>
             new()

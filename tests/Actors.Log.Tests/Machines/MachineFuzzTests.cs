@@ -86,6 +86,17 @@ public sealed class MachineFuzzTests
         }
     }
 
+    /// <summary>The count of allocated bytes does not show this: the reader of JSON takes its buffers from a pool.</summary>
+    [Fact]
+    public async Task A_body_is_not_unpacked_beyond_the_limit()
+    {
+        using var packed = new MemoryStream(Packed(Encoding.UTF8.GetBytes($"{{\"state\":\"{new string('a', 100_000)}\"}}")));
+        var refused = await Assert.ThrowsAsync<InvalidDataException>(() =>
+            SnapshotBody<string, string>.UnpackAsync(packed, bytesMax: 4_096, isNullable: false, Json, CancellationToken.None)
+        );
+        Assert.Contains("at most 4096 bytes", refused.Message, StringComparison.Ordinal);
+    }
+
     /// <summary>With a small window: Brotli fills all of it before it gives out the first byte.</summary>
     private static byte[] Packed(ReadOnlySpan<byte> json)
     {
