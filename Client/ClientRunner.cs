@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net.Http.Headers;
 using Actors.Client.Cluster;
+using Actors.ClusterClient;
 using Actors.ClusterClient.Tls;
 using Actors.Operations;
 
@@ -44,11 +45,11 @@ internal sealed class ClientRunner(GlobalOptions options, IConnector connector, 
     /// <summary>A client of the HTTP of a node.</summary>
     public HttpClient HttpTo(ParseResult parsed, Uri address)
     {
-        HttpMessageHandler handler =
-            options.Tls.Authority(parsed) is { } authority ? new SocketsHttpHandler { SslOptions = authority }
-            : CertificatesOf(parsed) is { } certificates
-                ? new CertifiedHandler(certificates, () => new SocketsHttpHandler { SslOptions = certificates.ForHttp(byName: false) })
-            : new SocketsHttpHandler();
+        var authority = options.Tls.Authority(parsed);
+        var certificates = authority is null ? CertificatesOf(parsed) : null;
+        var handler = new NodeHandler(certificates, () =>
+            new() { SslOptions = authority ?? certificates?.ForHttp(byName: false) ?? new() }
+        );
         var http = new HttpClient(handler) { BaseAddress = address };
         if (options.Key(parsed) is { } key)
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", key);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text;
+using Actors.ClusterClient;
 using Actors.ClusterClient.Tls;
 using Actors.Operations;
 
@@ -23,7 +24,7 @@ internal sealed class ToolRunner(ToolOptions options, Terminal terminal, TimePro
             throw new UsageException($"This certificate cannot be used here: {problem}");
         _hasTls = certificates is not null;
         var answerMax = TimeSpan.FromSeconds(parsed.GetValue(options.ConnectTimeout));
-        HttpMessageHandler handler = certificates is null ? NewHandler() : new CertifiedHandler(certificates, NewHandler);
+        var handler = new NodeHandler(certificates, NewHandler);
         return new ClusterNodes(
             parsed.GetRequiredValue(options.Node),
             node => OperatorClient.At(node.ToString(), handler, certificates is not null, Name),

@@ -1,7 +1,7 @@
 using System.Net;
-using System.Net.Security;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Actors.ClusterClient;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 
@@ -71,9 +71,7 @@ internal sealed class NodeClient(TimeSpan connectTimeout, ClusterCertificates? c
     /// <summary>The connections of such a client, for another one.</summary>
     /// <inheritdoc cref="NodeClient(TimeSpan, ClusterCertificates?, bool)" path="/param"/>
     public static HttpMessageHandler NewHandler(TimeSpan connectTimeout, ClusterCertificates? certificates, bool byName) =>
-        certificates is { } own
-            ? new CertifiedHandler(own, () => Handler(connectTimeout, TrustedFor, own.ForHttp(byName)))
-            : Handler(connectTimeout, Timeout.InfiniteTimeSpan, new SslClientAuthenticationOptions());
+        new NodeHandler(certificates, () => Handler(connectTimeout, certificates, byName));
 
     private HttpRequestMessage Request(HttpMethod method, NodeAddress address, string? node, string path)
     {
@@ -83,7 +81,7 @@ internal sealed class NodeClient(TimeSpan connectTimeout, ClusterCertificates? c
         return request;
     }
 
-    private static SocketsHttpHandler Handler(TimeSpan connectTimeout, TimeSpan lifetime, SslClientAuthenticationOptions tls) =>
+    private static SocketsHttpHandler Handler(TimeSpan connectTimeout, ClusterCertificates? certificates, bool byName) =>
         new()
         {
             ConnectTimeout = connectTimeout,
@@ -95,8 +93,8 @@ internal sealed class NodeClient(TimeSpan connectTimeout, ClusterCertificates? c
             KeepAlivePingTimeout = TimeSpan.FromSeconds(2),
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
             PooledConnectionIdleTimeout = Timeout.InfiniteTimeSpan,
-            PooledConnectionLifetime = lifetime,
-            SslOptions = tls,
+            PooledConnectionLifetime = certificates is null ? Timeout.InfiniteTimeSpan : TrustedFor,
+            SslOptions = certificates?.ForHttp(byName) ?? new(),
         };
 
     private async Task<byte[]> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)

@@ -29,4 +29,27 @@ public sealed class NodeClientTests
             client.PostAsync(address, "n2", "", Wire.Page, [], TestContext.Current.CancellationToken)
         );
     }
+
+    /// <summary>As a node does that is killed at that moment. Which exception .NET throws depends on a race, so there are many
+    /// tries.</summary>
+    [Fact]
+    public async Task A_node_that_resets_a_connection_at_once_did_not_answer()
+    {
+        var cancellationToken = TestContext.Current.CancellationToken;
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var address = new NodeAddress("127.0.0.1", ((IPEndPoint)listener.LocalEndpoint).Port);
+        _ = Task.Run(ResetAllAsync, cancellationToken);
+        for (var i = 0; i < 500; i++)
+        {
+            using var client = new NodeClient(TimeSpan.FromMinutes(1));
+            await Assert.ThrowsAsync<HttpRequestException>(() => client.PostAsync(address, "n2", "", Wire.Page, [], cancellationToken));
+        }
+
+        async Task ResetAllAsync()
+        {
+            while (true)
+                (await listener.AcceptSocketAsync(cancellationToken)).Close(timeout: 0);
+        }
+    }
 }

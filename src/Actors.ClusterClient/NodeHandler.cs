@@ -1,0 +1,48 @@
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using Actors.ClusterClient.Tls;
+
+namespace Actors.ClusterClient;
+
+/// <summary>Sends requests to nodes, and shows the present certificates. The handler of .NET keeps those that it began with, so new ones
+/// get a new handler. The connections of the old one end with their lifetime.</summary>
+/// <param name="certificates">Those of this process; null if it shows none.</param>
+/// <param name="make">Makes a handler with the present ones.</param>
+internal sealed class NodeHandler(ClusterCertificates? certificates, Func<SocketsHttpHandler> make) : HttpMessageHandler
+{
+    private readonly Lock _lock = new();
+    private (X509Certificate2? Shown, HttpMessageInvoker Handler)? _current;
+
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await Current().SendAsync(request, cancellationToken).ConfigureAwait(false);
+        }
+        // .NET lets it through if the node resets the connection right after it was made, as one does that is killed.
+        catch (SocketException exception)
+        {
+            throw new HttpRequestException(
+                HttpRequestError.ConnectionError,
+                $"{exception.Message} ({request.RequestUri?.Authority})",
+                exception
+            );
+        }
+    }
+
+    protected override void Dispose(bool disposing)
+    {
+        _current?.Handler.Dispose();
+        base.Dispose(disposing);
+    }
+
+    private HttpMessageInvoker Current()
+    {
+        lock (_lock)
+        {
+            if (_current is not { } current || current.Shown != certificates?.Own)
+                _current = current = (certificates?.Own, new HttpMessageInvoker(make()));
+            return current.Handler;
+        }
+    }
+}
