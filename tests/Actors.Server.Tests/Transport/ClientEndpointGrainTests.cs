@@ -62,15 +62,15 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
     {
         await using var cluster = await SiloCluster.StartAsync();
         cluster.Disks["n1"].FailsWrites = true;
-        await cluster
-            .Registers("n1")
-            .ProposeAsync(
-                new RegisterKey("node-grain/not-written"),
-                new Proposal(ProposalId.New(), new RegisterValue(default, "text/plain"))
-            );
+        // Any batch that needs no write ends the refusal, so each look follows a write of its own.
         await Eventually.IsAsync("n1 refuses", async () =>
-            (await cluster.Grains("n1").GetGrain<IAcceptorGrain>("n1").DescribeAsync()).Problem is not null
-        );
+        {
+            var n1 = cluster.Grains("n1");
+            await Assert.ThrowsAsync<StoreException>(() =>
+                n1.GetGrain<IAcceptorBatchGrain>("n1").ProcessAsync(Accept("node-grain/not-written"))
+            );
+            return (await n1.GetGrain<IAcceptorGrain>("n1").DescribeAsync()).Problem is not null;
+        });
         Assert.Equal("n1", (await cluster.Grains("n1").GetGrain<IClientEndpointGrain>(0).HandshakeAsync()).Node);
     }
 

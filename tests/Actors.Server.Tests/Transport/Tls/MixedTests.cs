@@ -39,8 +39,12 @@ public sealed class MixedTests : IDisposable
             TimeProvider.System,
             client
         );
-        Assert.Empty(await peers.DescribeAsync(null, TestContext.Current.CancellationToken));
-        Assert.Equal(state, peers.SilenceOf("n2"));
+        // A node that waits asks again and again. A connection that ends while the request is written does not tell why.
+        await Eventually.IsAsync(state, async () =>
+        {
+            Assert.Empty(await peers.DescribeAsync(null, TestContext.Current.CancellationToken));
+            return peers.SilenceOf("n2") == state;
+        });
         Assert.Equal("n3 does not answer", peers.SilenceOf("n3"));
     }
 
