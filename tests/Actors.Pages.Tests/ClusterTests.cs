@@ -36,9 +36,12 @@ public sealed partial class ClusterTests(Browser browser, SharedSilo silo)
     public async Task Without_script_it_still_says_how_the_nodes_are()
     {
         await using var visitor = await browser.VisitAsync(script: false);
-        await visitor.Page.GotoAsync("/cluster-view");
-        foreach (var node in Nodes)
-            await Expect(Card(visitor, node)).ToHaveAttributeAsync("data-how", "votes");
+        // Such a page shows one look, for which a busy node may be late.
+        await Eventually.IsAsync("all vote", async () =>
+        {
+            await visitor.Page.GotoAsync("/cluster-view");
+            return await visitor.Page.Locator("[data-node][data-how=votes]").CountAsync() == Nodes.Length;
+        });
     }
 
     [Fact]

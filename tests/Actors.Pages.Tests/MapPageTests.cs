@@ -15,12 +15,11 @@ public sealed class MapPageTests(Browser browser)
         await Expect(onlooker.Page.Locator("[data-empty]")).ToHaveTextAsync("No such key. Set one.");
         await OpenAsync(visitor, prefix);
         await SetAsync(visitor, $"{prefix}stays", "some text", "0");
-        await SetAsync(visitor, $"{prefix}goes", "for a while", "10");
         var seen = onlooker.Page.Locator("[data-item]");
-        await Expect(seen).ToHaveCountAsync(2);
-        await Expect(seen.First).ToContainTextAsync("for a while");
+        await Expect(seen).ToContainTextAsync("some text");
         await visitor.Page.Locator("[data-item$=stays] [data-remove]").ClickAsync();
-        await Expect(seen).ToHaveCountAsync(1);
+        await Expect(seen).ToHaveCountAsync(0);
+        await SetAsync(visitor, $"{prefix}goes", "for a while", "10");
         // It expires by itself.
         await Expect(onlooker.Page.Locator("[data-changes] li").First).ToContainTextAsync("expired");
         await Expect(seen).ToHaveCountAsync(0);

@@ -44,7 +44,13 @@ internal sealed class CommandLine
         _output.GetStringBuilder().Clear();
         _error.GetStringBuilder().Clear();
         var terminal = new Terminal(_output, _error, () => new MemoryStream(Input), () => RawOutput, IsTerminal, IsTerminal);
-        return new App(Connector, terminal, Clock ?? Time, Environment, Key).RunAsync(arguments, TestContext.Current.CancellationToken);
+        var (app, token) = (new App(Connector, terminal, Clock ?? Time, Environment, Key), TestContext.Current.CancellationToken);
+        // Callers take turns on that clock. On threads of their own, the first could use up all its time before the others begin.
+        return Clock is TickingTime
+            ? new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler)
+                .StartNew(() => app.RunAsync(arguments, token), token)
+                .Unwrap()
+            : app.RunAsync(arguments, token);
     }
 
     /// <summary>Runs a command with <c>--json</c>: it must print one object, and nothing else.</summary>

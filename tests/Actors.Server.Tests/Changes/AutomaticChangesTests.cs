@@ -59,7 +59,7 @@ public sealed class AutomaticChangesTests
 
         await nodes.StartAsync("n5");
 
-        Assert.Equal(Later, nodes["n5"].Configuration.Format);
+        await WaitAsync("n5 follows", () => nodes["n5"].Configuration.Format == Later);
         await nodes.StartAsync("n1");
         await WorkInAsync(nodes, Later);
     }
@@ -119,6 +119,5 @@ public sealed class AutomaticChangesTests
 
     private static Task WaitAsync(string what, Func<bool> condition) => Eventually.IsAsync(what, () => Task.FromResult(condition()));
 
-    private static Task<Outcome> ProposeAsync(ClusterNode node) =>
-        node.Registers.ProposeAsync(NodeKeys.Configuration(2), ClusterConfiguration.Serving.In(Later).Proposal, CancellationToken.None);
+    private static Task ProposeAsync(ClusterNode node) => node.DecideAsync(ClusterConfiguration.Serving.In(Later));
 }

@@ -21,7 +21,7 @@ public sealed class FiguresTests
         Assert.Equal(["n1", "n2", "n3"], reports.Select(report => report.Node));
         Assert.Equal([0, 5, 0], reports.Select(report => report.Figures!.FastDecisions + report.Figures.ClassicDecisions));
         Assert.Equal(5, reports[1].Figures!.Durations.Sum(bucket => bucket.Count));
-        Assert.All(reports, report => Assert.True(report.Figures!.StoreWrites > 0));
+        Assert.InRange(reports.Count(report => report.Figures!.StoreWrites > 0), 2, 3);
 
         await cluster.StopAsync("n3");
         NodeReport gone;

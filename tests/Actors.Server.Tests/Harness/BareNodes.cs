@@ -82,6 +82,9 @@ internal sealed class BareNodes : IAsyncDisposable
         {
             DataDirectory = DirectoryOf(name),
             OperationTimeout = OperationTimeout,
+            // Changes and heartbeats ask each node once. One that is stopped refuses at once.
+            MessageTimeout = TimeSpan.FromSeconds(10),
+            ConnectTimeout = TimeSpan.FromSeconds(10),
             Proposer = { NoQuorumAfter = TimeSpan.FromMilliseconds(500) },
         };
         foreach (var (node, address) in _addresses)
@@ -129,4 +132,13 @@ internal sealed class BareNodes : IAsyncDisposable
         await StopAllAsync();
         Directory.Delete(_root, recursive: true);
     }
+}
+
+internal static class ClusterNodeExtensions
+{
+    /// <summary>Gets the second configuration decided, and tells no node. A busy machine may need more than one call.</summary>
+    public static Task DecideAsync(this ClusterNode node, ClusterConfiguration next) =>
+        Eventually.IsAsync("the change is decided", async () =>
+            (await node.Registers.ProposeAsync(NodeKeys.Configuration(2), next.Proposal, CancellationToken.None)).Proposal is not null
+        );
 }

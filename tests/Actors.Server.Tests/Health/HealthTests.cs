@@ -72,7 +72,11 @@ public sealed class HealthTests(ClusterFixture fixture)
         await using var cluster = await StartAsync();
         var time = new FakeTimeProvider();
         var check = new QuorumHealthCheck(cluster.Services("n1").GetRequiredService<IServing>(), time);
-        Assert.Equal(HealthStatus.Healthy, (await check.CheckHealthAsync(Context(check))).Status);
+        await Eventually.IsAsync("a quorum answers in time", async () =>
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return (await check.CheckHealthAsync(Context(check))).Status == HealthStatus.Healthy;
+        });
         foreach (var node in new[] { "n2", "n3" })
             await cluster.StopAsync(node, abruptly: true);
         Assert.Equal(HealthStatus.Healthy, (await check.CheckHealthAsync(Context(check))).Status);

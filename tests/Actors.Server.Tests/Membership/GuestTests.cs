@@ -109,7 +109,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<ClusterNode>()).ToList();
         foreach (var member in members)
             member.Formats = new FormatRange(FormatRange.First, later);
-        await members[0].Registers.ProposeAsync(NodeKeys.Configuration(2), ClusterConfiguration.Serving.In(later).Proposal, Token);
+        await members[0].DecideAsync(ClusterConfiguration.Serving.In(later));
         await Eventually.IsAsync("all nodes work in the later format", () =>
             Task.FromResult(members.TrueForAll(member => member.Configuration.Format == later))
         );

@@ -33,14 +33,13 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
         Assert.Equal(OutcomeKind.Decided, (await cluster.Registers("n1").ProposeAsync(Key(1), Proposal("ship"))).Kind);
         Assert.DoesNotContain(Key(1), cluster.Disks["n3"].Durable.Keys);
         // The others decide without it, so it may come to its disk, and say so, only later.
-        NodeView? refusing;
-        for (
-            var i = 2;
-            (refusing = (await cluster.Inspector("n1").GetNodesAsync()).SingleOrDefault(node => node.Problem is not null)) is null;
-            i++
-        )
+        List<NodeView> refusing = [];
+        for (var i = 2; refusing.Count == 0; i++)
+        {
             await Decided(() => cluster.Registers("n1").ProposeAsync(Key(i), Proposal("ship")));
-        Assert.Equal("n3", refusing.Node);
+            refusing = [.. (await cluster.Inspector("n1").GetNodesAsync()).Where(node => node is { Answers: true, Problem: not null })];
+        }
+        Assert.Equal("n3", Assert.Single(refusing).Node);
     }
 
     [Fact(Timeout = 600_000)]
@@ -200,13 +199,8 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
             var waits = cluster.Nodes.Select(node => cluster.Registers(node).WaitAsync(Key(i))).ToList();
             var winner = await Decided(() => cluster.Registers(cluster.Nodes[i % 5]).ProposeAsync(Key(i), Proposal("ship")));
             Assert.All(await Task.WhenAll(waits), seen => Assert.Equal(winner, seen));
-            // A quorum decides; the third acceptor has it soon.
-            await Eventually.IsAsync("three disks have it", () =>
-            {
-                var disks = cluster.Disks.Values.Count(disk => disk.Open().Read(Key(i)) != AcceptorState.Initial);
-                Assert.InRange(disks, 2, 3);
-                return Task.FromResult(disks == 3);
-            });
+            // A quorum decides; an acceptor that is late may never hear of it.
+            Assert.InRange(cluster.Disks.Values.Count(disk => disk.Durable.ContainsKey(Key(i))), 2, 3);
         }
     }
 

@@ -15,16 +15,15 @@ public sealed class SingletonTests
         var board = new Board();
         var first = await StartAsync(nodes, board, TimeSpan.FromSeconds(2), isBeforeTheSilo: false);
         await nodes.KillAsync(first.Node);
-        await Eventually.IsAsync("another leads", () => Task.FromResult(board.Terms.Count == 2));
+        // On a busy machine, any term may end with its short lease.
+        await Eventually.IsAsync("another leads", () => Task.FromResult(board.Terms.Last().Node != first.Node));
         var second = board.Terms.Last();
-        Assert.NotEqual(first.Node, second.Node);
         Assert.True(second.Token > first.Token, $"{second} follows {first}.");
         Assert.Equal(1, board.LeadersMax);
 
         // Work that fails gives up its term; some node leads again.
         board.Fail.SetResult();
-        await Eventually.IsAsync("a third term", () => Task.FromResult(board.Terms.Count >= 3));
-        Assert.True(board.Terms.ElementAt(2).Token > second.Token);
+        await Eventually.IsAsync("a later term", () => Task.FromResult(board.Terms.Last().Token > second.Token));
         Assert.Equal(1, board.LeadersMax);
     }
 
@@ -94,8 +93,8 @@ public sealed class SingletonTests
                 void AddSilo() => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, node)));
             })
         );
-        await Eventually.IsAsync("one leads", () => Task.FromResult(board.Terms.Count == 1));
-        return Assert.Single(board.Terms);
+        await Eventually.IsAsync("one leads", () => Task.FromResult(!board.Terms.IsEmpty));
+        return board.Terms.Last();
     }
 
     private sealed record Place(string Node);
@@ -122,11 +121,9 @@ public sealed class SingletonTests
             board.Enter();
             try
             {
+                var fails = board.Fail.Task.IsCompleted ? Task.Delay(Timeout.Infinite, lost) : board.Fail.Task.WaitAsync(lost);
                 board.Terms.Enqueue((place.Node, term.Token));
-                if (board.Terms.Count == 2)
-                    await board.Fail.Task.WaitAsync(lost);
-                else
-                    await Task.Delay(Timeout.Infinite, lost);
+                await fails;
                 throw new InvalidOperationException("The work fails.");
             }
             finally

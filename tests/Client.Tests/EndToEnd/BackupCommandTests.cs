@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Actors.Operations;
 
 namespace Actors.Client.Tests.EndToEnd;
@@ -62,6 +63,7 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
     public async Task A_backup_of_the_release_is_restored_and_what_one_node_has_left_of_it_is_recovered()
     {
         using var data = new TempDirectory();
+        var later = "";
         await using (var old = await SiloProcess.StartAsync(data.Path))
         {
             await DoneAsync("cluster", "restore", Path.Combine(AppContext.BaseDirectory, "Golden", "backup-905c4d1f"), "--http", old.Url);
@@ -70,7 +72,14 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
             Assert.Equal("v2", await old.Client.GetStringAsync("/kv/config"));
             Assert.Contains("Shipped", await old.Client.GetStringAsync("/orders/17"), StringComparison.Ordinal);
             Assert.Contains("Zoe", await old.Client.GetStringAsync("/users"), StringComparison.Ordinal);
-            (await old.Client.PutAsync("/registers/leader", new StringContent("n1"))).EnsureSuccessStatusCode();
+            // The other two may decide without n1, and never tell it.
+            await Eventually.IsAsync("n1 holds a new register", async () =>
+            {
+                later = $"/registers/{Guid.NewGuid():N}";
+                (await old.Client.PutAsync(later, new StringContent("n1"))).EnsureSuccessStatusCode();
+                var n1 = JsonNode.Parse(await old.Client.GetStringAsync($"{later}/acceptors"))!["acceptors"]![0]!;
+                return (n1["accepted"] ?? n1["chosen"]) is not null;
+            });
             await old.StopAsync();
         }
         string[] recover = ["cluster", "recover", File, "--from", Path.Combine(data.Path, "n1")];
@@ -83,7 +92,7 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
         await using var next = await SiloProcess.StartAsync(more.Path);
         var restored = await DoneAsync("cluster", "restore", File, "--http", next.Url);
         await Eventually.IsAsync("it serves", async () => (await next.Client.GetAsync("/health/ready")).IsSuccessStatusCode);
-        Assert.Equal("n1", await next.Client.GetStringAsync("/registers/leader"));
+        Assert.Equal("n1", await next.Client.GetStringAsync(later));
         Assert.Contains("n2, n3 are lost", await next.Client.GetStringAsync($"/registers/{restored.GetProperty("losses")}"));
     }
 

@@ -62,5 +62,6 @@ public sealed class CertificateTests(CertifiedSilo silo) : IClassFixture<Certifi
         Assert.Equal((1, "undecided: Register 'nothing' has no value yet.\n"), (run.ExitCode, run.Error));
     }
 
-    private Task<int> RunAsync(string name, params string[] command) => _client.RunAsync([.. command, .. silo.TlsOf(name)]);
+    private Task<int> RunAsync(string name, params string[] command) =>
+        _client.RunAsync([.. command, "--connect-timeout", "60", "--timeout", "60", .. silo.TlsOf(name)]);
 }

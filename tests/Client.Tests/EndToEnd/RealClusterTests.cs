@@ -116,23 +116,22 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
     }
 
     [Fact]
-    public async Task The_cluster_answers()
-    {
-        var cluster = await RunAsync("cluster", "--json");
-        Assert.Equal(0, cluster.ExitCode);
-        Assert.All(cluster.Json.GetProperty("nodes").EnumerateArray(), node => Assert.True(node.GetProperty("answers").GetBoolean()));
-    }
+    public Task The_cluster_answers() =>
+        Eventually.IsAsync("all answer in time", async () =>
+            await RunAsync("cluster", "--json") is { ExitCode: 0 } cluster
+            && cluster.Json.GetProperty("nodes").EnumerateArray().Count(node => node.GetProperty("answers").GetBoolean()) == 3
+        );
 
     [Fact]
     public async Task An_operator_sees_the_epoch_and_replaces_no_node_that_votes()
     {
-        var status = await RunAsync("cluster", "status", "--http", silo.Url, "--json");
-        Assert.Equal(0, status.ExitCode);
-        Assert.Equal(1, status.Json.GetProperty("epoch").GetInt64());
-        Assert.Equal(3, status.Json.GetProperty("format").GetInt32());
-        Assert.All(status.Json.GetProperty("nodes").EnumerateArray(), node =>
-            Assert.Equal("Voting", node.GetProperty("state").GetString())
-        );
+        await Eventually.IsAsync("all say in time that they vote", async () =>
+        {
+            var status = await RunAsync("cluster", "status", "--http", silo.Url, "--json");
+            Assert.Equal((1, 3), (status.Json.GetProperty("epoch").GetInt64(), status.Json.GetProperty("format").GetInt32()));
+            return status.ExitCode == 0
+                && status.Json.GetProperty("nodes").EnumerateArray().All(node => node.GetProperty("state").GetString() == "Voting");
+        });
         var replaced = await RunAsync("cluster", "replace", "n3", "--http", silo.Url);
         Expect(1, "", replaced);
         Assert.Equal("refused: n3 votes: its stores are not lost.\n", replaced.Error);

@@ -9,8 +9,7 @@ public sealed class AcceptorEndpointTests(SharedSilo silo)
     public async Task Nobody_has_promised_anything_for_a_register_that_nobody_asked_for()
     {
         var key = $"{Answers.NewKey()}/and more";
-        using var answer = await silo.Client.GetAsync($"/registers/{Uri.EscapeDataString(key)}/acceptors");
-        var view = await answer.JsonAsync();
+        var view = await silo.Client.AcceptorsAsync(key);
         Assert.Equal(key, view.GetProperty("key").GetString());
         Assert.Equal(
             ["n1", "n2", "n3"],
@@ -18,7 +17,6 @@ public sealed class AcceptorEndpointTests(SharedSilo silo)
         );
         foreach (var acceptor in view.GetProperty("acceptors").EnumerateArray())
         {
-            Assert.True(acceptor.GetProperty("answered").GetBoolean());
             Assert.Equal(0, acceptor.GetProperty("promised").GetProperty("round").GetInt64());
             Assert.Equal("Null", $"{acceptor.GetProperty("accepted").ValueKind}");
             Assert.Equal("Null", $"{acceptor.GetProperty("chosen").ValueKind}");
@@ -30,8 +28,7 @@ public sealed class AcceptorEndpointTests(SharedSilo silo)
     {
         var (key, id) = (Answers.NewKey(), Guid.NewGuid());
         (await silo.Client.PutAsync(key, "value", id)).Dispose();
-        using var answer = await silo.Client.GetAsync($"/registers/{key}/acceptors");
-        var holders = (await answer.JsonAsync())
+        var holders = (await silo.Client.AcceptorsAsync(key))
             .GetProperty("acceptors")
             .EnumerateArray()
             .Count(acceptor =>

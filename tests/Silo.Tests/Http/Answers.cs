@@ -47,6 +47,23 @@ internal static class Answers
         return document.RootElement.Clone();
     }
 
+    /// <summary>The acceptors of a register, once all have answered that are not gone: a busy node may be late for one look.</summary>
+    public static async Task<JsonElement> AcceptorsAsync(this HttpClient client, string key, params string[] gone)
+    {
+        JsonElement view = default;
+        await Eventually.IsAsync("the acceptors answer", async () =>
+        {
+            using var answer = await client.GetAsync($"/registers/{Uri.EscapeDataString(key)}/acceptors");
+            view = await answer.JsonAsync();
+            return view.GetProperty("acceptors")
+                .EnumerateArray()
+                .Where(acceptor => !acceptor.GetProperty("answered").GetBoolean())
+                .Select(acceptor => acceptor.GetProperty("node").GetString())
+                .SequenceEqual(gone);
+        });
+        return view;
+    }
+
     /// <summary>Demands a problem as RFC 9457 has it, with all that a caller needs.</summary>
     public static async Task<JsonElement> RequireProblemAsync(this HttpResponseMessage response, HttpStatusCode status, string type)
     {

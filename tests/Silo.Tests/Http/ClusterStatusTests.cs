@@ -14,7 +14,11 @@ public sealed class ClusterStatusTests(ProcessCluster shared)
     public async Task A_node_whose_silo_is_not_there_is_not_silent_and_says_what_is_wrong()
     {
         var cluster = await shared.WholeAsync();
-        var registers = (await NodeAsync(cluster)).GetProperty("storeId").GetGuid();
+        JsonElement store = default;
+        await Eventually.IsAsync("n3 names its store", async () =>
+            (store = (await NodeAsync(cluster)).GetProperty("storeId")).ValueKind == JsonValueKind.String
+        );
+        var registers = store.GetGuid();
         await cluster.KillAsync("n3");
         await Eventually.IsAsync("n3 is silent", async () => (await NodeAsync(cluster)).GetProperty("state").GetString() == "Silent");
 

@@ -63,10 +63,7 @@ public sealed class LostDataTests(ProcessCluster shared)
             Assert.Contains("Node n1 does not vote: ", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
         }
         foreach (var check in new[] { "live", "quorum" })
-        {
-            using var healthy = await cluster["n1"].Client.GetAsync($"/health/{check}");
-            Assert.Equal(HttpStatusCode.OK, healthy.StatusCode);
-        }
+            await Eventually.IsAsync(check, async () => (await cluster["n1"].Client.GetAsync($"/health/{check}")).IsSuccessStatusCode);
         using var goesOn = await cluster["n2"].Client.PutAsync(Answers.NewKey(), "y");
         Assert.Equal(HttpStatusCode.Created, goesOn.StatusCode);
         using var served = await cluster["n1"].Client.GetAsync($"/registers/{outcome}");

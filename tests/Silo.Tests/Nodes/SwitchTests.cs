@@ -35,15 +35,7 @@ public sealed class SwitchTests(SharedSilo shared)
         // Callers go through the others.
         for (var i = 0; i < 6; i++)
             Assert.Equal(HttpStatusCode.Created, (await silo.Client.PutAsync($"one-cut-{i}", "x")).StatusCode);
-        using (var view = await silo.Client.GetAsync("/registers/one-cut-0/acceptors"))
-            Assert.Equal(
-                ["n1"],
-                (await view.JsonAsync())
-                    .GetProperty("acceptors")
-                    .EnumerateArray()
-                    .Where(acceptor => !acceptor.GetProperty("answered").GetBoolean())
-                    .Select(acceptor => acceptor.GetProperty("node").GetString())
-            );
+        await silo.Client.AcceptorsAsync("one-cut-0", gone: "n1");
 
         await SwitchAsync(silo, "n2", "cut", HttpStatusCode.OK);
         using (var refused = await silo.Client.PutAsync("two-cut", "x"))
