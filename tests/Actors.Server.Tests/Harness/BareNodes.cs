@@ -39,6 +39,9 @@ internal sealed class BareNodes : IAsyncDisposable
     /// <summary>How long calls try through the nodes that are made from now on: long enough for a busy machine.</summary>
     public TimeSpan OperationTimeout { get; set; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>How long the nodes that are made from now on wait for an answer. Changes and heartbeats ask each node only once.</summary>
+    public TimeSpan MessageTimeout { get; set; } = TimeSpan.FromSeconds(10);
+
     /// <summary>What is put between the nodes that are made from now on and their way to the others.</summary>
     public Func<IAcceptorTransport, IAcceptorTransport> WrapTransport { get; set; } = way => way;
 
@@ -82,9 +85,8 @@ internal sealed class BareNodes : IAsyncDisposable
         {
             DataDirectory = DirectoryOf(name),
             OperationTimeout = OperationTimeout,
-            // Changes and heartbeats ask each node once. One that is stopped refuses at once.
-            MessageTimeout = TimeSpan.FromSeconds(10),
-            ConnectTimeout = TimeSpan.FromSeconds(10),
+            MessageTimeout = MessageTimeout,
+            ConnectTimeout = MessageTimeout,
             Proposer = { NoQuorumAfter = TimeSpan.FromMilliseconds(500) },
         };
         foreach (var (node, address) in _addresses)

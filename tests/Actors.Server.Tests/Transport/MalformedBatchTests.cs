@@ -78,10 +78,13 @@ public sealed class MalformedBatchTests
     [Fact(Timeout = 3_600_000)]
     public async Task Whatever_comes_is_answered_and_the_node_goes_on()
     {
-        await using var nodes = await BareNodes.StartAsync();
+        // A batch of an unknown epoch waits for half of that.
+        await using var nodes = new BareNodes { MessageTimeout = TimeSpan.FromSeconds(1) };
+        await nodes.StartAllAsync();
         using var http = new HttpClient();
         var bodies = Bodies(nodes);
-        var memory = new List<long>();
+        // Beside other tests, the memory of the process says nothing, and a collection stops them all.
+        var (memory, isAlone) = (new List<long>(), s_requests > 10_000);
         for (var part = 0; part < Parts; part++)
         {
             await Parallel.ForAsync(
@@ -90,15 +93,14 @@ public sealed class MalformedBatchTests
                 new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = TestContext.Current.CancellationToken },
                 async (i, _) => await AskAsync(http, nodes, bodies, i)
             );
-            memory.Add(GC.GetTotalMemory(forceFullCollection: true) >> 20);
+            memory.Add(GC.GetTotalMemory(forceFullCollection: isAlone) >> 20);
         }
         var figures = string.Join(", ", memory.Select(mib => $"{mib} MiB"));
         TestContext.Current.TestOutputHelper!.WriteLine(
             $"{_answered} of {s_requests} requests of seed {Malformed.Seed} were answered; memory after each quarter: {figures}"
         );
         Assert.InRange(_answered, s_requests / 2, s_requests);
-        // Beside other tests, the memory of the process says nothing.
-        if (s_requests > 10_000)
+        if (isAlone)
             Assert.True(memory[^1] - memory[0] < MayGrowMiB, figures);
         using var described = await http.SendAsync(Request(nodes, HttpMethod.Get, Wire.Describe));
         Assert.Equal(HttpStatusCode.OK, described.StatusCode);

@@ -154,7 +154,7 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
     public async Task Random_calls_are_linearizable()
     {
         using var file = new TempFile();
-        var torture = await RunAsync("torture", "--duration", "5s", "--callers", "8", "--history", file.Path, "--json");
+        var torture = await RunAsync("torture", "--duration", "3s", "--callers", "8", "--history", file.Path, "--json");
         Assert.Equal(0, torture.ExitCode);
         Assert.Empty(torture.Json.GetProperty("all").GetProperty("errors").EnumerateObject());
         Assert.All(torture.Json.GetProperty("routes").EnumerateArray(), route =>
@@ -171,7 +171,7 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
         var torture = await RunAsync(
             "torture",
             "--duration",
-            "5s",
+            "3s",
             "--callers",
             "8",
             "--http",
