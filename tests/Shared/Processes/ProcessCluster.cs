@@ -2,8 +2,8 @@ using System.Globalization;
 
 namespace Actors.Testing;
 
-/// <summary>Three processes, a node each.</summary>
-public sealed class ProcessCluster : IAsyncLifetime
+/// <summary>Three processes, a node each. None runs before a test asks for the whole cluster.</summary>
+public sealed class ProcessCluster : IAsyncDisposable
 {
     private readonly TempDirectory _data = new();
     private readonly Dictionary<string, SiloProcess> _running = [];
@@ -20,16 +20,6 @@ public sealed class ProcessCluster : IAsyncLifetime
     public string Data => _data.Path;
 
     internal SiloProcess this[string node] => _running[node];
-
-    /// <summary>A cluster for one test.</summary>
-    public static async Task<ProcessCluster> StartAsync()
-    {
-        var cluster = new ProcessCluster();
-        await cluster.InitializeAsync();
-        return cluster;
-    }
-
-    public async ValueTask InitializeAsync() => await WholeAsync();
 
     /// <summary>The cluster, once all nodes run and vote, whatever the test before did to them.</summary>
     public async Task<ProcessCluster> WholeAsync()

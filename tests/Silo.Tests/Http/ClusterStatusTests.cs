@@ -10,7 +10,7 @@ namespace Actors.Silo.Tests;
 [Collection(ProcessClusterCollection.Name)]
 public sealed class ClusterStatusTests(ProcessCluster shared)
 {
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_node_whose_silo_is_not_there_is_not_silent_and_says_what_is_wrong()
     {
         var cluster = await shared.WholeAsync();

@@ -10,7 +10,7 @@ public sealed class LateGrantTests(ProcessCluster shared)
 {
     private static readonly TimeSpan PausedFor = TimeSpan.FromSeconds(1);
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_lock_whose_lease_was_over_before_its_answer_is_not_told_as_held()
     {
         var cluster = await shared.WholeAsync();

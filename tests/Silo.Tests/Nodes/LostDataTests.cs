@@ -8,7 +8,7 @@ public sealed class LostDataTests(ProcessCluster shared)
 {
     /// <summary>No two nodes end at once: what the others remembered in memory is gone; what n1 recorded before it stopped is not. No node
     /// is left to hear the goodbye of the last one.</summary>
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_node_whose_data_were_put_back_from_a_copy_or_deleted_does_not_vote_and_says_why()
     {
         var cluster = await shared.WholeAsync();

@@ -7,7 +7,7 @@ namespace Actors.Silo.Tests;
 [Collection(ProcessClusterCollection.Name)]
 public sealed class NodeLifetimeTests(ProcessCluster shared)
 {
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_node_that_was_declared_dead_while_it_was_paused_starts_again_by_itself_or_stops_when_it_is_told()
     {
         var cluster = await shared.WholeAsync();

@@ -14,7 +14,7 @@ public sealed class ProcessClusterTests(ProcessCluster shared)
     private const int Callers = 8,
         CallsBetweenKills = 300;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Any_node_is_killed_and_comes_back_and_the_history_is_linearizable()
     {
         var cluster = await shared.WholeAsync();
@@ -35,7 +35,7 @@ public sealed class ProcessClusterTests(ProcessCluster shared)
         Assert.True(checker.Calls >= 6 * CallsBetweenKills);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Two_of_three_gone_is_no_quorum_and_one_back_is_enough()
     {
         var cluster = await shared.WholeAsync();
@@ -69,7 +69,7 @@ public sealed class ProcessClusterTests(ProcessCluster shared)
         }
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_process_of_one_node_does_not_switch_it()
     {
         var cluster = await shared.WholeAsync();

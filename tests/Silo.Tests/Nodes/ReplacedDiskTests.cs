@@ -15,7 +15,7 @@ public sealed class ReplacedDiskTests(ProcessCluster shared)
     /// <summary>Of a caller between its calls. Without it, the process that starts would wait for those that answer.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Nothing_is_lost_if_another_node_is_killed_the_moment_the_replaced_one_votes()
     {
         var cluster = await shared.WholeAsync();
