@@ -75,10 +75,14 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         for (var number = 0; number < 10; number++)
             await ListenerOf("sender").SendAsync(_id, number);
         await HeardAsync($"{_id}-a", 10);
-        await ListenerOf($"{_id}-b").SubscribeAsync(_id, Listener.HeardBy($"{_id}-a")[3].Token);
-        await Eventually.IsAsync("the second subscriber has the events from the fourth on", () =>
-            Task.FromResult(Enumerable.Range(3, 7).SequenceEqual(Listener.NumbersOf($"{_id}-b")))
+        // Not by its place: events may have come twice.
+        await ListenerOf($"{_id}-b").SubscribeAsync(_id, Listener.HeardBy($"{_id}-a").First(heard => heard.Number == 3).Token);
+        // If the queue has just moved to another silo, the earlier events come with the next one.
+        await ListenerOf("sender").SendAsync(_id, 10);
+        await Eventually.IsAsync("the second subscriber has the last event", () =>
+            Task.FromResult(Listener.NumbersOf($"{_id}-b").Contains(10))
         );
+        Assert.Equal(Enumerable.Range(3, 8), Listener.NumbersOf($"{_id}-b"));
     }
 
     [Fact(Timeout = 600_000)]
@@ -178,7 +182,8 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         public async ValueTask InitializeAsync() =>
             Cluster = await SiloCluster.StartAsync(silo: silo =>
             {
-                silo.AddWriteOnceStreams(Provider, options => options.Queues = 4);
+                // Without retention, an event may be gone as soon as its subscribers have it.
+                silo.AddWriteOnceStreams(Provider, options => (options.Queues, options.Retention) = (4, TimeSpan.FromHours(1)));
                 silo.AddWriteOnceStreams(Impatient, options => options.Queues = 1);
                 silo.Services.Configure<StreamPullingAgentOptions>(Impatient, options =>
                     options.MaxEventDeliveryTime = TimeSpan.FromSeconds(1)
