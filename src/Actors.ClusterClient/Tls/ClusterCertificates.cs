@@ -76,7 +76,7 @@ internal sealed partial class ClusterCertificates : IDisposable
         return null;
     }
 
-    /// <summary>For a connection to a node; <see cref="ForHttp"/> is for many over HTTP.</summary>
+    /// <summary>For a connection to a node; <see cref="NodeHandler"/> is for many over HTTP.</summary>
     /// <param name="byName">Whether the header <c>Host</c> of each request is the name of the node that is meant.</param>
     public SslClientAuthenticationOptions ForHttp(bool byName) =>
         new()
