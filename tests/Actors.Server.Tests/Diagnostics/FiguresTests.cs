@@ -21,7 +21,13 @@ public sealed class FiguresTests
         Assert.Equal(["n1", "n2", "n3"], reports.Select(report => report.Node));
         Assert.Equal([0, 5, 0], reports.Select(report => report.Figures!.FastDecisions + report.Figures.ClassicDecisions));
         Assert.Equal(5, reports[1].Figures!.Durations.Sum(bucket => bucket.Count));
-        Assert.InRange(reports.Count(report => report.Figures!.StoreWrites > 0), 2, 3);
+        // An acceptor that was late may have heard of none of these.
+        await Eventually.IsAsync("all count writes", async () =>
+        {
+            await cluster.Registers("n2").ProposeAsync(new RegisterKey($"figures/{Guid.NewGuid():N}"), Proposal());
+            reports = await cluster.Services("n1").GetRequiredService<IClusterFigures>().AskAsync();
+            return reports.All(report => report.Figures?.StoreWrites > 0);
+        });
 
         await cluster.StopAsync("n3");
         NodeReport gone;

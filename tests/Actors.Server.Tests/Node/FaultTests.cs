@@ -200,8 +200,17 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
             var winner = await Decided(() => cluster.Registers(cluster.Nodes[i % 5]).ProposeAsync(Key(i), Proposal("ship")));
             Assert.All(await Task.WhenAll(waits), seen => Assert.Equal(winner, seen));
             // A quorum decides; an acceptor that is late may never hear of it.
-            Assert.InRange(cluster.Disks.Values.Count(disk => disk.Durable.ContainsKey(Key(i))), 2, 3);
+            Assert.InRange(DisksWith(Key(i)), 2, 3);
         }
+        var next = 10;
+        await Eventually.IsAsync("three disks have a register", async () =>
+        {
+            var key = Key(next++);
+            await Decided(() => cluster.Registers("n1").ProposeAsync(key, Proposal("ship")));
+            return DisksWith(key) == 3;
+        });
+
+        int DisksWith(RegisterKey key) => cluster.Disks.Values.Count(disk => disk.Durable.ContainsKey(key));
     }
 
     private RegisterKey Key(int number) => new($"{_keys}/{number}");
