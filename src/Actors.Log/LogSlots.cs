@@ -32,8 +32,7 @@ internal sealed class LogSlots(IRegisters registers, string log)
 
     /// <summary>The winner of a slot; <see cref="TrimmedSlot.Proposal"/> if it was trimmed, null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public async Task<Proposal?> ReadAsync(long slot, CancellationToken cancellationToken) =>
-        (await _registers.ReadAsync(Key(slot), cancellationToken).ConfigureAwait(false)).Winner(Key(slot));
+    public Task<Proposal?> ReadAsync(long slot, CancellationToken cancellationToken) => ReadAsync(Key(slot), cancellationToken);
 
     /// <inheritdoc cref="ReadAsync(long, CancellationToken)"/>
     public Task<Proposal?[]> ReadAsync(IEnumerable<long> slots, CancellationToken cancellationToken) =>
@@ -42,8 +41,17 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <summary>The mark with which an empty log begins; null if the cluster was never restored. See
     /// <see cref="RestoreMark.Key"/>.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public async Task<Proposal?> ReadRestoreMarkAsync(CancellationToken cancellationToken) =>
-        (await _registers.ReadAsync(RestoreMark.Key, cancellationToken).ConfigureAwait(false)).Winner(RestoreMark.Key);
+    public Task<Proposal?> ReadRestoreMarkAsync(CancellationToken cancellationToken) => ReadAsync(RestoreMark.Key, cancellationToken);
+
+    /// <summary>For a queue: the number of each restore, and the first slot that follows it. See <see cref="RestoreHistory"/>.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<(long Restore, long End)[]> ReadRestoresAsync(CancellationToken cancellationToken)
+    {
+        var restores = RestoreHistory.Decode(await ReadAsync(RestoreHistory.Key, cancellationToken).ConfigureAwait(false));
+        var ends = await Task.WhenAll(restores.Select(restore => ReadAsync(RestoreHistory.EndKey(Name, restore), cancellationToken)))
+            .ConfigureAwait(false);
+        return [.. restores.Zip(ends.Select(end => RestoreHistory.Decode(end) is [var slot] ? slot : 0))];
+    }
 
     /// <summary>Begins an empty log with that mark. Call it before anything is appended.</summary>
     /// <exception cref="RegisterException">It is unknown whether the log has the mark.</exception>
@@ -143,4 +151,7 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <summary>Makes all nodes that answer forget the slots below one.</summary>
     public Task TrimAsync(long below, CancellationToken cancellationToken) =>
         below <= 0 ? Task.CompletedTask : _registers.TrimAsync(new SlotKey(Name, below), cancellationToken);
+
+    private async Task<Proposal?> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
+        (await _registers.ReadAsync(key, cancellationToken).ConfigureAwait(false)).Winner(key);
 }

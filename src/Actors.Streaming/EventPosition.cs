@@ -5,7 +5,8 @@ namespace Actors.Streaming;
 
 /// <summary>
 /// Positions in a queue's log: a slot and the place of an entry in it, as one number. A token of an event is the position of its entry and
-/// the event's place in that entry. A token with a place below 0 stands for the whole entry.
+/// the event's place in that entry. A token with a place below 0 stands for the whole entry. In a restored cluster, a slot counts as a
+/// later one: use <see cref="QueuePositions"/> to get from a slot of the log to its position, and back.
 /// </summary>
 internal static class EventPosition
 {
@@ -23,9 +24,6 @@ internal static class EventPosition
 
     /// <summary>The place of a position's entry in its slot.</summary>
     public static int EntryOf(long position) => (int)(position % SlotBatch.CountMax);
-
-    /// <summary>The first slot of which all entries are at the position or behind it.</summary>
-    public static long EndOf(long position) => SlotOf(position + SlotBatch.CountMax - 1);
 
     public static EventSequenceTokenV2 Token(long position, int place) => new(position, place);
 }

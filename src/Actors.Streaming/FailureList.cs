@@ -29,10 +29,10 @@ internal sealed class FailureList<T>(QueueLog log, int slotsMax, Serializer seri
             // It may have jumped over trimmed slots.
             if (_reader.Next != _next)
                 _reader = null;
-            foreach (var (position, entry) in HistoryReader.EntriesIn(slots))
+            foreach (var (position, entry) in log.EntriesIn(slots))
                 Apply(position, entry);
         }
-        foreach (var forgotten in _left.Keys.TakeWhile(id => EventPosition.SlotOf(id) < first).ToList())
+        foreach (var forgotten in _left.Keys.TakeWhile(id => log.Positions.SlotOf(id) < first).ToList())
             _left.Remove(forgotten);
         return [.. _left.Values];
     }

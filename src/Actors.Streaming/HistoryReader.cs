@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using Actors.Log;
-using Actors.Protocol.Log;
 using Orleans.Serialization;
 using Orleans.Streams;
 
@@ -50,17 +49,6 @@ internal sealed class HistoryReader(QueueLog log, EventCache cache, Serializer s
         await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>The events in some slots, in order.</summary>
-    public static IEnumerable<EventBatch> EventsIn(IEnumerable<AppliedSlot> slots, Serializer serializer) =>
-        EntriesIn(slots).Select(entry => EventBatch.Decode(serializer, entry.Bytes, entry.Position)).OfType<EventBatch>();
-
-    /// <summary>The entries in some slots, in order, without repetitions.</summary>
-    public static IEnumerable<(long Position, ReadOnlyMemory<byte> Bytes)> EntriesIn(IEnumerable<AppliedSlot> slots) =>
-        from slot in slots
-        from applied in slot.Entries.Index()
-        where applied.Item.Admission == Admission.Fresh
-        select (EventPosition.Of(slot.Slot, applied.Index), applied.Item.Entry.Payload);
-
     private async Task RunAsync()
     {
         var waiting = new List<EventCursor>();
@@ -82,14 +70,14 @@ internal sealed class HistoryReader(QueueLog log, EventCache cache, Serializer s
     {
         try
         {
-            var from = EventPosition.SlotOf(waiting.Min(static cursor => cursor.Next));
+            var from = log.Positions.SlotOf(waiting.Min(static cursor => cursor.Next));
             var reader = _reader?.Next == from ? _reader : log.ReadFrom(from);
-            var (slots, next) = await log.ReadAsync(reader, from, EventPosition.EndOf(cache.Start), _stopping.Token).ConfigureAwait(false);
+            var (slots, next) = await log.ReadAsync(reader, from, log.Positions.EndOf(cache.Start), _stopping.Token).ConfigureAwait(false);
             // It may have jumped over trimmed slots.
             _reader = next == reader.Next ? reader : null;
-            var read = EventsIn(slots, serializer).ToLookup(static events => events.StreamId);
+            var read = log.EventsIn(slots, serializer).ToLookup(static events => events.StreamId);
             waiting.RemoveAll(cursor =>
-                cache.Supply(cursor, read[cursor.StreamId], EventPosition.Of(next)) && _ready.Writer.TryWrite(cursor)
+                cache.Supply(cursor, read[cursor.StreamId], log.Positions.Of(next)) && _ready.Writer.TryWrite(cursor)
             );
         }
         catch (Exception) when (!_stopping.IsCancellationRequested)

@@ -1,5 +1,6 @@
 using Actors.Log;
 using Actors.Protocol.Log;
+using Orleans.Serialization;
 
 namespace Actors.Streaming;
 
@@ -22,6 +23,7 @@ internal sealed class QueueLog : IAsyncDisposable
         _latestBytes;
     private bool _isRead;
     private LogReader? _reader;
+    private QueuePositions? _positions;
 
     /// <param name="registers">The registers of this silo.</param>
     /// <param name="name">The log's name.</param>
@@ -31,10 +33,17 @@ internal sealed class QueueLog : IAsyncDisposable
     {
         (_slots, _timeout, _time) = (new LogSlots(registers, name), timeout, time);
         var options = new LogOptions { Timeout = timeout };
-        _driver = new(token => LogDriver.StartAtEndAsync(_slots, Window, options, time, token, OnApplied));
+        _driver = new(async token =>
+        {
+            _positions ??= await QueuePositions.ReadAsync(_slots, token).ConfigureAwait(false);
+            return await LogDriver.StartAtEndAsync(_slots, Window, options, time, token, OnApplied).ConfigureAwait(false);
+        });
     }
 
     public string Name => _slots.Name;
+
+    /// <summary>The positions of its slots. Known once <see cref="NextAsync"/> has answered.</summary>
+    public QueuePositions Positions => _positions ?? throw new InvalidOperationException($"Queue '{Name}' is not open yet.");
 
     /// <summary>The first slot that this silo does not know.</summary>
     public async Task<long> NextAsync(CancellationToken cancellationToken = default) =>
@@ -121,9 +130,20 @@ internal sealed class QueueLog : IAsyncDisposable
     /// <param name="position">Its <see cref="EventPosition"/>.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
     public async Task<ReadOnlyMemory<byte>?> FindAsync(long position, CancellationToken cancellationToken) =>
-        await _slots.ReadAsync(EventPosition.SlotOf(position), cancellationToken).ConfigureAwait(false) is { } winner
+        await _slots.ReadAsync(Positions.SlotOf(position), cancellationToken).ConfigureAwait(false) is { } winner
             ? SlotBatch.Decode(winner.Value).Entries.ElementAtOrDefault(EventPosition.EntryOf(position))?.Payload
             : null;
+
+    /// <summary>The events in some slots, in order.</summary>
+    public IEnumerable<EventBatch> EventsIn(IEnumerable<AppliedSlot> slots, Serializer serializer) =>
+        EntriesIn(slots).Select(entry => EventBatch.Decode(serializer, entry.Bytes, entry.Position)).OfType<EventBatch>();
+
+    /// <summary>The entries in some slots, in order, without repetitions.</summary>
+    public IEnumerable<(long Position, ReadOnlyMemory<byte> Bytes)> EntriesIn(IEnumerable<AppliedSlot> slots) =>
+        from slot in slots
+        from applied in slot.Entries.Index()
+        where applied.Item.Admission == Admission.Fresh
+        select (Positions.Of(slot.Slot, applied.Index), applied.Item.Entry.Payload);
 
     /// <summary>A reader of the slots from one on.</summary>
     public LogReader ReadFrom(long slot) => new(_slots, slot, Window);

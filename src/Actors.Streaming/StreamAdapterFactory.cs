@@ -150,13 +150,8 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     private IRegisters Registers => _services.GetRequiredService<IRegisters>();
 
     private string Prefix =>
-        string.Join(
-            '/',
-            [
-                "streams",
-                .. new[] { _services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId, Name }.Select(Uri.EscapeDataString),
-            ]
-        );
+        RestoreHistory.Queues
+        + $"{Uri.EscapeDataString(_services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId)}/{Uri.EscapeDataString(Name)}";
 
     private QueueLog LogOf(string name) =>
         _logs.GetOrAdd(name, name => new QueueLog(

@@ -66,7 +66,7 @@ internal sealed partial class StreamQueue(
         {
             return [];
         }
-        cache.OnRead(EventPosition.Of(_next));
+        cache.OnRead(log.Positions.Of(_next));
         RecordWhenDue();
         var hasRoom = cache.TryMakeRoom();
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -116,7 +116,7 @@ internal sealed partial class StreamQueue(
         var known = await RegisterRetry
             .UntilKnownAsync(ClaimAsync, time, cancellationToken, static exception => exception is not OperationCanceledException)
             .ConfigureAwait(true);
-        (_next, _recorded, _bytesBefore) = (EventPosition.SlotOf(known.Delivered), known.Delivered, known.Marks.LastOrDefault().Bytes);
+        (_next, _recorded, _bytesBefore) = (log.Positions.SlotOf(known.Delivered), known.Delivered, known.Marks.LastOrDefault().Bytes);
         cache.Begin(known.Delivered, known.Kept);
         log.Follow(true);
         _history.Start();
@@ -126,16 +126,17 @@ internal sealed partial class StreamQueue(
         (_isOpen, _recordedAt) = (true, time.GetTimestamp());
     }
 
-    private async Task<QueueProgress> ClaimAsync(CancellationToken cancellationToken) =>
-        await progress
-            .ClaimAsync(EventPosition.Of(await log.NextAsync(cancellationToken).ConfigureAwait(false)), cancellationToken)
-            .ConfigureAwait(false);
+    private async Task<QueueProgress> ClaimAsync(CancellationToken cancellationToken)
+    {
+        var next = await log.NextAsync(cancellationToken).ConfigureAwait(false);
+        return await progress.ClaimAsync(log.Positions.Of(next), cancellationToken).ConfigureAwait(false);
+    }
 
     private async Task<IList<IBatchContainer>> ReadAsync(CancellationToken cancellationToken)
     {
         var (slots, next) = await log.ReadAsync(_next, cancellationToken).ConfigureAwait(false);
         // The queue may begin in the middle of a slot.
-        IList<IBatchContainer> events = [.. HistoryReader.EventsIn(slots, serializer).Where(each => each.Position >= cache.End)];
+        IList<IBatchContainer> events = [.. log.EventsIn(slots, serializer).Where(each => each.Position >= cache.End)];
         _next = next;
         return events;
     }
@@ -183,7 +184,7 @@ internal sealed partial class StreamQueue(
             {
                 _recorded = recorded!.Delivered;
                 cache.OnTrimmed(recorded.Kept);
-                log.Trim(EventPosition.SlotOf(recorded.Kept));
+                log.Trim(log.Positions.SlotOf(recorded.Kept));
             }
             else
                 await ClaimAgainAsync().ConfigureAwait(false);

@@ -110,8 +110,9 @@ public sealed class LostEventTests
         var failure = Assert.Single(await factory.Failures.ListAsync(default));
         await factory.Failures.SendAgainAsync(failure);
         await factory.Failures.SendAgainAsync(failure);
-        var (slots, _) = await (await factory.FindLogAsync(A)).ReadAsync(0, default);
-        Assert.Single(HistoryReader.EventsIn(slots, QueueAgent.Serializer));
+        var log = await factory.FindLogAsync(A);
+        var (slots, _) = await log.ReadAsync(0, default);
+        Assert.Single(log.EventsIn(slots, QueueAgent.Serializer));
     }
 
     [Fact]

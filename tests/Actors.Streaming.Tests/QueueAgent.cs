@@ -14,11 +14,13 @@ internal sealed class QueueAgent : IAsyncDisposable
         .BuildServiceProvider()
         .GetRequiredService<Serializer>();
 
+    private const string Name = "streams/queue";
+
     private readonly CancellationTokenSource _timer = new();
 
     public QueueAgent(IRegisters registers, WriteOnceStreamOptions options)
     {
-        Log = new QueueLog(registers, "queue", TimeSpan.FromSeconds(10), TimeProvider.System);
+        Log = new QueueLog(registers, Name, TimeSpan.FromSeconds(10), TimeProvider.System);
         Queue = new StreamQueue(
             Log,
             ProgressOf(registers),
@@ -41,7 +43,7 @@ internal sealed class QueueAgent : IAsyncDisposable
 
     public EventCache Cache => Queue.Cache;
 
-    public static ProgressLog ProgressOf(IRegisters registers) => new(new LogSlots(registers, "queue/progress"));
+    public static ProgressLog ProgressOf(IRegisters registers) => new(new LogSlots(registers, $"{Name}/progress"));
 
     /// <summary>Each event gets a slot of its own.</summary>
     public static async Task SendAsync(QueueAgent agent, StreamId stream, int from, int to)
