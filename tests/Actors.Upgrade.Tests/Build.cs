@@ -4,19 +4,22 @@ namespace Actors.Upgrade.Tests;
 
 /// <summary>What a node runs: the program of these tests, with our own assemblies of one version.</summary>
 /// <param name="Directory">Where it is.</param>
+/// <param name="Release">The last release of which it has everything.</param>
 /// <param name="Format">The latest format that it reads; 0 for what its version reads.</param>
-internal sealed record Build(string Directory, int Format = 0)
+internal sealed record Build(string Directory, Release Release, int Format = 0)
 {
     private static readonly string Program = typeof(Build).Assembly.GetName().Name!;
 
     /// <summary>The present version.</summary>
-    public static Build Present { get; } = new(AppContext.BaseDirectory);
+    public static Build Present { get; } = new(AppContext.BaseDirectory, Release.Last);
 
-    /// <summary>The last release.</summary>
-    /// <param name="directory">An empty directory for it.</param>
-    public static Build Unpack(string directory)
+    /// <summary>The program.</summary>
+    public string Path => System.IO.Path.Combine(Directory, $"{Program}.dll");
+
+    /// <summary>Puts the assemblies of a release into an empty directory, and all other files of the present build beside them.</summary>
+    public static Build Unpack(Release release, string directory)
     {
-        ZipFile.ExtractToDirectory(System.IO.Path.Combine(AppContext.BaseDirectory, "Release", "actors.zip"), directory);
+        ZipFile.ExtractToDirectory(release.Assemblies, directory);
         foreach (var entry in new DirectoryInfo(AppContext.BaseDirectory).EnumerateFileSystemInfos())
         {
             var path = System.IO.Path.Combine(directory, entry.Name);
@@ -26,9 +29,6 @@ internal sealed record Build(string Directory, int Format = 0)
             else if (!File.Exists(path))
                 File.CreateSymbolicLink(path, entry.FullName);
         }
-        return new Build(directory);
+        return new Build(directory, release);
     }
-
-    /// <summary>The program.</summary>
-    public string Path => System.IO.Path.Combine(Directory, $"{Program}.dll");
 }

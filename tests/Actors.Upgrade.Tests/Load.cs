@@ -1,69 +1,112 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Text.Json;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>Callers that race for registers and count, each through whatever node serves. They notice nothing of an upgrade: any call that
-/// fails at a node that is not about to stop ends them.</summary>
+/// <summary>Callers that race for registers, count, send events and set items that expire, each through whatever node serves. They notice
+/// nothing of an upgrade: any call that fails at a node that is not about to stop ends them.</summary>
 internal sealed class Load : IAsyncDisposable
 {
-    private const int Callers = 4;
+    private static readonly string[] Callers = ["ada", "bob", "cy", "dee"];
 
     /// <summary>Of a caller between its calls. Without it, the processes that start would wait for those that answer.</summary>
-    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(200);
 
     private readonly UpgradeCluster _nodes;
     private readonly CancellationTokenSource _enough = new();
     private readonly ConcurrentDictionary<string, string> _decided = new();
     private readonly ConcurrentDictionary<long, Guid> _counts = new();
-    private readonly Task _calls;
+    private readonly Task<int[]> _rounds;
 
-    public Load(UpgradeCluster nodes)
+    private Load(UpgradeCluster nodes)
     {
         _nodes = nodes;
-        _calls = Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => CallAsync($"caller{caller}")));
+        _rounds = Task.WhenAll(Callers.Select(CallAsync));
+    }
+
+    /// <summary>How many counts were confirmed so far.</summary>
+    public long Counted => _counts.Count;
+
+    public static async Task<Load> StartAsync(UpgradeCluster nodes)
+    {
+        if (HasOngoing(nodes))
+            await Task.WhenAll(Callers.Select(caller => nodes.AskAsync("n1", HttpMethod.Put, $"/streams/{caller}")));
+        return new Load(nodes);
     }
 
     /// <summary>Ends the calls, and demands that all went well.</summary>
     public async Task EndAsync()
     {
         await _enough.CancelAsync();
-        await _calls;
+        var rounds = await _rounds;
         Assert.NotEmpty(_counts);
-        var total = long.Parse(await AskAsync(client => client.GetAsync("/counter")), CultureInfo.InvariantCulture);
-        Assert.Equal(_counts.Count, total);
+        Assert.Equal(Counted, Number(await AskAsync(HttpMethod.Get, "/counter")));
+        if (HasOngoing(_nodes))
+            await Task.WhenAll([.. Callers.Zip(rounds, AllEventsArriveAsync), AllOccurrencesRunAsync(), AllItemsExpireAsync()]);
     }
 
     public async ValueTask DisposeAsync()
     {
         await _enough.CancelAsync();
-        await _calls.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)_rounds).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _enough.Dispose();
     }
 
-    private async Task CallAsync(string caller)
+    private static bool HasOngoing(UpgradeCluster nodes) => nodes.Application.Has("0.4");
+
+    private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
+
+    /// <returns>The number of its rounds.</returns>
+    private async Task<int> CallAsync(string caller)
     {
-        for (var i = 0; !_enough.IsCancellationRequested; i++)
+        var round = 0;
+        for (; !_enough.IsCancellationRequested; round++)
         {
-            var key = $"race-{i}";
-            var winner = await AskAsync(client => client.PutAsync($"/registers/{key}/{caller}", null));
+            var key = $"race-{round}";
+            var winner = await AskAsync(HttpMethod.Put, $"/registers/{key}/{caller}");
             Assert.Equal(winner, _decided.GetOrAdd(key, winner));
             var id = Guid.NewGuid();
-            var count = long.Parse(await AskAsync(client => client.PostAsync($"/counter/{id}", null)), CultureInfo.InvariantCulture);
-            Assert.Equal(id, _counts.GetOrAdd(count, id));
+            Assert.Equal(id, _counts.GetOrAdd(Number(await AskAsync(HttpMethod.Post, $"/counter/{id}")), id));
+            if (HasOngoing(_nodes))
+            {
+                await AskAsync(HttpMethod.Post, $"/streams/{caller}/{round}");
+                await AskAsync(HttpMethod.Put, $"/sessions/{caller}-{round}");
+            }
             await Task.Delay(Rest);
         }
+        return round;
     }
 
-    private async Task<string> AskAsync(Func<HttpClient, Task<HttpResponseMessage>> call)
+    /// <summary>An event whose node stopped before its answer was sent again, and may be there twice.</summary>
+    private async Task AllEventsArriveAsync(string caller, int rounds)
+    {
+        var path = $"/streams/{caller}";
+        await Eventually.IsAsync($"the last event of {caller} arrives", async () => (await ListAsync(path)).Contains($"{rounds - 1}"));
+        Assert.Equal(Enumerable.Range(0, rounds).Select(round => $"{round}"), (await ListAsync(path)).Distinct());
+    }
+
+    private async Task AllOccurrencesRunAsync()
+    {
+        var (path, now) = ($"/keys?prefix={Ongoing.Ticks}", $"{DateTimeOffset.UtcNow.ToUnixTimeSeconds()}");
+        await Eventually.IsAsync("the schedule is up to date", async () => (await ListAsync(path)).Contains(now));
+        var seconds = (await ListAsync(path)).Select(Number).ToList();
+        Assert.Equal(seconds.Count, seconds[^1] - seconds[0] + 1);
+    }
+
+    private Task AllItemsExpireAsync() =>
+        Eventually.IsAsync("all sessions have expired", async () => await ListAsync($"/keys?prefix={Ongoing.Sessions}") is []);
+
+    private async Task<string[]> ListAsync(string path) => JsonSerializer.Deserialize<string[]>(await AskAsync(HttpMethod.Get, path))!;
+
+    private async Task<string> AskAsync(HttpMethod method, string path)
     {
         while (true)
         {
             var node = Random.Shared.GetItems([.. _nodes.Serving.Keys], 1)[0];
             try
             {
-                using var answer = await call(_nodes.Clients[node]);
-                return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
+                return await _nodes.AskAsync(node, method, path);
             }
             catch (HttpRequestException) when (!_nodes.Serving.ContainsKey(node))
             {

@@ -4,15 +4,15 @@ using Xunit.Runner.InProc.SystemConsole;
 
 switch (args)
 {
-    // The tests start this program as a node, with the assemblies of the present build or of the last release.
+    // The tests start this program as a node, with the assemblies of the present build or of a release.
     case ["node", .. var node]:
         await UpgradeNode.RunAsync(node);
         return 0;
-    case ["keep", var api, var stores, var references, .. var packages]:
-        await Keeper.KeepAsync(api, stores, references, packages);
+    case ["keep", var release, var source, var kept]:
+        await Keeper.KeepAsync(new Release(release), source, kept);
         return 0;
-    case ["write", var api, var stores, var references, .. var packages]:
-        await Keeper.WriteAsync(api, stores, references, packages);
+    case ["write", var release, var kept]:
+        await Keeper.WriteAsync(new Release(release), kept);
         return 0;
     default:
         return await ConsoleRunner.Run(args);

@@ -6,18 +6,32 @@ namespace Actors.Upgrade.Tests;
 /// <summary>What a release has stored opens whole in every later build.</summary>
 public sealed class StoresTests
 {
-    private static readonly string s_stores = Path.Combine(AppContext.BaseDirectory, "Stores");
-
-    /// <summary>All releases since the first one whose stores are kept.</summary>
-    public static TheoryData<string> Releases => [.. Directory.EnumerateFiles(s_stores).Select(file => Path.GetFileName(file))];
+    public static TheoryData<string> Releases => [.. Release.All.Select(release => release.Name)];
 
     [Theory(Timeout = 300_000)]
     [MemberData(nameof(Releases))]
-    public async Task All_that_a_release_has_stored_is_found(string release)
+    public async Task All_that_a_release_has_stored_is_found(string name)
     {
+        var release = new Release(name);
         using var data = new TempDirectory();
-        await ZipFile.ExtractToDirectoryAsync(Path.Combine(s_stores, release), data.Path);
-        await using var application = await StoredApplication.StartAsync(data.Path);
+        await ZipFile.ExtractToDirectoryAsync(release.Stores, data.Path);
+        await using var application = await StoredApplication.StartAsync(release, data.Path);
+        await application.FindAsync();
+    }
+}
+
+/// <summary>The backup of a release is restored whole by every later build.</summary>
+public sealed class BackupsTests
+{
+    public static TheoryData<string> Releases => [.. Release.All.Where(release => release.Has("0.4")).Select(release => release.Name)];
+
+    [Theory(Timeout = 300_000)]
+    [MemberData(nameof(Releases))]
+    public async Task All_that_a_release_has_backed_up_is_found(string name)
+    {
+        var release = new Release(name);
+        using var data = new TempDirectory();
+        await using var application = await StoredApplication.RestoreAsync(release, data.Path, release.Backup);
         await application.FindAsync();
     }
 }

@@ -12,6 +12,11 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     private readonly TempDirectory _data = new();
     private readonly ConcurrentDictionary<string, (Process Process, Task<string[]> Output)> _running = new();
 
+    private UpgradeCluster(Release application) => Application = application;
+
+    /// <summary>The release against which the application of all nodes is written: that of their first build.</summary>
+    public Release Application { get; }
+
     public static IReadOnlyList<string> Names { get; } = ["n1", "n2", "n3"];
 
     /// <summary>All nodes, each as NAME=HOST:PORT.</summary>
@@ -26,7 +31,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
 
     public static async Task<UpgradeCluster> StartAsync(Build build)
     {
-        var nodes = new UpgradeCluster();
+        var nodes = new UpgradeCluster(build.Release);
         try
         {
             await Task.WhenAll(Names.Select(name => nodes.StartAsync(name, build)));
@@ -37,6 +42,16 @@ internal sealed class UpgradeCluster : IAsyncDisposable
             await nodes.DisposeAsync();
             throw;
         }
+    }
+
+    /// <summary>Calls a node, and returns its answer.</summary>
+    /// <exception cref="HttpRequestException">The call has failed, with what the node said.</exception>
+    public async Task<string> AskAsync(string name, HttpMethod method, string path)
+    {
+        using var request = new HttpRequestMessage(method, path);
+        using var answer = await Clients[name].SendAsync(request);
+        var text = await answer.Content.ReadAsStringAsync();
+        return answer.IsSuccessStatusCode ? text : throw new HttpRequestException($"{method} {path} at {name}: {text}");
     }
 
     /// <summary>Stops one node after the other, and starts it with another version.</summary>
@@ -62,6 +77,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
             Path.Combine(_data.Path, name),
             Clients[name].BaseAddress!.ToString(),
             build.Format.ToString(CultureInfo.InvariantCulture),
+            Application.Name,
         ];
         var process = Process.Start(
             new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true }

@@ -5,11 +5,11 @@ using Actors.Log.Machines;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
+using Actors.Upgrade.Tests.Stored;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Upgrade.Tests;
@@ -17,38 +17,37 @@ namespace Actors.Upgrade.Tests;
 /// <summary>An application with a node of the cluster. It serves HTTP as soon as its silo runs.</summary>
 internal static class UpgradeNode
 {
-    /// <param name="args">Its name, all nodes, its directory, its URL, and the latest format that it reads; 0 for that of its
-    /// build.</param>
+    /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build), and the
+    /// release against which the application is written.</param>
     public static async Task RunAsync(string[] args)
     {
         var (name, nodes, data, url, format) = (args[0], args[1], args[2], args[3], int.Parse(args[4], CultureInfo.InvariantCulture));
+        var release = new Release(args[5]);
         var builder = WebApplication.CreateBuilder();
         builder.Logging.SetMinimumLevel(LogLevel.Warning);
         builder.WebHost.UseUrls(url);
-        builder.UseOrleans(silo =>
-            silo.UseWriteOnce(options =>
-            {
-                (options.Node, options.DataDirectory) = (name, data);
-                foreach (var node in nodes.Split(','))
-                    options.Nodes[node.Split('=')[0]] = node.Split('=')[1];
-            })
-        );
-        builder.Services.AddSingleton(services => new ReplicatedStateMachine<long, long, long>(
-            services.GetRequiredService<IRegisters>(),
-            "counter",
-            0,
-            (sum, add) => (sum + add, sum + add),
-            new StateMachineOptions { SnapshotDistance = 64 }
-        ));
+        StoredApplication.Configure(builder, release, name, nodes, data);
+        if (release.Has("0.4"))
+            Ongoing.Add(builder.Services);
+        builder.Services.AddSingleton(Counter);
         await using var app = builder.Build();
+        app.UseDeveloperExceptionPage();
         app.MapPut("/registers/{key}/{value}", ProposeAsync);
         app.MapPost("/counter/{id:guid}", CountAsync);
         app.MapGet("/counter", async (ReplicatedStateMachine<long, long, long> counter) => (await counter.QueryAsync()).State);
         app.MapGet("/format", (HttpContext context) => FormatOf(context.RequestServices));
+        app.MapPut("/stored", (HttpContext context) => StoredThing.WriteAllAsync(release, context.RequestServices));
+        app.MapGet("/stored", (HttpContext context) => StoredThing.FindAllAsync(release, context.RequestServices));
+        if (release.Has("0.4"))
+            Ongoing.Map(app);
         if (format > 0)
             ReadUpTo(app.Services, format);
         await app.RunAsync();
     }
+
+    /// <summary>The machine that callers count with.</summary>
+    public static ReplicatedStateMachine<long, long, long> Counter(IServiceProvider services) =>
+        new(services.GetRequiredService<IRegisters>(), "calls", 0, (sum, add) => (sum + add, sum + add), new() { SnapshotDistance = 64 });
 
     private static async Task<string> ProposeAsync(string key, string value, IRegisters registers)
     {

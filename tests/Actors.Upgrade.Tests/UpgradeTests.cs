@@ -1,3 +1,6 @@
+using Actors.Operations;
+using Actors.Protocol.Node.Identity;
+using Actors.Upgrade.Tests.Stored;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -8,20 +11,57 @@ namespace Actors.Upgrade.Tests;
 public sealed class UpgradeTests
 {
     /// <summary>The format of a version that does not exist yet.</summary>
-    private const int Later = 4;
+    private static readonly int Later = FormatRange.Present.Max + 1;
 
+    /// <summary>The way back is open until the last node is upgraded: then a new format may begin.</summary>
     [Fact(Explicit = true)]
     public async Task Nodes_of_the_last_release_are_upgraded_one_by_one_and_back_and_callers_notice_nothing()
     {
-        using var directory = new TempDirectory();
-        var release = Build.Unpack(directory.Path);
+        using TempDirectory program = new(),
+            backups = new();
+        var (release, backup) = (Build.Unpack(Release.Last, program.Path), Path.Combine(backups.Path, "mixed"));
+        long counted;
+        await using (var nodes = await UpgradeCluster.StartAsync(release))
+        {
+            using var client = await ConnectAsync(nodes);
+            await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
+            await using var load = await Load.StartAsync(nodes);
+
+            await nodes.ChangeAsync(Build.Present, "n1", "n2");
+            await WorksAsync(nodes, client, "n1");
+            counted = load.Counted;
+            await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
+            await nodes.AskAsync("n3", HttpMethod.Post, $"/backup?file={backup}-by-release");
+
+            await nodes.ChangeAsync(release, "n1", "n2");
+            await WorksAsync(nodes, client, "n1");
+
+            await nodes.ChangeAsync(Build.Present, UpgradeCluster.Names);
+            await WorksAsync(nodes, client, "n3");
+            await load.EndAsync();
+        }
+
+        await using (var file = File.OpenRead($"{backup}-by-release"))
+            await BackupFiles.VerifyAsync(file);
+        await using var restored = await StoredApplication.RestoreAsync(Release.Last, backups.Path, backup);
+        await restored.FindAsync();
+        await using var counter = UpgradeNode.Counter(restored.Services);
+        Assert.InRange((await counter.QueryAsync()).State, counted, long.MaxValue);
+    }
+
+    [Fact(Explicit = true)]
+    public async Task A_node_works_beside_those_of_the_first_release_and_goes_back()
+    {
+        using var program = new TempDirectory();
+        var release = Build.Unpack(Release.All[0], program.Path);
         await using var nodes = await UpgradeCluster.StartAsync(release);
         using var client = await ConnectAsync(nodes);
-        await using var load = new Load(nodes);
+        await nodes.AskAsync("n2", HttpMethod.Put, "/stored");
+        await using var load = await Load.StartAsync(nodes);
         foreach (var build in new[] { Build.Present, release })
         {
-            await nodes.ChangeAsync(build, UpgradeCluster.Names);
-            await DecideAsync(client);
+            await nodes.ChangeAsync(build, "n1");
+            await WorksAsync(nodes, client, "n1");
         }
         await load.EndAsync();
     }
@@ -32,10 +72,10 @@ public sealed class UpgradeTests
         var next = Build.Present with { Format = Later };
         await using var nodes = await UpgradeCluster.StartAsync(Build.Present);
         using var client = await ConnectAsync(nodes);
-        await using var load = new Load(nodes);
+        await using var load = await Load.StartAsync(nodes);
         await nodes.ChangeAsync(next, "n1", "n2");
         await nodes.ChangeAsync(Build.Present, "n1");
-        Assert.Equal("3", await FormatOfAsync(nodes, "n2"));
+        Assert.Equal($"{Later - 1}", await FormatOfAsync(nodes, "n2"));
 
         await nodes.ChangeAsync(next, "n1", "n3");
 
@@ -47,6 +87,13 @@ public sealed class UpgradeTests
         refused = await Assert.ThrowsAsync<InvalidOperationException>(() => nodes.ChangeAsync(Build.Present, "n2"));
         Assert.Contains("Install a later version here.", refused.Message, StringComparison.Ordinal);
         await nodes.StartAsync("n2", next);
+    }
+
+    /// <summary>Demands that the client decides, and that a node finds all that was stored.</summary>
+    private static async Task WorksAsync(UpgradeCluster nodes, IHost client, string name)
+    {
+        await DecideAsync(client);
+        await nodes.AskAsync(name, HttpMethod.Get, "/stored");
     }
 
     private static Task<string> FormatOfAsync(UpgradeCluster nodes, string name) => nodes.Clients[name].GetStringAsync("/format");

@@ -5,31 +5,23 @@ using System.Reflection.PortableExecutable;
 
 namespace Actors.Upgrade.Tests.Keeping;
 
-/// <summary>What programs compile against: the public types of some packages, and all other types of ours that these show.</summary>
-internal sealed class PublicApi
+/// <summary>What programs compile against: the types in the API files of a project. Orleans and Razor generate other public types, which
+/// may change.</summary>
+internal static class PublicApi
 {
-    private const BindingFlags Declared =
-        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
+    private const string Lists = "PublicAPI.*.txt";
 
-    private readonly HashSet<Type> _types = [];
+    public static bool IsListedBy(string project) => Directory.EnumerateFiles(project, Lists).Any();
 
-    public PublicApi(IEnumerable<Assembly> packages)
-    {
-        // Orleans generates public types too. They follow from ours.
-        foreach (var type in packages.SelectMany(package => package.GetExportedTypes()))
-            if (!type.FullName!.StartsWith("OrleansCodeGen.", StringComparison.Ordinal))
-                Add(type);
-    }
-
-    /// <summary>Copies the assemblies that have a part of it. All other types are internal in the copies, so that ApiCompat skips
+    /// <summary>Copies the reference assembly of a project that is built. All other types are internal in the copy, so that ApiCompat skips
     /// them.</summary>
-    public void Copy(string references, string copies)
+    public static void Copy(string project, string copies)
     {
-        foreach (var types in _types.GroupBy(type => type.Module.Name))
-            File.WriteAllBytes(
-                Path.Combine(copies, types.Key),
-                Hide(File.ReadAllBytes(Path.Combine(references, types.Key)), types.Select(type => type.FullName!).ToHashSet())
-            );
+        var reference = Directory
+            .GetFiles(Path.Combine(project, "obj", "Release"), $"{Path.GetFileName(project)}.dll", SearchOption.AllDirectories)
+            .Single(file => Path.GetFileName(Path.GetDirectoryName(file)) == "ref");
+        var listed = Directory.EnumerateFiles(project, Lists).SelectMany(File.ReadLines).ToHashSet();
+        File.WriteAllBytes(Path.Combine(copies, Path.GetFileName(reference)), Hide(File.ReadAllBytes(reference), listed));
     }
 
     private static byte[] Hide(byte[] assembly, HashSet<string> except)
@@ -47,40 +39,14 @@ internal sealed class PublicApi
         return assembly;
     }
 
+    /// <summary>The name as C# writes it.</summary>
     private static string NameOf(MetadataReader reader, TypeDefinitionHandle handle)
     {
         var type = reader.GetTypeDefinition(handle);
-        var (space, name) = (reader.GetString(type.Namespace), reader.GetString(type.Name));
-        return type.IsNested ? $"{NameOf(reader, type.GetDeclaringType())}+{name}"
-            : space.Length > 0 ? $"{space}.{name}"
-            : name;
-    }
-
-    private void Add(Type type)
-    {
-        if (type.HasElementType)
-            Add(type.GetElementType()!);
-        else if (type.IsConstructedGenericType)
-            foreach (var part in type.GetGenericArguments().Prepend(type.GetGenericTypeDefinition()))
-                Add(part);
-        else if (!type.IsGenericParameter && type.Module.Name.StartsWith("Actors.", StringComparison.Ordinal) && _types.Add(type))
-            foreach (var shown in ShownBy(type))
-                Add(shown);
-    }
-
-    private static IEnumerable<Type> ShownBy(Type type)
-    {
-        var methods = type.GetMembers(Declared)
-            .OfType<MethodBase>()
-            .Where(method => method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly)
-            .ToList();
-        return
-        [
-            .. new[] { type.BaseType, type.DeclaringType }.OfType<Type>(),
-            .. type.GetInterfaces().Where(each => each.IsVisible),
-            .. methods.SelectMany(method => method.GetParameters()).Select(parameter => parameter.ParameterType),
-            .. methods.OfType<MethodInfo>().Select(method => method.ReturnType),
-            .. type.GetFields(Declared).Where(field => field.IsPublic || field.IsFamily).Select(field => field.FieldType),
-        ];
+        var around = type.IsNested ? NameOf(reader, type.GetDeclaringType()) : reader.GetString(type.Namespace);
+        if (reader.GetString(type.Name).Split('`') is not [var name, var count] || !int.TryParse(count, out var own))
+            return $"{around}.{reader.GetString(type.Name)}";
+        var parameters = type.GetGenericParameters().TakeLast(own).Select(each => reader.GetString(reader.GetGenericParameter(each).Name));
+        return $"{around}.{name}<{string.Join(", ", parameters)}>";
     }
 }

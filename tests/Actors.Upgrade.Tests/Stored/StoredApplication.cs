@@ -1,3 +1,4 @@
+using Actors.Server.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -5,53 +6,69 @@ using Orleans.Storage;
 
 namespace Actors.Upgrade.Tests.Stored;
 
-/// <summary>An application of three silos in this process that stores something of each kind.</summary>
+/// <summary>An application of three silos in this process that stores something of each kind that a release has.</summary>
 internal sealed class StoredApplication : IAsyncDisposable
 {
+    private readonly Release _release;
     private readonly IReadOnlyList<IHost> _silos;
+    private readonly bool _restored;
 
-    private StoredApplication(IReadOnlyList<IHost> silos) => _silos = silos;
-
-    /// <param name="data">The directory that has the directory of each node.</param>
-    public static async Task<StoredApplication> StartAsync(string data)
+    private StoredApplication(Release release, string data, bool restored)
     {
-        var nodes = FreePorts.Cluster(3).Split(',').Select(node => node.Split('=')).ToDictionary(node => node[0], node => node[1]);
-        var application = new StoredApplication([.. nodes.Keys.Select(node => Build(node, nodes, Path.Combine(data, node)))]);
-        await Task.WhenAll(application._silos.Select(silo => silo.StartAsync()));
+        var nodes = FreePorts.Cluster(3);
+        (_release, _restored) = (release, restored);
+        _silos = [.. UpgradeCluster.Names.Select(Build)];
+
+        IHost Build(string node)
+        {
+            var builder = Host.CreateApplicationBuilder();
+            builder.Logging.ClearProviders();
+            Configure(builder, release, node, nodes, Path.Combine(data, node));
+            if (restored)
+                builder.Services.Configure<Server.Hosting.WriteOnceNodeOptions>(options => options.Restore = true);
+            return builder.Build();
+        }
+    }
+
+    /// <summary>Those of a silo.</summary>
+    public IServiceProvider Services => _silos[1].Services;
+
+    /// <param name="release">The one against which the application is written.</param>
+    /// <param name="data">The directory that has the directory of each node.</param>
+    public static async Task<StoredApplication> StartAsync(Release release, string data)
+    {
+        var application = new StoredApplication(release, data, restored: false);
+        await application.StartAsync();
         return application;
     }
 
-    public async Task WriteAsync()
+    /// <summary>Starts a new cluster with what a backup has.</summary>
+    public static async Task<StoredApplication> RestoreAsync(Release release, string data, string backup)
     {
-        foreach (var thing in StoredThing.All)
-            await thing.WriteAsync(_silos[0].Services);
+        var application = new StoredApplication(release, data, restored: true);
+        var started = application.StartAsync();
+        await Eventually.IsAsync("all nodes wait for a backup", application.AllWaitAsync);
+        await using (var file = File.OpenRead(backup))
+            await application.Operator.RestoreAsync(file);
+        await started;
+        return application;
     }
 
-    /// <summary>Demands that all is there.</summary>
-    public async Task FindAsync()
+    /// <summary>Makes a host a silo of this application.</summary>
+    /// <param name="builder">That of the host.</param>
+    /// <param name="release">The one against which the application is written.</param>
+    /// <param name="node">The name of this node.</param>
+    /// <param name="nodes">All nodes, each as NAME=HOST:PORT.</param>
+    /// <param name="data">The directory of this node.</param>
+    public static void Configure(IHostApplicationBuilder builder, Release release, string node, string nodes, string data)
     {
-        foreach (var thing in StoredThing.All)
-            Assert.Equal((thing.Kind, thing.Text), (thing.Kind, await thing.FindAsync(_silos[1].Services)));
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await Task.WhenAll(_silos.Select(silo => silo.StopAsync()));
-        foreach (var silo in _silos)
-            await ((IAsyncDisposable)silo).DisposeAsync();
-    }
-
-    private static IHost Build(string node, IReadOnlyDictionary<string, string> nodes, string data)
-    {
-        var builder = Host.CreateApplicationBuilder();
-        builder.Logging.ClearProviders();
         builder.UseOrleans(silo =>
         {
             silo.UseWriteOnce(options =>
                 {
                     (options.Node, options.DataDirectory) = (node, data);
-                    foreach (var (name, address) in nodes)
-                        options.Nodes[name] = address;
+                    foreach (var each in nodes.Split(','))
+                        options.Nodes[each.Split('=')[0]] = each.Split('=')[1];
                 })
                 .UseWriteOnceReminders()
                 .AddWriteOnceGrainDirectory(StoredThing.Directory)
@@ -61,7 +78,44 @@ internal sealed class StoredApplication : IAsyncDisposable
                 .Configure<Orleans.Serialization.Serializer>(
                     (options, serializer) => options.GrainStorageSerializer = new OrleansGrainStorageSerializer(serializer)
                 );
+            if (release.Has("0.4"))
+            {
+                StoredStreams.Configure(silo);
+                StoredSchedule.Configure(silo);
+            }
         });
-        return builder.Build();
+    }
+
+    public Task WriteAsync() => StoredThing.WriteAllAsync(_release, _silos[0].Services);
+
+    /// <summary>Demands that all is there.</summary>
+    public Task FindAsync() => StoredThing.FindAllAsync(_release, Services, _restored);
+
+    public Task BackUpAsync(string file) => Operator.BackUpToFileAsync(file);
+
+    public async ValueTask DisposeAsync()
+    {
+        await Task.WhenAll(_silos.Select(silo => silo.StopAsync()));
+        foreach (var silo in _silos)
+            await ((IAsyncDisposable)silo).DisposeAsync();
+    }
+
+    private IClusterOperator Operator => Services.GetRequiredService<IClusterOperator>();
+
+    private Task StartAsync() => Task.WhenAll(_silos.Select(silo => silo.StartAsync()));
+
+    private async Task<bool> AllWaitAsync()
+    {
+        try
+        {
+            return (await Operator.GetStatusAsync()).Nodes.All(node =>
+                node.Problem?.Contains("actors restore", StringComparison.Ordinal) == true
+            );
+        }
+        catch (InvalidOperationException)
+        {
+            // The node that is asked does not run yet.
+            return false;
+        }
     }
 }

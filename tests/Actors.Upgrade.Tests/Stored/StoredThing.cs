@@ -37,8 +37,7 @@ internal sealed record StoredThing(
         SiloAddress = SiloAddress.FromParsableString("127.0.0.1:1@1"),
     };
 
-    /// <summary>All kinds.</summary>
-    public static IReadOnlyList<StoredThing> All { get; } =
+    private static readonly IReadOnlyList<StoredThing> s_all =
     [
         new(
             "register",
@@ -81,9 +80,12 @@ internal sealed record StoredThing(
             {
                 await using var locks = new LockService(Registers(services));
                 var grant = await locks.Leases.FindAsync("nightly");
-                return $"{grant?.Owner} {grant?.Token}";
+                return grant is null ? "free" : $"{grant.Owner} {grant.Token}";
             }
-        ),
+        )
+        {
+            Restored = "free",
+        },
         State(
             "grain state",
             "Default",
@@ -122,8 +124,11 @@ internal sealed record StoredThing(
             "grain directory",
             $"{s_address.ActivationId}",
             services => Places(services).Register(s_address),
-            async services => $"{(await Places(services).Lookup(s_grain))?.ActivationId}"
-        ),
+            async services => (await Places(services).Lookup(s_grain))?.ActivationId.ToString() ?? "none"
+        )
+        {
+            Restored = "none",
+        },
         new(
             "reminder",
             "1.00:00:00",
@@ -142,7 +147,33 @@ internal sealed record StoredThing(
             async services => $"{(await services.GetRequiredService<IReminderTable>().ReadRow(s_grain, "alarm"))?.Period}"
         ),
         new("journal", "ab", StoredJournal.WriteAsync, StoredJournal.ReadAsync),
+        .. StoredStreams.Things,
+        StoredSchedule.Thing,
+        StoredItems.Thing,
     ];
+
+    /// <summary>The first release that can store it.</summary>
+    public string Since { get; init; } = "0.3";
+
+    /// <summary>What is found after a restore.</summary>
+    public string Restored { get; init; } = Text;
+
+    /// <summary>Stores all kinds that a release has.</summary>
+    public static async Task WriteAllAsync(Release release, IServiceProvider services)
+    {
+        foreach (var thing in s_all.Where(thing => release.Has(thing.Since)))
+            await thing.WriteAsync(services);
+    }
+
+    /// <summary>Demands that all of them are there.</summary>
+    public static Task FindAllAsync(Release release, IServiceProvider services, bool restored = false) =>
+        Task.WhenAll(
+            s_all
+                .Where(thing => release.Has(thing.Since))
+                .Select(async thing =>
+                    Assert.Equal((thing.Kind, restored ? thing.Restored : thing.Text), (thing.Kind, await thing.FindAsync(services)))
+                )
+        );
 
     private static StoredThing State(string kind, string storage, string name, Cart cart) =>
         new(

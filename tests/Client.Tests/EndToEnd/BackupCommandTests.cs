@@ -66,7 +66,7 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
         var later = "";
         await using (var old = await SiloProcess.StartAsync(data.Path))
         {
-            await DoneAsync("cluster", "restore", Path.Combine(AppContext.BaseDirectory, "Golden", "backup-905c4d1f"), "--http", old.Url);
+            await DoneAsync("cluster", "restore", Path.Combine(AppContext.BaseDirectory, "Golden", "backup-0.3"), "--http", old.Url);
             await Eventually.IsAsync("it serves", async () => (await old.Client.GetAsync("/health/ready")).IsSuccessStatusCode);
             Assert.Equal("blue", await old.Client.GetStringAsync("/registers/colour"));
             Assert.Equal("v2", await old.Client.GetStringAsync("/kv/config"));

@@ -155,7 +155,7 @@ public sealed class CommandLineTests(SharedSilo silo)
     public async Task Data_of_another_cluster_is_refused_and_it_says_what_to_do()
     {
         using var data = new TempDirectory();
-        await ZipFile.ExtractToDirectoryAsync(Path.Combine(AppContext.BaseDirectory, "Golden", "stores-905c4d1f.zip"), data.Path);
+        await ZipFile.ExtractToDirectoryAsync(Path.Combine(AppContext.BaseDirectory, "Golden", "stores-0.3.zip"), data.Path);
         var errors = await RequireRefusalAsync(
             "only here: n4",
             "--data",

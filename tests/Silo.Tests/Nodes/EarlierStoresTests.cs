@@ -8,10 +8,10 @@ namespace Actors.Silo.Tests;
 public sealed class EarlierStoresTests
 {
     /// <param name="stores">Those of the build of 18 December 2026 before there were epochs, formats and replaced disks (commit
-    /// 941e8c7), or those of the first build that counts as released.</param>
+    /// 941e8c7), or those of 0.3.</param>
     [Theory]
     [InlineData("stores-format-3.zip")]
-    [InlineData("stores-905c4d1f.zip")]
+    [InlineData("stores-0.3.zip")]
     public async Task A_cluster_goes_on_with_the_stores_of_an_earlier_version(string stores)
     {
         using var data = new TempDirectory();
