@@ -43,9 +43,13 @@ internal sealed class StoreDirectory : IDisposable
         try
         {
             PrivateDirectory.Create(full);
-            var names = Directory.EnumerateFileSystemEntries(full).Select(entry => System.IO.Path.GetFileName(entry));
-            if (names.FirstOrDefault(name => !Owns(name) && !FreshVolume.Owns(name)) is { } foreign)
-                throw new StoreException($"'{full}' is not a register store: it holds '{foreign}'. {StoreAdvice.Own}");
+            if (Leftovers.AllBut(full, DatabaseName).FirstOrDefault(entry => !Owns(entry.Name))?.Name is { } foreign)
+                throw new StoreException(
+                    HasDatabase(full)
+                        ? $"'{full}' holds '{foreign}', which is no part of a store. If this node has used the directory, "
+                            + $"move '{foreign}' out of it, and leave the rest as it is."
+                        : $"'{full}' is not a register store: it holds '{foreign}'. {StoreAdvice.Own}"
+                );
             var directory = new StoreDirectory(full, Lock(full));
             if (!Directory.Exists(directory.Database))
                 directory.BeginCreation();
@@ -67,7 +71,7 @@ internal sealed class StoreDirectory : IDisposable
         {
             try
             {
-                return new DirectoryInfo(Database).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
+                return Leftovers.AllBut(Database).OfType<FileInfo>().Sum(file => file.Length);
             }
             catch (IOException)
             {
@@ -84,7 +88,7 @@ internal sealed class StoreDirectory : IDisposable
     private void BeginCreation()
     {
         using var marker = new FileStream(Marker, FileMode.Create, FileAccess.Write);
-        marker.Flush(flushToDisk: true);
+        DiskSync.Content(marker);
     }
 
     private static FileStream Lock(string path)
@@ -106,15 +110,6 @@ internal sealed class StoreDirectory : IDisposable
                 + "Stop that one, or give this node a directory of its own.",
             inner
         );
-}
-
-/// <summary>What a volume contains before a program has written to it.</summary>
-internal static class FreshVolume
-{
-    /// <summary>Whether an entry of a directory belongs to the volume mounted there, not to its user: <c>lost+found</c> of ext,
-    /// <c>.snapshot</c> of network storage, <c>System Volume Information</c> of Windows.</summary>
-    /// <param name="name">The name of the entry, without its path.</param>
-    public static bool Owns(string name) => name is "lost+found" or ".snapshot" or "System Volume Information";
 }
 
 /// <summary>Directories that only their owner opens, so that no other user of the machine reads what is in them.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Actors.Protocol.Node;
 
 namespace Actors.Storage.RocksDb;
@@ -13,7 +14,7 @@ namespace Actors.Storage.RocksDb;
 /// hole, because nothing behind it was synced either. Otherwise a deletion could outlive the floor that was written before it. A hole is
 /// damage if a later batch says that it was synced (<see cref="SyncMark"/>), or if it does not look like pages that were never written.
 /// </remarks>
-internal static class WriteAheadLog
+internal static partial class WriteAheadLog
 {
     /// <summary>Cuts off the logs of a store at the first missing batch.</summary>
     /// <exception cref="StoreException">The logs are missing or damaged. They are unchanged.</exception>
@@ -25,6 +26,7 @@ internal static class WriteAheadLog
             throw new StoreException(
                 $"The store at '{store.Path}' has no write-ahead log: files are missing from '{store.Database}'. {StoreAdvice.Missing}"
             );
+        RequireNoLongerCopy(store, logs);
         if (FindHole(logs) is not { } hole)
             return;
         if (hole.IsDamage)
@@ -39,14 +41,31 @@ internal static class WriteAheadLog
 
     /// <summary>The write-ahead logs of a database in the order in which they were written.</summary>
     internal static string[] Logs(string database) =>
-        Directory.Exists(database)
-            ?
-            [
-                .. Directory
-                    .GetFiles(database, "*.log")
-                    .OrderBy(log => long.Parse(Path.GetFileNameWithoutExtension(log), CultureInfo.InvariantCulture)),
-            ]
-            : [];
+        [.. FilesLikeLogs(database).Where(IsLog).OrderBy(NumberOf).Select(file => file.FullName)];
+
+    /// <summary>RocksDB ignores the copies that file managers and tools that synchronize make, such as <c>000004 (1).log</c>. That is
+    /// right unless the copy has what its log lacks.</summary>
+    private static void RequireNoLongerCopy(StoreDirectory store, string[] logs)
+    {
+        var lengths = logs.Select(log => new FileInfo(log)).ToDictionary(log => NumberOf(log)!.Value, log => log.Length);
+        foreach (var copy in FilesLikeLogs(store.Database).Where(file => !IsLog(file)))
+            if (NumberOf(copy) is { } number && lengths.Keys.Any(log => log <= number) && copy.Length > lengths.GetValueOrDefault(number))
+                throw new StoreException(
+                    $"'{copy.FullName}' looks like a copy of a write-ahead log, and has more than the log: the store may have lost writes. "
+                        + $"If it is no such copy, move it out of the directory. If it is, the store is damaged. {StoreAdvice.Damaged}"
+                );
+    }
+
+    private static IEnumerable<FileInfo> FilesLikeLogs(string database) =>
+        Directory.Exists(database) ? Leftovers.AllBut(database).OfType<FileInfo>().Where(file => file.Extension == ".log") : [];
+
+    private static bool IsLog(FileInfo file) => NumberOf(file) is { } number && file.Name == $"{number:D6}.log";
+
+    private static long? NumberOf(FileInfo file) =>
+        long.TryParse(Number().Match(file.Name).ValueSpan, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    [GeneratedRegex("[0-9]{6,}")]
+    private static partial Regex Number();
 
     private static LogHole? FindHole(string[] logs)
     {
@@ -65,6 +84,6 @@ internal static class WriteAheadLog
         if (file.Length == length)
             return;
         file.SetLength(length);
-        file.Flush(flushToDisk: true);
+        DiskSync.Content(file);
     }
 }

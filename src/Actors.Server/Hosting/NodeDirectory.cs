@@ -6,11 +6,14 @@ namespace Actors.Server.Hosting;
 /// <summary>The directory with the stores of a node. Each store records the node and the cluster that it was made for.</summary>
 internal static class NodeDirectory
 {
+    private const string Registers = "registers",
+        Cluster = "cluster";
+
     /// <summary>The directory of a node's registers.</summary>
-    public static string RegistersOf(string directory) => Path.Combine(directory, "registers");
+    public static string RegistersOf(string directory) => Path.Combine(directory, Registers);
 
     /// <summary>The directory of the registers of its clustering.</summary>
-    public static string ClusterOf(string directory) => Path.Combine(directory, "cluster");
+    public static string ClusterOf(string directory) => Path.Combine(directory, Cluster);
 
     private static string StoreIn(string path) =>
         string.Join(
@@ -46,18 +49,13 @@ internal static class NodeDirectory
                         + "registers is missing. Put it back as it was when the node stopped; the "
                         + "other nodes refuse an empty one."
                 );
-            if (
-                Directory
-                    .EnumerateFileSystemEntries(path)
-                    .Select(entry => Path.GetFileName(entry))
-                    .FirstOrDefault(entry => !FreshVolume.Owns(entry)) is
-                { } foreign
-            )
+            FileSystemInfo[] others = [.. Leftovers.AllBut(path, Registers, Cluster)];
+            if (others.Length > 0)
                 throw new StoreException(
-                    $"'{path}' is no data directory of a node: it holds '{foreign}' but no registers. "
+                    $"'{path}' is no data directory of a node: it holds '{others[0].Name}' but no registers. "
                         + (
-                            Directory.EnumerateDirectories(path).FirstOrDefault(child => Directory.Exists(RegistersOf(child))) is { } node
-                                ? $"'{node}' is one: give that directory if it belongs to this node."
+                            others.FirstOrDefault(child => Directory.Exists(RegistersOf(child.FullName))) is { } node
+                                ? $"'{node.FullName}' is one: give that directory if it belongs to this node."
                                 : "Give the directory that this node has used, or an empty one if the node is new."
                         )
                 );

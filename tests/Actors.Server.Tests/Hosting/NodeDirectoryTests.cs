@@ -12,10 +12,31 @@ public sealed class NodeDirectoryTests : IDisposable
     [Theory]
     [InlineData("lost+found")]
     [InlineData(".snapshot")]
+    [InlineData("$RECYCLE.BIN")]
     public void A_fresh_volume_is_empty(string entry)
     {
         _data.CreateSubdirectory(entry);
         Require();
+    }
+
+    [Fact]
+    public void What_other_programs_leave_behind_is_nothing()
+    {
+        foreach (var name in new[] { ".DS_Store", "._.DS_Store", "Thumbs.db", "desktop.ini", ".gitkeep" })
+            File.WriteAllText(Path.Combine(_data.FullName, name), "");
+        _data.CreateSubdirectory("__MACOSX/registers");
+        Require();
+        File.WriteAllText(Path.Combine(_data.FullName, "photo.jpg"), "");
+        Assert.DoesNotContain("__MACOSX", Assert.Throws<StoreException>(Require).Message);
+    }
+
+    [Theory]
+    [InlineData("._registers")]
+    [InlineData("._cluster")]
+    public void The_trace_of_a_lost_store_is_refused(string name)
+    {
+        File.WriteAllText(Path.Combine(_data.FullName, name), "");
+        Assert.Contains(name, Assert.Throws<StoreException>(Require).Message);
     }
 
     [Fact]
