@@ -19,6 +19,7 @@ internal static class OrderHistoryCommand
         {
             from,
         };
+        command.EndsWithReader = _ => true;
         runner.Handle(command, async (parsed, connect, cancellationToken) =>
         {
             await using var history = new OrderHistory(await connect(), runner.Time);

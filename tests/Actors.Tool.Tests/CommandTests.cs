@@ -26,7 +26,7 @@ public sealed class CommandTests : IAsyncLifetime
         var root = _tool.App.Root(new ToolOptions(_ => null));
         var examples = Below(root).OfType<ToolCommand>().SelectMany(command => command.Examples).ToList();
         Assert.True(examples.Count > 20);
-        Assert.All(examples, example => Assert.Empty(root.Parse(example.Split('>', '<')[0]).Errors));
+        Assert.All(examples, example => Assert.Empty(root.Parse(example.Split('>', '<', '|')[0]).Errors));
 
         static IEnumerable<Command> Below(Command command) => command.Subcommands.SelectMany(Below).Prepend(command);
     }

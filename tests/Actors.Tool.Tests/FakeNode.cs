@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using Actors.Operations;
+using Actors.Protocol.Node;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -46,6 +47,21 @@ internal sealed class FakeNode : IAsyncDisposable
         var node = new FakeNode(app);
         app.Run(node.AnswerAsync);
         await app.StartAsync();
+        return node;
+    }
+
+    /// <summary>A node with a backup, a report, an item and a slot.</summary>
+    public static async Task<FakeNode> StartWithDataAsync()
+    {
+        var node = await StartAsync();
+        var header = new BackupHeader(Guid.NewGuid(), DateTimeOffset.UnixEpoch, ["n1", "n2", "n3"], 3, 0, 1);
+        node.Status = ClusterNodesTests.StatusOf(node);
+        node.Answers["POST cluster/backups"] = context => context.Response.WriteAsJsonAsync(header);
+        node.Answers[$"GET cluster/backups/{header.Id}"] = context =>
+            context.Response.Body.WriteAsync(PageCodec.Encode(new StorePage([], null))).AsTask();
+        node.Answers["GET support"] = context => context.Response.WriteAsync("{}");
+        node.Answers["GET kv"] = context => context.Response.WriteAsync("""{"items":[{"key":"a","value":"Москва 東京"}],"version":1}""");
+        node.Answers["GET logs/orders"] = context => context.Response.WriteAsync("""{"slot":0,"entries":[1]}""" + "\n");
         return node;
     }
 

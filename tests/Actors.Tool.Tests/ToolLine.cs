@@ -10,13 +10,26 @@ internal sealed class ToolLine
 
     public Dictionary<string, string> Environment { get; } = [];
 
+    public byte[] Input { get; set; } = [];
+
+    public MemoryStream RawOutput { get; } = new();
+
+    /// <summary>Whether a person sees what the commands print, and types their input.</summary>
+    public bool IsTerminal { get; set; }
+
+    public bool IsReaderGone { get; set; }
+
     public string Output => _output.ToString();
 
     public string Error => _error.ToString();
 
     public ToolApp App =>
         new(
-            new Terminal(_output, _error, () => Stream.Null, () => Stream.Null, isOutputTerminal: false, isErrorTerminal: false),
+            new Terminal(_output, _error, () => new MemoryStream(Input), () => RawOutput, IsTerminal, IsTerminal)
+            {
+                IsInputTerminal = IsTerminal,
+                IsReaderGone = () => IsReaderGone,
+            },
             TimeProvider.System,
             name => Environment.GetValueOrDefault(name)
         );

@@ -31,7 +31,7 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     /// <param name="cancellationToken">Interrupts it.</param>
     /// <inheritdoc cref="WriteAsync" path="/exception"/>
     public Task<BackupSummary> WriteFileAsync(string path, CancellationToken cancellationToken) =>
-        WholeFile.WriteAsync(path, async file =>
+        new WholeFile(path) { Resumes = true }.WriteAsync(async file =>
             await CopyAsync(await GoOnAsync(file, cancellationToken) ?? await BeginAsync(file, cancellationToken), cancellationToken)
         );
 

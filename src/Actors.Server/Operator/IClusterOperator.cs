@@ -32,8 +32,8 @@ public interface IClusterOperator
         CancellationToken cancellationToken = default
     ) => throw TooOld();
 
-    /// <summary>Writes a backup into a file, which has its name only once the backup is whole and on the disk. Goes on with what an
-    /// interrupted call has left (<c>.part</c>), if that was less than 10 minutes ago.</summary>
+    /// <summary>Writes a backup into a file, which has its name only once the backup is whole and on the disk. On Unix, only its owner can
+    /// read it. Goes on with what an interrupted call has left (<c>.part</c>), if that was less than 10 minutes ago.</summary>
     /// <param name="file">The path of the file, on the machine of this silo. There must be no such file yet, and its directory must
     /// exist.</param>
     /// <param name="progress">Told how far it is; null if that does not matter.</param>

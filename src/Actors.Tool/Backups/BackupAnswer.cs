@@ -25,22 +25,19 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
         return Answer.Line(ExitCode.Done, Of(file, summary!), $"{file}: {summary}.");
     }
 
-    /// <summary>The name of a file that is to be written.</summary>
-    /// <exception cref="UsageException">There is one.</exception>
-    public static string NewFile(string file) =>
-        System.IO.File.Exists(file) ? throw new UsageException($"'{file}' exists. Choose another name, or delete it.") : file;
-
-    /// <summary>Opens a file to read it.</summary>
+    /// <summary>Opens a backup to read it.</summary>
     /// <exception cref="UsageException">That is not possible.</exception>
-    public static FileStream Open(string file)
-    {
-        try
-        {
-            return System.IO.File.OpenRead(file);
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            throw new UsageException($"The backup cannot be read: {exception.Message}");
-        }
-    }
+    public static Stream Open(Terminal terminal, string file) =>
+        file == FileArguments.Standard && terminal.IsInputTerminal
+            ? throw new UsageException("'-' reads the backup from the standard input, which is a terminal. Redirect it, as in < FILE.")
+            : FileArguments.Open(terminal, file);
+
+    /// <summary>Where a backup is to be written.</summary>
+    /// <exception cref="UsageException">It is a terminal.</exception>
+    public static string Target(Terminal terminal, string file) =>
+        file == FileArguments.Standard && terminal.IsOutputTerminal
+            ? throw new UsageException(
+                "'-' writes the backup to the standard output, which is a terminal. Redirect it, as in | gzip > FILE."
+            )
+            : file;
 }

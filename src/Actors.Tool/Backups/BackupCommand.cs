@@ -9,7 +9,7 @@ internal static class BackupCommand
 
     public static Command Create(Runner runner, OperatorProgram program)
     {
-        var file = FileArgument();
+        var file = new Argument<string>("file") { Description = "The new file, which only you can read; '-' is the standard output." };
         var rate = new Option<double>("--rate")
         {
             Description = "Megabytes to read in a second, at most. A larger number slows other callers down.",
@@ -26,6 +26,7 @@ internal static class BackupCommand
             "Write all registers, logs and grain state into a file, while callers go on. Everything that was decided before the command "
                 + "began is in it. If you interrupt the command, run it again within 10 minutes: it goes on.",
             $"{program.Prefix}backup /backups/monday",
+            $"{program.Prefix}backup - | gzip > monday.gz",
             $"{program.Prefix}backup verify /backups/monday"
         )
         {
@@ -38,20 +39,23 @@ internal static class BackupCommand
         command.Advice = "Run the same command again: it goes on, or begins anew.";
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
+            var path = BackupAnswer.Target(runner.Terminal, parsed.GetRequiredValue(file));
+            var output = path == FileArguments.Standard ? runner.Terminal.TakeOutput() : null;
             using var cluster = program.Open(parsed);
-            var path = BackupAnswer.NewFile(parsed.GetRequiredValue(file));
             var bytesPerSecond = (long)(parsed.GetValue(rate) * 1e6);
             return await BackupAnswer.ShowAsync(runner, parsed, path, "The backup begins.", progress =>
-                new BackupJob(new BackupRoute(cluster), progress, runner.Time) { BytesPerSecond = bytesPerSecond }.WriteFileAsync(
-                    path,
-                    cancellationToken
-                )
-            );
+            {
+                var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time) { BytesPerSecond = bytesPerSecond };
+                return output is null
+                    ? job.WriteFileAsync(FileArguments.New(path), cancellationToken)
+                    : job.WriteAsync(output, cancellationToken);
+            });
         });
         return command;
     }
 
-    internal static Argument<string> FileArgument() => new("file") { Description = "The file of the backup." };
+    internal static Argument<string> FileArgument() =>
+        new("file") { Description = "The file of the backup; '-' reads the standard input." };
 
     private static ToolCommand CreateVerify(Runner runner, OperatorProgram program)
     {
@@ -67,7 +71,7 @@ internal static class BackupCommand
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             var path = parsed.GetRequiredValue(file);
-            await using var backup = BackupAnswer.Open(path);
+            await using var backup = BackupAnswer.Open(runner.Terminal, path);
             return await BackupAnswer.ShowAsync(runner, parsed, path, "The file is being checked.", progress =>
                 BackupFiles.VerifyAsync(backup, progress, cancellationToken)
             );

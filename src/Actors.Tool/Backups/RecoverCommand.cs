@@ -7,7 +7,10 @@ internal static class RecoverCommand
 {
     public static Command Create(Runner runner, OperatorProgram program)
     {
-        var file = new Argument<string>("file") { Description = "The file to write: a backup of what is left." };
+        var file = new Argument<string>("file")
+        {
+            Description = "The file to write: a backup of what is left; '-' is the standard output.",
+        };
         var from = new Option<string[]>("--from")
         {
             Description = "The data directory of a node that is left. Once for each of them. The nodes must not run.",
@@ -34,17 +37,15 @@ internal static class RecoverCommand
                     "What only the lost nodes had is lost. If one of their disks can still be found, start its node with it instead. "
                         + "If not, repeat the command with --accept-data-loss."
                 );
-            var path = BackupAnswer.NewFile(parsed.GetRequiredValue(file));
+            var path = BackupAnswer.Target(runner.Terminal, parsed.GetRequiredValue(file));
             Recovery? done = null;
             await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, !runner.AsJson(parsed), "The stores are being read.", async tell =>
-                done = await WholeFile.WriteAsync(path, backup =>
-                {
-                    backup.SetLength(0);
-                    return new RecoverJob(parsed.GetRequiredValue(from), new Told<BackupProgress>(tell), runner.Time).WriteAsync(
+                done = await FileArguments.WriteAsync(runner.Terminal, path, backup =>
+                    new RecoverJob(parsed.GetRequiredValue(from), new Told<BackupProgress>(tell), runner.Time).WriteAsync(
                         backup,
                         cancellationToken
-                    );
-                })
+                    )
+                )
             );
             var (summary, losses) = done!;
             return Answer.Line(

@@ -26,7 +26,7 @@ internal static class RestoreCommand
         {
             using var cluster = program.Open(parsed);
             var path = parsed.GetRequiredValue(file);
-            await using var backup = BackupAnswer.Open(path);
+            await using var backup = BackupAnswer.Open(runner.Terminal, path);
             return await BackupAnswer.ShowAsync(runner, parsed, path, "The file is being checked.", progress =>
                 new BackupJob(new BackupRoute(cluster), progress, runner.Time).RestoreAsync(backup, cancellationToken)
             );

@@ -21,6 +21,7 @@ internal static class Failures
                 exception.Message
             ),
             BackupException => Answer.Failure(ExitCode.Lost, "backup", exception.Message),
+            UnwritableException => Answer.Failure(ExitCode.Lost, "unwritable", exception.Message),
             NoQuorumException no => Answer.Failure(ExitCode.Unknown, Answer.NoQuorum, no.Advising(advice)),
             LogFullException => Answer.Failure(ExitCode.Unknown, "log-full", exception.Message),
             QuotaExceededException => Answer.Failure(ExitCode.Lost, "quota-exceeded", exception.Message),

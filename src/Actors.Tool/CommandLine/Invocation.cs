@@ -2,12 +2,15 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using System.Text.Unicode;
 
 namespace Actors.Tool;
 
 /// <summary>Reads a command line and runs it.</summary>
 internal static class Invocation
 {
+    private const string Typed = "/proc/self/cmdline";
+
     /// <summary>The option with which every command shows its help.</summary>
     public static HelpOption Help()
     {
@@ -32,19 +35,29 @@ internal static class Invocation
     {
         // Numbers and dates look the same on every machine.
         CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+        if (!AreText(arguments))
+            return Refuse("An argument is not UTF-8. Use a locale with UTF-8, such as LC_ALL=C.UTF-8, or convert it with iconv.");
         var parsed = root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Errors.Count > 0 && parsed.Action is not ExampleHelp)
-            return Refuse(parsed, terminal, arguments.Contains(json.Name));
+            return Refuse(ProblemOf(parsed));
         var configuration = new InvocationConfiguration { Output = terminal.Output, Error = terminal.Error };
         return await parsed.InvokeAsync(configuration, cancellationToken);
+
+        int Refuse(string problem)
+        {
+            Answer.Failure(ExitCode.Usage, "usage", problem).Write(terminal, arguments.Contains(json.Name));
+            return ExitCode.Usage;
+        }
     }
 
-    private static int Refuse(ParseResult parsed, Terminal terminal, bool asJson)
+    /// <summary>.NET reads arguments as UTF-8 in every locale, and replaces other bytes. Linux still has them.</summary>
+    private static bool AreText(IReadOnlyList<string> arguments) =>
+        !arguments.Any(argument => argument.Contains('\uFFFD')) || !File.Exists(Typed) || Utf8.IsValid(File.ReadAllBytes(Typed));
+
+    private static string ProblemOf(ParseResult parsed)
     {
         var command = string.Join(' ', CommandsOf(parsed).Reverse());
-        var message = string.Join(' ', parsed.Errors.Select(error => error.Message).Distinct());
-        Answer.Failure(ExitCode.Usage, "usage", $"{message} See '{command} --help'.").Write(terminal, asJson);
-        return ExitCode.Usage;
+        return $"{string.Join(' ', parsed.Errors.Select(error => error.Message).Distinct())} See '{command} --help'.";
     }
 
     private static IEnumerable<string> CommandsOf(ParseResult parsed)

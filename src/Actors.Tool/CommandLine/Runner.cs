@@ -9,7 +9,8 @@ namespace Actors.Tool;
 /// <param name="time">The clock.</param>
 internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvider time)
 {
-    private static readonly TimeSpan ExplainsWithin = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ExplainsWithin = TimeSpan.FromSeconds(5),
+        ReaderCheckInterval = TimeSpan.FromMilliseconds(100);
 
     public Terminal Terminal => terminal;
 
@@ -21,26 +22,26 @@ internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvide
 
     /// <summary>Gives a command a body that asks the registers of the cluster.</summary>
     public void Handle(Command command, Func<ParseResult, Func<Task<IRegisters>>, CancellationToken, Task<Answer>> body) =>
-        command.SetAction((parsed, cancellationToken) => AnswerAsync(parsed, async () =>
-                {
-                    IRegisterConnection? connection = null;
-                    try
-                    {
-                        var answer = await AnswerOf(parsed, () => body(parsed, OpenAsync, cancellationToken));
-                        return await answer.ExplainedAsync(() => AskAsync(connection, cancellationToken));
-                    }
-                    finally
-                    {
-                        if (connection is not null)
-                            await connection.DisposeAsync();
-                    }
+        Handle(command, async (parsed, cancellationToken) =>
+        {
+            IRegisterConnection? connection = null;
+            try
+            {
+                var answer = await AnswerOf(parsed, () => body(parsed, OpenAsync, cancellationToken));
+                return await answer.ExplainedAsync(() => AskAsync(connection, cancellationToken));
+            }
+            finally
+            {
+                if (connection is not null)
+                    await connection.DisposeAsync();
+            }
 
-                    async Task<IRegisters> OpenAsync() => (connection = await ConnectAsync(parsed, cancellationToken)).Registers;
-                }));
+            async Task<IRegisters> OpenAsync() => (connection = await ConnectAsync(parsed, cancellationToken)).Registers;
+        });
 
     /// <summary>Gives a command a body that connects as it likes.</summary>
     public void Handle(Command command, Func<ParseResult, CancellationToken, Task<Answer>> body) =>
-        command.SetAction((parsed, cancellationToken) => AnswerAsync(parsed, () => body(parsed, cancellationToken)));
+        command.SetAction((parsed, cancellationToken) => AnswerAsync(parsed, token => body(parsed, token), cancellationToken));
 
     public bool AsJson(ParseResult parsed) => parsed.GetValue(json);
 
@@ -51,11 +52,67 @@ internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvide
     /// <summary>What to do if a node does not answer; empty if the exception says it.</summary>
     protected virtual string AdviceOn(UnreachableException exception) => "";
 
-    private async Task<int> AnswerAsync(ParseResult parsed, Func<Task<Answer>> body)
+    private static ToolCommand CommandOf(ParseResult parsed) => (ToolCommand)parsed.CommandResult.Command;
+
+    private async Task<int> AnswerAsync(ParseResult parsed, Func<CancellationToken, Task<Answer>> body, CancellationToken cancellationToken)
     {
-        var answer = await AnswerOf(parsed, body);
-        answer.Write(terminal, AsJson(parsed));
+        var command = CommandOf(parsed);
+        var answer = await AnswerOf(parsed, () => command.Output is { } output
+            && parsed.GetValue(output) is { } path and not FileArguments.Standard
+                ? IntoFileAsync(path, AsJson(parsed), () => body(cancellationToken))
+            : command.EndsWithReader(parsed) ? WhileReadAsync(token => AnswerOf(parsed, () => body(token)), cancellationToken)
+            : body(cancellationToken));
+        try
+        {
+            answer.Write(terminal, AsJson(parsed));
+        }
+        catch (UnwritableException exception)
+        {
+            (answer = Failures.Of(exception, advice: "")).Print(terminal);
+        }
         return answer.ExitCode;
+    }
+
+    /// <summary>Prints into a file. If the command fails, there is no file, and the failure is printed as usual.</summary>
+    private async Task<Answer> IntoFileAsync(string path, bool asJson, Func<Task<Answer>> body)
+    {
+        try
+        {
+            return await new WholeFile(FileArguments.New(path)).WriteAsync(
+                file => terminal.RedirectAsync(file, PrintAsync),
+                isWhole: answer => answer.ExitCode == ExitCode.Done
+            );
+        }
+        catch (BackupException exception)
+        {
+            throw new UnwritableException(exception.Message, exception);
+        }
+
+        async Task<Answer> PrintAsync()
+        {
+            var answer = await body();
+            if (answer.ExitCode != ExitCode.Done)
+                return answer;
+            answer.Write(terminal, asJson);
+            return Answer.Printed;
+        }
+    }
+
+    /// <summary>Interrupts a command when its reader goes, also while it has nothing to print. That is no failure: the reader has what it
+    /// wanted.</summary>
+    private async Task<Answer> WhileReadAsync(Func<CancellationToken, Task<Answer>> body, CancellationToken cancellationToken)
+    {
+        using var reading = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var running = Task.Run(() => body(reading.Token), CancellationToken.None);
+        while (await Task.WhenAny(running, Task.Delay(ReaderCheckInterval, CancellationToken.None)) != running)
+        {
+            if (!terminal.IsReaderGone())
+                continue;
+            await reading.CancelAsync();
+            await running;
+            return Answer.Printed;
+        }
+        return await running;
     }
 
     private async Task<Answer> AnswerOf(ParseResult parsed, Func<Task<Answer>> body)
@@ -70,7 +127,7 @@ internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvide
         }
         catch (Exception exception)
         {
-            return Failures.Of(exception, ((ToolCommand)parsed.CommandResult.Command).Advice);
+            return Failures.Of(exception, CommandOf(parsed).Advice);
         }
     }
 

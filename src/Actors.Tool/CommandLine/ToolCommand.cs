@@ -8,8 +8,24 @@ internal sealed class ToolCommand(string name, string description, params string
     /// <summary>What to do after an unknown outcome. The default fits a command that changes nothing.</summary>
     public string Advice { get; set; } = "Ask again: that changes nothing.";
 
+    /// <summary>The option that sends what the command prints to a file instead; null if it has none.</summary>
+    public Option<string>? Output { get; private set; }
+
+    /// <summary>Whether the command changes nothing, and prints so long that it has to end when its reader goes.</summary>
+    public Func<ParseResult, bool> EndsWithReader { get; set; } = _ => false;
+
     /// <summary>What to type after the name of the program.</summary>
     public IReadOnlyList<string> Examples { get; } = examples;
+
+    /// <summary>Gives it <see cref="Output"/>.</summary>
+    public void AddOutput() =>
+        Add(
+            Output = new("--output")
+            {
+                Description = "Write it to this new file, which only you can read. Unlike '>' in PowerShell, this changes no character.",
+                HelpName = "FILE",
+            }
+        );
 
     public void Add(IEnumerable<Command> commands)
     {

@@ -27,7 +27,7 @@ internal static class LogTailCommand
             "tail",
             "Show the latest slots of a log, each as a line of JSON.",
             $"{program.Prefix}log tail orders",
-            $"{program.Prefix}log tail orders --from 0 > orders.jsonl",
+            $"{program.Prefix}log tail orders --from 0 --output orders.jsonl",
             $"{program.Prefix}log tail orders --follow"
         )
         {
@@ -35,6 +35,8 @@ internal static class LogTailCommand
             from,
             follow,
         };
+        tail.AddOutput();
+        tail.EndsWithReader = _ => true;
         runner.Handle(tail, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);

@@ -20,7 +20,7 @@ internal static class SupportCommand
     {
         var file = new Argument<string?>("file")
         {
-            Description = "The file to write. Default: actors-support-DATE.json here.",
+            Description = "The file to write; '-' is the standard output. Default: actors-support-DATE.json here.",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var command = new ToolCommand(
@@ -35,30 +35,32 @@ internal static class SupportCommand
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             var now = runner.Time.GetUtcNow();
-            var path = BackupAnswer.NewFile(parsed.GetValue(file) ?? $"actors-support-{now.UtcDateTime:yyyyMMdd-HHmmss}.json");
-            using var cluster = program.Open(parsed);
-            var status = await cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken);
-            var nodes = await Task.WhenAll(
-                (await cluster.FindAsync(cancellationToken)).Select(node => DescribeAsync(node, cancellationToken))
-            );
-            var all = new JsonObject
+            var path = parsed.GetValue(file) ?? $"actors-support-{now.UtcDateTime:yyyyMMdd-HHmmss}.json";
+            return await FileArguments.WriteAsync(runner.Terminal, path, async to =>
             {
-                ["takenAt"] = now.ToString("O"),
-                ["tool"] =
-                    $"{typeof(SupportCommand).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion} "
-                    + $"on {RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}",
-                ["status"] = JsonSerializer.SerializeToNode(status, Readable),
-                ["nodes"] = new JsonArray(nodes),
-            };
-            await WholeFile.WriteAsync(path, async to =>
-            {
-                to.SetLength(0);
-                await JsonSerializer.SerializeAsync(to, all, Readable, cancellationToken);
-                return true;
+                using var cluster = program.Open(parsed);
+                await JsonSerializer.SerializeAsync(to, await ReportAsync(cluster, now, cancellationToken), Readable, cancellationToken);
+                to.WriteByte((byte)'\n');
+                var name = path == FileArguments.Standard ? "The report" : path;
+                return Answer.Line(ExitCode.Done, new { File = path }, $"{name} is written. Read it before you give it away.");
             });
-            return Answer.Line(ExitCode.Done, new { File = path }, $"{path} is written. Read it before you give it away.");
         });
         return command;
+    }
+
+    private static async Task<JsonObject> ReportAsync(IClusterAccess cluster, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        var status = await cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken);
+        var nodes = await Task.WhenAll((await cluster.FindAsync(cancellationToken)).Select(node => DescribeAsync(node, cancellationToken)));
+        return new JsonObject
+        {
+            ["takenAt"] = now.ToString("O"),
+            ["tool"] =
+                $"{typeof(SupportCommand).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion} "
+                + $"on {RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}",
+            ["status"] = JsonSerializer.SerializeToNode(status, Readable),
+            ["nodes"] = new JsonArray(nodes),
+        };
     }
 
     private static async Task<JsonNode?> DescribeAsync(OperatorClient node, CancellationToken cancellationToken)

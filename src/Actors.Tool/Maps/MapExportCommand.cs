@@ -10,12 +10,14 @@ internal static class MapExportCommand
         var command = new ToolCommand(
             "export",
             "Print all keys and their values, or those that begin with a prefix, as JSON for 'kv import'.",
-            "kv export > map.json",
+            "kv export --output map.json",
             "kv export config/ > config.json"
         )
         {
             prefix,
         };
+        command.AddOutput();
+        command.EndsWithReader = _ => true;
         handle(command, async (parsed, open, cancellationToken) =>
         {
             await using var map = await open();
@@ -37,6 +39,9 @@ internal static class MapExportCommand
                     before = ",\n";
                 }
                 terminal.Output.WriteLine("\n]}");
+                // The name of a file may have been typed in its place.
+                if (!items.Any() && parsed.GetRequiredValue(prefix) is { Length: > 0 } begin)
+                    terminal.Error.WriteLine($"empty: No key begins with '{begin}'. To export to a file, write --output FILE.");
             });
         });
         return command;

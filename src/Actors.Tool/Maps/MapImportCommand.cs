@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text;
 using System.Text.Json;
 using Actors.Log.Machines;
 using Actors.Operations;
@@ -10,8 +9,6 @@ internal static class MapImportCommand
 {
     /// <summary>Changes that are under way together share slots of the log.</summary>
     private const int AtOnce = 64;
-
-    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>People edit the file.</summary>
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -48,18 +45,19 @@ internal static class MapImportCommand
     {
         try
         {
-            // It may have any of the marks with which editors and shells begin a file. In another encoding, values would be damaged.
-            using var text = new StreamReader(path == "-" ? terminal.OpenInput() : File.OpenRead(path), Utf8);
-            var items = JsonSerializer.Deserialize<Exported>(await text.ReadToEndAsync(cancellationToken), Json)?.Items;
+            await using var file = FileArguments.Open(terminal, path);
+            using var bytes = new MemoryStream();
+            await file.CopyToAsync(bytes, cancellationToken);
+            var items = JsonSerializer.Deserialize<Exported>(SavedText.Decode(bytes.GetBuffer().AsSpan(0, (int)bytes.Length)), Json)?.Items;
             return items is null
                 ? throw new UsageException($"'{path}' has no 'items': it must be as 'kv export' prints it.")
                 : Checked(items);
         }
-        catch (DecoderFallbackException)
+        catch (InvalidDataException exception)
         {
-            throw new UsageException($"'{path}' is not UTF-8: save it with that encoding. Nothing was set.");
+            throw new UsageException($"'{path}' {exception.Message} Nothing was set.");
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        catch (IOException exception)
         {
             throw new UsageException($"'{path}' cannot be read: {exception.Message}");
         }

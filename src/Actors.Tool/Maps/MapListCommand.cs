@@ -16,6 +16,7 @@ internal static class MapListCommand
         {
             prefix,
         };
+        command.EndsWithReader = _ => true;
         handle(command, async (parsed, open, cancellationToken) =>
         {
             await using var map = await open();

@@ -24,6 +24,7 @@ internal static class MapWatchCommand
             prefix,
             after,
         };
+        command.EndsWithReader = _ => true;
         handle(command, async (parsed, open, cancellationToken) =>
         {
             var (output, asJson) = (runner.Terminal.Output, runner.AsJson(parsed));

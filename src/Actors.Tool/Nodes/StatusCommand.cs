@@ -27,6 +27,7 @@ internal static class StatusCommand
         };
         foreach (var option in program.Options)
             command.Add(option);
+        command.EndsWithReader = parsed => parsed.GetValue(watch);
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);

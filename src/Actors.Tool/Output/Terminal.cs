@@ -29,27 +29,25 @@ internal sealed class Terminal
         ErrorConsole = Create(error);
     }
 
-    public static Terminal System { get; } =
-        new(
-            global::System.Console.Out,
-            global::System.Console.Error,
-            global::System.Console.OpenStandardInput,
-            global::System.Console.OpenStandardOutput,
-            !global::System.Console.IsOutputRedirected,
-            !global::System.Console.IsErrorRedirected
-        );
+    public static Terminal System { get; } = ProcessStreams.Open();
 
     /// <summary>The standard output. Only a redirected output gets text unchanged; see <see cref="VisibleText"/>.</summary>
-    public TextWriter Output { get; }
+    public TextWriter Output { get; private set; }
 
     /// <summary>Whether a person sees <see cref="Output"/>.</summary>
-    public bool IsOutputTerminal { get; }
+    public bool IsOutputTerminal { get; private set; }
+
+    /// <summary>Whether a person types the standard input.</summary>
+    public bool IsInputTerminal { get; init; }
+
+    /// <summary>Whether the standard output is a pipe whose reader has ended.</summary>
+    public Func<bool> IsReaderGone { get; init; } = () => false;
 
     public TextWriter Error { get; }
 
     public Func<Stream> OpenInput { get; }
 
-    public Func<Stream> OpenRawOutput { get; }
+    public Func<Stream> OpenRawOutput { get; private set; }
 
     /// <summary><see cref="Output"/>, for tables.</summary>
     public IAnsiConsole Console { get; }
@@ -57,10 +55,35 @@ internal sealed class Terminal
     /// <summary><see cref="Error"/>, for progress.</summary>
     public IAnsiConsole ErrorConsole { get; }
 
+    /// <summary>Takes the standard output for a file's content, all of which must arrive. From now on, answers go to the standard
+    /// error.</summary>
+    public Stream TakeOutput()
+    {
+        Output = Error;
+        return new StandardOutput(OpenRawOutput(), IsReaderGone);
+    }
+
+    /// <summary>Runs something whose <see cref="Output"/> and raw output go to a file.</summary>
+    public async Task<T> RedirectAsync<T>(Stream file, Func<Task<T>> run)
+    {
+        var before = (Output, OpenRawOutput, IsOutputTerminal);
+        (Output, OpenRawOutput, IsOutputTerminal) = (ProcessStreams.Utf8(file), () => file, false);
+        try
+        {
+            return await run();
+        }
+        finally
+        {
+            (Output, OpenRawOutput, IsOutputTerminal) = before;
+        }
+    }
+
     private static IAnsiConsole Create(TextWriter writer)
     {
         var output = new AnsiConsoleOutput(writer);
-        var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = output });
+        var console = AnsiConsole.Create(
+            new AnsiConsoleSettings { Out = output, Ansi = output.IsTerminal ? AnsiSupport.Detect : AnsiSupport.No }
+        );
         if (!output.IsTerminal)
             console.Profile.Width = WidthWhenRedirected;
         return console;

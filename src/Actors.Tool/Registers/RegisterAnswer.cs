@@ -55,7 +55,7 @@ internal static class RegisterAnswer
 
     private static void WriteRaw(Terminal terminal, RegisterValue value)
     {
-        using var output = terminal.OpenRawOutput();
+        var output = terminal.OpenRawOutput();
         output.Write(value.Bytes.Span);
         output.Flush();
     }

@@ -22,7 +22,7 @@ internal static class RegisterGetCommand
         var command = new ToolCommand(
             "get",
             "Read a register (linearizable). Exit code 1 if it is undecided.",
-            ["register get leader", "register get leader --wait 30", "register get logo --raw > logo.png", .. examples]
+            ["register get leader", "register get leader --wait 30", "register get logo --raw --output logo.png", .. examples]
         )
         {
             key,
@@ -31,6 +31,7 @@ internal static class RegisterGetCommand
         };
         foreach (var option in runner.RegisterOptions)
             command.Add(option);
+        command.AddOutput();
         runner.Handle(command, async (parsed, connect, cancellationToken) =>
         {
             if (parsed.GetValue(raw) && runner.Terminal.IsOutputTerminal && !runner.AsJson(parsed))

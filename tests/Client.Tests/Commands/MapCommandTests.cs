@@ -26,28 +26,65 @@ public sealed class MapCommandTests
         Assert.Equal(exported, other.Output);
     }
 
+    [Fact]
+    public async Task The_name_of_a_file_in_the_place_of_the_prefix_gets_a_hint()
+    {
+        Assert.Equal(0, await _client.RunAsync("kv", "export", "map.json"));
+        Assert.Contains("--output FILE", _client.Error, StringComparison.Ordinal);
+    }
+
     /// <summary>As editors and shells save it.</summary>
     [Theory]
-    [InlineData("utf-8", "\r\n\r\n")]
-    [InlineData("utf-16", "\n")]
-    public async Task A_file_is_read_as_people_save_it(string encoding, string end)
+    [InlineData("utf-8", "\uFEFF", "\r\n\r\n", "")]
+    [InlineData("utf-8", "\uFEFF\uFEFF", "\r", "\u001A")]
+    [InlineData("utf-16", "\uFEFF", "\r\n", "")]
+    [InlineData("utf-16", "", "\n", "")]
+    [InlineData("utf-16BE", "\uFEFF", "\n", "")]
+    [InlineData("utf-16BE", "", "\n", "")]
+    [InlineData("utf-32", "\uFEFF", "\n", "")]
+    [InlineData("utf-32BE", "\uFEFF", "\n", "")]
+    public async Task A_file_is_read_as_people_save_it(string encoding, string begin, string line, string end)
     {
-        var text = Encoding.GetEncoding(encoding);
-        _client.Input = [.. text.GetPreamble(), .. text.GetBytes($$"""{"items":[{{end}}{ "key": "a", "value": "ä" },{{end}}]}{{end}}""")];
-        Assert.Equal(0, await _client.RunAsync("kv", "import", "-"));
-        Assert.Equal(0, await _client.RunAsync("kv", "get", "a"));
-        Assert.Equal("ä\n", _client.Output);
+        foreach (var value in new[] { "Köln", "Москва", "Москва 東京 😀" })
+        {
+            _client.Input = Encoding
+                .GetEncoding(encoding)
+                .GetBytes($$"""{{begin}}{"items":[{{line}}{ "key": "a", "value": "{{value}}" },{{line}}]}{{line}}{{end}}""");
+            Assert.Equal(0, await _client.RunAsync("kv", "import", "-"));
+            Assert.Equal(0, await _client.RunAsync("kv", "get", "a"));
+            Assert.Equal($"{value}\n", _client.Output);
+        }
     }
 
     /// <summary>Otherwise, each letter that is not ASCII would become another one.</summary>
     [Fact]
     public async Task A_file_in_another_encoding_is_refused()
     {
-        _client.Input = Encoding.Latin1.GetBytes("""{"items":[{ "key": "a", "value": "ä" }]}""");
-        Assert.Equal(2, await _client.RunAsync("kv", "import", "-"));
-        Assert.Contains("is not UTF-8", _client.Error, StringComparison.Ordinal);
+        const string Text = "{\"items\":[\n{ \"key\": \"a\", \"value\": \"Köln\" }]}";
+        var halfOfAPair = Encoding.Unicode.GetBytes($"\uFEFF{Text}");
+        halfOfAPair[(2 * Text.IndexOf('ö')) + 3] = 0xD8;
+        foreach (
+            var (bytes, problem) in new (byte[], string)[]
+            {
+                (Encoding.Latin1.GetBytes(Text), "is not UTF-8 in line 2"),
+                ([.. Encoding.UTF8.Preamble, .. Encoding.Latin1.GetBytes(Text)], "is not UTF-8 in line 2"),
+                (halfOfAPair, "is not UTF-16 in line 2"),
+                (ByPowerShell(437), "PowerShell"),
+                (ByPowerShell(1252), "PowerShell"),
+            }
+        )
+        {
+            _client.Input = bytes;
+            Assert.Equal(2, await _client.RunAsync("kv", "import", "-"));
+            Assert.Contains(problem, _client.Error, StringComparison.Ordinal);
+        }
         Assert.Equal(2, await _client.RunAsync("kv", "import", ""));
         Assert.Equal(1, await _client.RunAsync("kv", "get", "a"));
+
+        static byte[] ByPowerShell(int codePage) =>
+            Encoding.Unicode.GetBytes(
+                $"\uFEFF{CodePagesEncodingProvider.Instance.GetEncoding(codePage)!.GetString(Encoding.UTF8.GetBytes(Text))}"
+            );
     }
 
     [Fact]
