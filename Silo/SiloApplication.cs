@@ -48,6 +48,8 @@ internal static class SiloApplication
         // The settings are beside the program, not in the working directory.
         var builder = ReadFiles(AppContext.BaseDirectory);
         builder.Configuration.AddInMemoryCollection(arguments);
+        foreach (var mistake in SettingMistakes.In(builder.Configuration))
+            Console.Error.WriteLine($"Warning: {mistake}");
         var settings = SiloSettings.From(builder.Configuration);
         OpenAddresses.RefusePorts(settings);
         builder.Services.AddNodes(settings);

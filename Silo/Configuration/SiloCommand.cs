@@ -116,6 +116,9 @@ internal sealed class SiloCommand
         );
     }
 
+    /// <summary>The keys that the options set.</summary>
+    public IEnumerable<string> Keys => _options.Select(option => option.Key);
+
     /// <returns>The exit code: 0 stopped or help shown, 1 could not run, 2 bad arguments.</returns>
     public async Task<int> RunAsync(string[] args, Func<IReadOnlyDictionary<string, string?>, Task<int>> run)
     {

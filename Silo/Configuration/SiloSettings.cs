@@ -65,6 +65,12 @@ internal sealed record SiloSettings(
 
     private static readonly string[] PortKeys = ["HTTP_PORTS", "HTTPS_PORTS"];
 
+    /// <summary>The keys that the command line does not set.</summary>
+    public static IEnumerable<string> KeysWithoutOption =>
+        new[] { MapQuotaKey, LockQuotaKey }
+            .SelectMany(quota => new[] { $"{quota}:{nameof(MachineQuota.Bytes)}", $"{quota}:{nameof(MachineQuota.Keys)}" })
+            .Append(UsersKey);
+
     /// <exception cref="SettingsException">A setting is invalid; the message names it.</exception>
     public static SiloSettings From(IConfiguration configuration)
     {

@@ -1,3 +1,4 @@
+using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Orleans.Providers;
 
@@ -8,6 +9,9 @@ namespace Actors.Journaling;
 /// <summary><c>Orleans:Journaling:{name}:ProviderType=WriteOnce</c>: journals in the registers that this silo keeps.</summary>
 internal sealed class WriteOnceJournalingProvider : IProviderBuilder<ISiloBuilder>
 {
-    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection) =>
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
+    {
+        SettingWarnings.Add(builder.Services, configurationSection);
         builder.AddWriteOnceJournalStorage(name ?? ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME);
+    }
 }

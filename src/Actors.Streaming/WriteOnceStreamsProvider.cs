@@ -1,4 +1,5 @@
 using Actors.Server.Node;
+using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Orleans.Providers;
 
@@ -10,7 +11,11 @@ namespace Actors.Streaming;
 /// <summary><c>Orleans:Streaming:{name}:ProviderType=WriteOnce</c>: streams whose events the silos keep.</summary>
 internal sealed class WriteOnceStreamsProvider : IProviderBuilder<ISiloBuilder>, IProviderBuilder<IClientBuilder>
 {
-    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section) =>
+    private static readonly string[] Keys = [.. typeof(WriteOnceStreamOptions).GetProperties().Select(option => option.Name)];
+
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section)
+    {
+        SettingWarnings.Add(builder.Services, section, Keys);
         builder.AddWriteOnceStreams(name!, options =>
         {
             options.Queues = section.Number(nameof(options.Queues)) ?? options.Queues;
@@ -19,6 +24,11 @@ internal sealed class WriteOnceStreamsProvider : IProviderBuilder<ISiloBuilder>,
             options.FailuresMax = section.Number(nameof(options.FailuresMax)) ?? options.FailuresMax;
             options.CacheBytes = section.Number(nameof(options.CacheBytes)) ?? options.CacheBytes;
         });
+    }
 
-    public void Configure(IClientBuilder builder, string? name, IConfigurationSection section) => builder.AddWriteOnceStreams(name!);
+    public void Configure(IClientBuilder builder, string? name, IConfigurationSection section)
+    {
+        SettingWarnings.Add(builder.Services, section, Keys);
+        builder.AddWriteOnceStreams(name!);
+    }
 }

@@ -1,5 +1,6 @@
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Providers;
@@ -13,9 +14,18 @@ namespace Actors.Server.GrainState;
 /// own providers, <c>SerializerKey</c> names a serializer among the services.</summary>
 internal sealed class WriteOnceGrainStorageProvider : IProviderBuilder<ISiloBuilder>
 {
+    private const string SerializerKey = "SerializerKey";
+
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section)
     {
         name ??= ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME;
+        SettingWarnings.Add(
+            builder.Services,
+            section,
+            nameof(WriteOnceGrainStorageOptions.StateBytesMax),
+            nameof(WriteOnceGrainStorageOptions.MoveFrom),
+            SerializerKey
+        );
         builder
             .Services.AddOptions<WriteOnceGrainStorageOptions>(name)
             .Configure<IServiceProvider>(
@@ -23,7 +33,7 @@ internal sealed class WriteOnceGrainStorageProvider : IProviderBuilder<ISiloBuil
                 {
                     options.StateBytesMax = section.Number(nameof(options.StateBytesMax)) ?? options.StateBytesMax;
                     options.MoveFrom = section[nameof(options.MoveFrom)] ?? options.MoveFrom;
-                    if (section["SerializerKey"] is { Length: > 0 } key)
+                    if (section[SerializerKey] is { Length: > 0 } key)
                         options.GrainStorageSerializer = services.GetRequiredKeyedService<IGrainStorageSerializer>(key);
                 }
             );

@@ -1,6 +1,7 @@
 using System.Net;
 using Actors.ClusterClient.Tls;
 using Actors.Server.Node;
+using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Providers;
@@ -13,8 +14,28 @@ namespace Actors.Server.Hosting;
 /// <summary><c>Orleans:Clustering:ProviderType=WriteOnce</c>: all that <c>UseWriteOnce</c> does, with the options of its section.</summary>
 internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilder>, IProviderBuilder<IClientBuilder>
 {
+    private static readonly string[] Keys =
+    [
+        nameof(WriteOnceNodeOptions.Node),
+        $"{nameof(WriteOnceNodeOptions.Nodes)}:{UnknownKeys.AnyName}",
+        nameof(WriteOnceNodeOptions.DataDirectory),
+        nameof(WriteOnceNodeOptions.Votes),
+        nameof(WriteOnceNodeOptions.Acceptors),
+        nameof(WriteOnceNodeOptions.ConnectionsMax),
+        nameof(WriteOnceNodeOptions.ListenAddress),
+        nameof(WriteOnceNodeOptions.Join),
+        nameof(WriteOnceNodeOptions.Restore),
+        nameof(WriteOnceNodeOptions.StartTimeout),
+        nameof(WriteOnceNodeOptions.Insecure),
+        nameof(WriteOnceClientOptions.OperationTimeout),
+        $"Tls:{nameof(ClusterTlsOptions.CaFile)}",
+        $"Tls:{nameof(ClusterTlsOptions.CertificateFile)}",
+        $"Tls:{nameof(ClusterTlsOptions.KeyFile)}",
+    ];
+
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section)
     {
+        WarnOfUnknownKeys<WriteOnceNodeOptions>(builder.Services, section);
         builder
             .Services.AddOptions<WriteOnceNodeOptions>()
             .Configure<IServiceProvider>(
@@ -42,7 +63,9 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         );
     }
 
-    public void Configure(IClientBuilder builder, string? name, IConfigurationSection section) =>
+    public void Configure(IClientBuilder builder, string? name, IConfigurationSection section)
+    {
+        WarnOfUnknownKeys<WriteOnceClientOptions>(builder.Services, section);
         builder.UseWriteOnce(
             (WriteOnceClientOptions options) =>
             {
@@ -51,6 +74,15 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Tls = Tls(section) ?? options.Tls;
             }
         );
+    }
+
+    /// <summary>Before the options are checked: a misspelled key may be why one is missing.</summary>
+    private static void WarnOfUnknownKeys<TOptions>(IServiceCollection services, IConfigurationSection section)
+        where TOptions : class
+    {
+        SettingWarnings.Add(services, section, Keys);
+        services.AddOptions<TOptions>().Configure<SettingWarnings>((_, warnings) => warnings.ValidateConfiguration());
+    }
 
     private static void Bind(IConfigurationSection section, IDictionary<string, string> nodes)
     {

@@ -9,6 +9,7 @@ using Actors.Server.Maps;
 using Actors.Server.Membership;
 using Actors.Server.Node;
 using Actors.Server.Operator;
+using Actors.Settings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -45,6 +46,10 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.Configure(configure);
         if (builder.Services.Any(service => service.ServiceType == typeof(ClusterNode)))
             return builder;
+        SettingWarnings.Add(builder.Services);
+        builder
+            .Services.AddOptions<WriteOnceClusteringOptions>()
+            .PostConfigure<SettingWarnings, IOptions<WriteOnceNodeOptions>>(CheckPaths);
         builder.Services.TryAddSingleton(TimeProvider.System);
         SteadyClock.Add(builder.Services, TimeProviderNames.Membership);
         SteadyClock.Add(builder.Services, TimeProviderNames.SystemTimers);
@@ -125,5 +130,13 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.TryAddSingleton<LeaseGate>();
         builder.Services.AddSingleton<IConfigureGrainContextProvider>(services => services.GetRequiredService<LeaseGate>());
         return builder;
+    }
+
+    private static void CheckPaths(WriteOnceClusteringOptions options, SettingWarnings warnings, IOptions<WriteOnceNodeOptions> node)
+    {
+        // With UseWriteOnce, the user has named the directory above that of the clustering.
+        var directory = node.Value.DataDirectory is { Length: > 0 } above ? above : options.DataDirectory;
+        warnings.CheckPath(nameof(options.DataDirectory), directory);
+        warnings.CheckPaths(options.Tls);
     }
 }

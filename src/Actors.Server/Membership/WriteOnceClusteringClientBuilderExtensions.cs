@@ -2,6 +2,7 @@ using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Membership;
+using Actors.Settings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
@@ -20,6 +21,10 @@ public static class WriteOnceClusteringClientBuilderExtensions
         builder.Services.Configure(configure);
         if (builder.Services.Any(service => service.ImplementationType == typeof(WriteOnceGatewayListProvider)))
             return builder;
+        SettingWarnings.Add(builder.Services);
+        builder
+            .Services.AddOptions<WriteOnceGatewayOptions>()
+            .PostConfigure<SettingWarnings>((options, warnings) => warnings.CheckPaths(options.Tls));
         builder.Services.AddSingleton<IConfigurationValidator, WriteOnceGatewayOptionsValidator>();
         builder.Services.AddSingleton<IGatewayListProvider, WriteOnceGatewayListProvider>();
         builder.Services.TryAddSingleton(TimeProvider.System);

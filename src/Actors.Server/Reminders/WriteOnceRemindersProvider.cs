@@ -1,4 +1,5 @@
 using Actors.Server.Node;
+using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Orleans.Providers;
 
@@ -9,5 +10,9 @@ namespace Actors.Server.Reminders;
 /// <summary><c>Orleans:Reminders:ProviderType=WriteOnce</c>: reminders in the registers that this silo keeps.</summary>
 internal sealed class WriteOnceRemindersProvider : IProviderBuilder<ISiloBuilder>
 {
-    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section) => builder.UseWriteOnceReminders();
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section)
+    {
+        SettingWarnings.Add(builder.Services, section);
+        builder.UseWriteOnceReminders();
+    }
 }

@@ -45,7 +45,7 @@ internal sealed class CertificateFolder(string path, string init)
         try
         {
             CreateDirectory();
-            if (File.Exists(CertificateOf(name)))
+            if (Path.Exists(CertificateOf(name)))
                 throw new IOException($"'{CertificateOf(name)}' exists.");
             Write(KeyOf(name), key.ExportPkcs8PrivateKeyPem(), UnixFileMode.UserRead | UnixFileMode.UserWrite);
             Write(

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Actors.ClusterClient.Tls;
+using Actors.Settings;
 
 namespace Actors.Tool;
 
@@ -57,13 +58,16 @@ internal static class CertificatesCommand
                 TimeSpan.FromDays(parsed.GetValue(days))
             );
             folder.Write(authority);
+            var answer = Answer.Line(
+                ExitCode.Done,
+                new { Authority = folder.AuthorityFile, ValidUntil = authority.Certificate.NotAfter.ToUniversalTime() },
+                $"{folder.AuthorityFile} is the authority of cluster '{authority.Cluster}' until "
+                    + $"{authority.Certificate.NotAfter:yyyy-MM-dd}."
+            );
             return Task.FromResult(
-                Answer.Line(
-                    ExitCode.Done,
-                    new { Authority = folder.AuthorityFile, ValidUntil = authority.Certificate.NotAfter.ToUniversalTime() },
-                    $"{folder.AuthorityFile} is the authority of cluster '{authority.Cluster}' until "
-                        + $"{authority.Certificate.NotAfter:yyyy-MM-dd}."
-                )
+                LiteralPath.Problem(directory.Name, parsed.GetValue(directory)) is { } problem
+                    ? answer.Noting($"warning: {problem}")
+                    : answer
             );
         });
         return command;

@@ -1,0 +1,60 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
+
+namespace Actors.Settings;
+
+/// <summary>Logs each setting once that does not do what it seems to. None of them stops a start.</summary>
+internal sealed partial class SettingWarnings(IServiceProvider services, IEnumerable<SettingWarnings.Provider> providers)
+    : IConfigurationValidator
+{
+    /// <summary>What Aspire, and the conventions of Orleans, put into the section of any provider.</summary>
+    private static readonly string[] OfAnyProvider = ["ServiceKey", "ConnectionName", "ConnectionString"];
+
+    private readonly ConcurrentDictionary<string, bool> _logged = [];
+
+    /// <summary>Has the start warn of the unknown keys in the section of a provider.</summary>
+    /// <param name="services">Those of the silo or client.</param>
+    /// <param name="section">The section.</param>
+    /// <param name="keys">What the provider reads there, in a silo or in a client: both may have one file.</param>
+    public static void Add(IServiceCollection services, IConfigurationSection section, params string[] keys)
+    {
+        Add(services);
+        services.AddSingleton(new Provider(section, [.. keys.Prepend("ProviderType").Select(key => $"{section.Path}:{key}")]));
+    }
+
+    /// <summary>Makes it a service.</summary>
+    public static void Add(IServiceCollection services)
+    {
+        services.TryAddSingleton<SettingWarnings>();
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IConfigurationValidator, SettingWarnings>(found => found.GetRequiredService<SettingWarnings>())
+        );
+    }
+
+    public void ValidateConfiguration()
+    {
+        foreach (var problem in providers.SelectMany(provider => UnknownKeys.In(provider.Section, provider.Keys, OfAnyProvider)))
+            Warn(problem);
+    }
+
+    /// <inheritdoc cref="LiteralPath.Problem" path="/param"/>
+    public void CheckPath(string setting, string? path)
+    {
+        if (LiteralPath.Problem(setting, path) is { } problem)
+            Warn(problem);
+    }
+
+    private void Warn(string problem)
+    {
+        if (_logged.TryAdd(problem, true))
+            LogProblem(services.GetRequiredService<ILogger<SettingWarnings>>(), problem);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem}")]
+    private static partial void LogProblem(ILogger logger, string problem);
+
+    internal sealed record Provider(IConfigurationSection Section, string[] Keys);
+}
