@@ -5,7 +5,7 @@ using Actors.Bench.Systems;
 namespace Actors.Bench.Against;
 
 /// <summary>Compares this build with an earlier one. The bench of each build measures it, in turns, because the machine changes.</summary>
-/// <param name="revision">Its commit or tag.</param>
+/// <param name="revision">Its commit or tag, or the name of a release.</param>
 /// <param name="repository">The directory of this repository.</param>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
@@ -17,8 +17,11 @@ internal sealed class AgainstRun(string revision, string repository, BenchSettin
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
+        // A clone may have no tags.
+        var released = Path.Combine(repository, "tests/Actors.Upgrade.Tests/Releases", revision, "commit");
+        var name = File.Exists(released) ? (await File.ReadAllTextAsync(released, cancellationToken)).Trim() : revision;
         // A commit never changes, so its source and its build are kept for the next run.
-        var commit = (await GitAsync(["-C", repository, "rev-parse", "--verify", $"{revision}^{{commit}}"], cancellationToken)).Trim();
+        var commit = (await GitAsync(["-C", repository, "rev-parse", "--verify", $"{name}^{{commit}}"], cancellationToken)).Trim();
         var source = Path.Combine(settings.Directory, commit);
         if (!Directory.Exists(source))
             await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", repository, source], cancellationToken);

@@ -123,7 +123,7 @@ internal sealed class DirectConnection : IDisposable
         };
     }
 
-    /// <summary>Whether the node appends entries that come by this connection. False until it has said so; one of commit 905c4d1f never
+    /// <summary>Whether the node appends entries that come by this connection. False until it has said so; one of 0.3 never
     /// does.</summary>
     public bool TakesEntries => Version >= 1;
 
