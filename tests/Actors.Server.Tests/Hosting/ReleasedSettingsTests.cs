@@ -47,7 +47,7 @@ public sealed class ReleasedSettingsTests
             })
         )
             _ = host.Services.GetRequiredService<IOptions<WriteOnceClientOptions>>().Value;
-        Released.Require("released-settings.txt", [.. Asked("silo", silo), .. Asked("client", client)]);
+        Released.Require("application-settings.txt", [.. Asked("silo", silo), .. Asked("client", client)]);
     }
 
     /// <summary>The keys in the sections of providers. All others are Orleans' own.</summary>

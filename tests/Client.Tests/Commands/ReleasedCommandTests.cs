@@ -1,9 +1,8 @@
-using System.Text.Json;
 using Actors.Client.Cluster;
 
 namespace Actors.Client.Tests;
 
-/// <summary>Scripts of the release go on with this build.</summary>
+/// <summary>Scripts of a release go on with this build.</summary>
 public sealed class ReleasedCommandTests
 {
     private static readonly string[] Commands =
@@ -34,13 +33,38 @@ public sealed class ReleasedCommandTests
         "user remove Zoe",
         "user-of-the-day",
         "nonsense",
+        "register set leader",
+        "register set orders/17 a",
+        "register set leader n1 --proposal 7",
+        "register get leader --wait -1",
+        "register get leader --timeout soon",
+        "register get leader --cluster nowhere",
+        "register get leader --tls-ca missing",
+        "order place --id 17 --customer bert --item tea:1",
+        "order place --id 19 --customer anna --item tea:0",
+        "order place --id 19",
+        "order ship 18",
+        "order history --from -1",
+        "kv set limits 6 --if-absent --if-version 7",
+        "kv set limits 6 --expires-after 0",
+        "kv delete limits --if-version 7",
+        "kv import missing",
+        "kv list",
+        "lock acquire job --owner anna --lease 0",
+        "lock renew job --token 7",
+        "lock release job --token 7",
+        "user remove Nina",
+        "user-of-the-day --date soon",
+        "user-of-the-day --date 9999-01-01",
+        "race --keys 0",
+        "torture --seconds 0",
     ];
 
     [Fact]
     public void Commands_stay()
     {
         var app = new App(new CommandLine().Connector, Terminal.System, TimeProvider.System);
-        Released.Require("released-commands.txt", CommandLineText.Of(app.Root(new GlobalOptions(ClusterAddress.Default, key: null))));
+        Released.Require("client-commands.txt", CommandLineText.Of(app.Root(new GlobalOptions(ClusterAddress.Default, key: null))));
     }
 
     [Fact]
@@ -50,17 +74,8 @@ public sealed class ReleasedCommandTests
         foreach (var command in Commands)
         {
             var (exitCode, json) = await client.RunJsonAsync(command.Split(' '));
-            lines.AddRange([$"{command}: exit code {exitCode}", .. Members(json).Select(member => $"{command}: {member}")]);
+            lines.AddRange(AnswerText.Of(command, exitCode, json));
         }
-        Released.Require("released-answers.txt", lines);
+        Released.Require("client-answers.txt", lines);
     }
-
-    private static IEnumerable<string> Members(JsonElement json, string path = "") =>
-        json.ValueKind switch
-        {
-            JsonValueKind.Object => json.EnumerateObject().SelectMany(member => Members(member.Value, $"{path}.{member.Name}")),
-            JsonValueKind.Array => json.EnumerateArray().SelectMany(item => Members(item, $"{path}[]")).Prepend($"{path}[]"),
-            JsonValueKind.True or JsonValueKind.False => [$"{path}: Boolean"],
-            var kind => [$"{path}: {kind}"],
-        };
 }

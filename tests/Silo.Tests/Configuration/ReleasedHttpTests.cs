@@ -14,7 +14,7 @@ public sealed class ReleasedHttpTests(MemoryServer server) : IClassFixture<Memor
         var settings = new AskedSettings();
         _ = SiloSettings.From(new ConfigurationBuilder().Add(settings).Build());
         Released.Require(
-            "released-settings.txt",
+            "silo-settings.txt",
             [.. CommandLineText.Of(new SiloCommand().Root), .. settings.Keys.Select(key => $"setting {key}")]
         );
     }
@@ -25,7 +25,7 @@ public sealed class ReleasedHttpTests(MemoryServer server) : IClassFixture<Memor
         using var document = await server.Client.GetAsync("/openapi/v1.json");
         var problems = typeof(ProblemTypes).GetFields(BindingFlags.Public | BindingFlags.Static).Select(field => field.GetValue(null));
         Released.Require(
-            "released-calls.txt",
+            "http-calls.txt",
             [.. new OpenApiText(await document.JsonAsync()).Lines(), .. problems.Select(type => $"problem {type}")]
         );
     }
