@@ -48,6 +48,15 @@ public sealed record NodeStatus
     /// <summary>The version of this library that it runs; null if that is not known.</summary>
     public string? Version { get; init; }
 
+    /// <summary>The same for people: with a short hash, and 0.4 by its name, since it calls itself 0.3.0-dev.</summary>
+    internal string? VersionName =>
+        Version?.Split('+') switch
+        {
+            ["0.3.0-dev", "776bd7d27ca2c1be6533020d8b70568f5fa979b8"] => "0.4",
+            [var version, { Length: > 7 } commit] => $"{version}+{commit[..7]}",
+            _ => Version,
+        };
+
     /// <summary>Whether it votes.</summary>
     [JsonIgnore]
     public bool Votes => State == NodeState.Voting;

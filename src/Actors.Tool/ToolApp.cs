@@ -72,6 +72,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             options.Tls.Certificate,
             options.Tls.Key,
             options.Json,
+            new VersionOption(),
             Invocation.Help(),
         };
     }

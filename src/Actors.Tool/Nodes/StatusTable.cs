@@ -19,6 +19,12 @@ internal static class StatusTable
             ),
             Table(status.Nodes, decisions),
         };
+        lines.AddRange(
+            from node in status.Nodes
+            where node.Version is not null
+            group node.Name by node.VersionName into version
+            select Line($"version {version.Key}: {string.Join(", ", version)}")
+        );
         // Below the table: a problem takes several lines, and would leave the other columns no room.
         lines.AddRange(
             from node in status.Nodes
