@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
 namespace Actors.Log.GrainStorage;
@@ -14,21 +12,12 @@ namespace Actors.Log.GrainStorage;
 /// write refuses an ETag that this storage has not issued, and a read uses it only as a hint.</remarks>
 /// <param name="name">The name of the storage. Two storages never share a state.</param>
 /// <param name="logs">The logs of this silo's grains.</param>
-/// <param name="serializer">Serializes the states.</param>
-/// <param name="activators">Makes the state of a grain that has none.</param>
-/// <param name="stateBytesMax">The greatest size of a serialized state.</param>
+/// <param name="codec">Turns states into bytes, and back.</param>
 /// <param name="fenceOfCaller">Returns the fence of the activation that calls; null if it has none.</param>
-internal sealed class WriteOnceGrainStorage(
-    string name,
-    GrainLogs logs,
-    IGrainStorageSerializer serializer,
-    IActivatorProvider activators,
-    int stateBytesMax,
-    Func<ActivationFence?> fenceOfCaller
-) : IGrainStorage
+internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCodec codec, Func<ActivationFence?> fenceOfCaller)
+    : IGrainStorage
 {
     private readonly ConditionalWeakTable<object, StatePosition> _positions = [];
-    private readonly ConcurrentDictionary<Type, bool> _readable = new();
 
     /// <inheritdoc/>
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
@@ -43,7 +32,7 @@ internal sealed class WriteOnceGrainStorage(
             await fence.RequireCurrentAsync().ConfigureAwait(false);
         if (state is { } bytes)
             (grainState.State, grainState.ETag, grainState.RecordExists) = (
-                serializer.Deserialize<T>(new BinaryData(bytes))!,
+                codec.Decode<T>(stateName, grainId, bytes),
                 StateETag.Of(latest.Slot, latest.Record!.Id),
                 true
             );
@@ -57,7 +46,7 @@ internal sealed class WriteOnceGrainStorage(
     /// <inheritdoc/>
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        var state = Serialize(stateName, grainId, grainState.State);
+        var state = codec.Encode(stateName, grainId, grainState.State);
         var log = LogOf(stateName, grainId, grainState);
         var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
         await log.WriteAsync(position, state).ConfigureAwait(false);
@@ -91,7 +80,7 @@ internal sealed class WriteOnceGrainStorage(
         var log = NewLog(stateName, grainId);
         var (latest, state) = await log.LoadAsync(await log.FindAsync(0).ConfigureAwait(false)).ConfigureAwait(false);
         return latest.Record is null ? null
-            : state is { } bytes ? new(serializer.Deserialize<T>(new BinaryData(bytes))!) { RecordExists = true }
+            : state is { } bytes ? new(codec.Decode<T>(stateName, grainId, bytes)) { RecordExists = true }
             : Empty<T>();
     }
 
@@ -99,7 +88,7 @@ internal sealed class WriteOnceGrainStorage(
     /// <exception cref="InconsistentStateException">There was a version before, even if the state was cleared since.</exception>
     public async Task BeginAsync<T>(string stateName, GrainId grainId, T state)
     {
-        var (bytes, log) = (Serialize(stateName, grainId, state), NewLog(stateName, grainId));
+        var (bytes, log) = (codec.Encode(stateName, grainId, state), NewLog(stateName, grainId));
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         if (latest.Record is not null)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
@@ -107,10 +96,10 @@ internal sealed class WriteOnceGrainStorage(
     }
 
     /// <summary>The state of a grain that has none.</summary>
-    public GrainState<T> Empty<T>() => new(activators.GetActivator<T>().Create());
+    public GrainState<T> Empty<T>() => new(codec.Empty<T>());
 
     /// <summary>Whether both are the same when they are serialized.</summary>
-    public bool AreEqual<T>(T one, T other) => IsSame(serializer.Serialize(one), serializer.Serialize(other));
+    public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
 
     /// <summary>Where the activation stands: known from an earlier call of its own, or found by its ETag.</summary>
     /// <exception cref="InconsistentStateException">The activation has no ETag but there is a state, or the ETag names no present
@@ -128,70 +117,8 @@ internal sealed class WriteOnceGrainStorage(
         return position;
     }
 
-    private ReadOnlyMemory<byte> Serialize<T>(string stateName, GrainId grainId, T? state)
-    {
-        var bytes = serializer.Serialize(state);
-        if (bytes.ToMemory().Length is var length && length > stateBytesMax)
-            throw new ArgumentException(
-                $"State '{stateName}' of grain {grainId} has {length} bytes; storage '{name}' takes at most {stateBytesMax}. "
-                    + "Raise StateBytesMax in its options, or split the state.",
-                nameof(state)
-            );
-        if (!_readable.ContainsKey(typeof(T)))
-            RequireReadable<T>(bytes);
-        return bytes;
-    }
-
-    /// <summary>Refuses a class that the serializer writes but cannot read back: the next activation would fail, or find an empty state.
-    /// Checked once for each class, with the first state that is not empty.</summary>
-    private void RequireReadable<T>(BinaryData written)
-    {
-        var empty = SerializeEmpty<T>();
-        if (empty is not null && IsSame(written, empty))
-            return;
-        Exception? cause = null;
-        try
-        {
-            var read = serializer.Deserialize<T>(written);
-            if (empty is null || !IsSame(serializer.Serialize(read), empty))
-            {
-                _readable[typeof(T)] = true;
-                return;
-            }
-        }
-        catch (Exception exception)
-        {
-            cause = exception;
-        }
-        throw new ArgumentException(
-            $"The serializer of storage '{name}' writes {typeof(T)}, but "
-                + (
-                    cause is null
-                        ? "reads an empty one back. Give each property a public setter or a constructor parameter of its name."
-                        : $"cannot read it back: {cause.Message}"
-                ),
-            cause
-        );
-    }
-
-    /// <summary>The empty state; null if the serializer does not take it. Without a public parameterless constructor, its members are not
-    /// initialized.</summary>
-    private BinaryData? SerializeEmpty<T>()
-    {
-        try
-        {
-            return serializer.Serialize(activators.GetActivator<T>().Create());
-        }
-        catch (Exception)
-        {
-            return null;
-        }
-    }
-
-    private static bool IsSame(BinaryData one, BinaryData other) => one.ToMemory().Span.SequenceEqual(other.ToMemory().Span);
-
     private void Forget<T>(IGrainState<T> grainState) =>
-        (grainState.State, grainState.ETag, grainState.RecordExists) = (activators.GetActivator<T>().Create(), null, false);
+        (grainState.State, grainState.ETag, grainState.RecordExists) = (codec.Empty<T>(), null, false);
 
     private StateLog LogOf(string stateName, GrainId grainId, object grainState) =>
         _positions.TryGetValue(grainState, out var known) && known.Log.IsOf(stateName, grainId) ? known.Log : NewLog(stateName, grainId);

@@ -8,7 +8,6 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Orleans.Providers;
 using Orleans.Runtime.Hosting;
-using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
 namespace Orleans.Hosting;
@@ -78,9 +77,7 @@ public static class GrainStorageSiloBuilderExtensions
         var storage = new WriteOnceGrainStorage(
             name,
             services.GetRequiredService<GrainLogs>(),
-            options.GrainStorageSerializer,
-            services.GetRequiredService<IActivatorProvider>(),
-            options.StateBytesMax,
+            ActivatorUtilities.CreateInstance<StateCodec>(services, name, options.GrainStorageSerializer, options.StateBytesMax),
             () => callers.GrainContext?.GetComponent<ActivationFence>()
         );
         return options.MoveFrom is { } other

@@ -1,6 +1,7 @@
-using Actors.Log.GrainStorage;
+using Actors.Log.GrainStorage.Json;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Serialization;
 using Orleans.Storage;
@@ -20,6 +21,6 @@ internal sealed class StateSerializer(IServiceProvider services) : IPostConfigur
         if (shared.GetType() != typeof(JsonGrainStorageSerializer))
             return shared;
         var settings = services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings;
-        return new StateJson(name, settings, new StateTypeNames(name, settings.SerializationBinder!, options.FormerNames));
+        return StateJson.For(name, settings, options.FormerNames, options.StateBytesMax, services.GetRequiredService<ILogger<StateJson>>());
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Actors.Log.GrainStorage;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Orleans.Serialization;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
@@ -23,7 +24,9 @@ internal sealed class CartStorage(IRegisters registers, TimeProvider? time = nul
     public GrainLogs Logs { get; } = new(() => registers, Timeout, time ?? TimeProvider.System);
 
     public WriteOnceGrainStorage Open(string name = "registers", int stateBytesMax = 1024 * 1024, ActivationFence? fence = null) =>
-        new(name, Logs, new JsonStates(), Activators, stateBytesMax, () => fence);
+        new(name, Logs, new(name, new JsonStates(), stateBytesMax, Activators, TimeProvider.System, NullLogger<StateCodec>.Instance), () =>
+            fence
+        );
 
     private sealed class JsonStates : IGrainStorageSerializer
     {

@@ -2,7 +2,7 @@ using System.Reflection;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.Log.GrainStorage.Json;
 
 /// <summary>
 /// A member such as <c>IReadOnlyList&lt;Line&gt;</c> may hold a list, an array, or what the compiler makes of <c>[line]</c>. Where no silo
@@ -30,9 +30,12 @@ internal sealed class StateContracts(StateTypeNames names) : DefaultContractReso
 
         public override bool CanConvert(Type objectType) => declared.IsAssignableFrom(objectType);
 
-        /// <summary>The name is written where the class is not the expected one.</summary>
-        public override void WriteJson(JsonWriter writer, object? value, JsonSerializer serializer) =>
-            serializer.Serialize(writer, value, names.CanRead(value!.GetType()) ? declared : value.GetType());
+        /// <summary>The name is written where the class is not the expected one. An array of bytes would be a bare string.</summary>
+        public override void WriteJson(JsonWriter writer, object? value, JsonSerializer serializer)
+        {
+            value = value is byte[] bytes ? bytes.ToList() : value!;
+            serializer.Serialize(writer, value, names.CanRead(value.GetType()) ? declared : value.GetType());
+        }
 
         public override object ReadJson(JsonReader reader, Type objectType, object? existingValue, JsonSerializer serializer) =>
             throw new NotSupportedException();

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.Log.GrainStorage.Json;
 
 /// <summary>The names of classes in stored states. Orleans decides which of them make a class, and the application adds the former names of
 /// classes that it has renamed.</summary>
@@ -18,6 +18,18 @@ internal sealed partial class StateTypeNames(string storage, ISerializationBinde
     private static readonly TypeNameParseOptions Limits = new() { MaxNodes = 1000 };
 
     private readonly ConcurrentDictionary<Type, bool> _readable = new();
+    private readonly ConcurrentDictionary<Type, string> _names = new();
+    private readonly ConcurrentDictionary<string, Type> _found = new();
+
+    /// <summary>The name that is stored: that of Json.NET, and a scalar of .NET without its assembly.</summary>
+    public string NameOf(Type type) => _names.GetOrAdd(type, static (type, names) => names.Format(type), this);
+
+    /// <summary>The class of a stored name.</summary>
+    /// <exception cref="JsonSerializationException">This silo does not have the class, or does not allow it.</exception>
+    public Type Find(string name) =>
+        _found.TryGetValue(name, out var type) ? type
+        : !TypeName.TryParse(name, out var parsed, Limits) ? throw new JsonSerializationException($"'{name}' is no name of a class.")
+        : _found[name] = BindToType(parsed.AssemblyName?.FullName, parsed.FullName);
 
     /// <summary>Whether a silo finds a class by the name that is stored.</summary>
     public bool CanRead(Type type) => _readable.GetOrAdd(type, IsFound);
@@ -36,24 +48,27 @@ internal sealed partial class StateTypeNames(string storage, ISerializationBinde
         {
             return orleans.BindToType(assemblyName, typeName);
         }
-        catch (JsonSerializationException exception) when (isName)
+        catch (JsonSerializationException) when (isName)
         {
             var missing = MissingIn(name!);
+            // Orleans' advice is to allow every class, so its exception stays out.
             throw new JsonSerializationException(
-                $"Grain storage '{storage}' cannot read a stored '{missing}': this silo does not have the class, or does not allow it. "
-                    + "If the class was renamed or moved, tell the storage its former name: "
-                    + $"silo.AddWriteOnceGrainStorage(\"{storage}\", o => o.FormerNames[\"{missing}\"] = typeof(...)). "
-                    + "If it still has this name, mark it with [GenerateSerializer].",
-                exception
+                $"This silo does not allow the class '{missing}', or does not have it. Mark the class with [GenerateSerializer]. "
+                    + "If it was renamed or moved, tell the storage its former name: "
+                    + $"silo.AddWriteOnceGrainStorage(\"{storage}\", o => o.FormerNames[\"{missing}\"] = typeof(...))."
             );
         }
     }
 
-    private bool IsFound(Type type)
+    private string Format(Type type)
     {
         BindToName(type, out var assemblyName, out var typeName);
-        return Finds(assemblyName is null ? null : Details().Replace(assemblyName, ""), Details().Replace(typeName!, ""), type);
+        var isBare = type is { Namespace: "System", IsGenericType: false, IsArray: false } && Finds(null, typeName!, type);
+        return Details().Replace(assemblyName is null || isBare ? typeName! : $"{typeName}, {assemblyName}", "");
     }
+
+    private bool IsFound(Type type) =>
+        TypeName.TryParse(NameOf(type), out var name, Limits) && Finds(name.AssemblyName?.FullName, name.FullName, type);
 
     private bool Finds(string? assemblyName, string typeName, Type? expected = null)
     {

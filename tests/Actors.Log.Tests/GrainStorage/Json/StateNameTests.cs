@@ -1,24 +1,17 @@
-using System.Text;
-using Actors.Protocol.Register;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Orleans.Storage;
+using static Actors.Log.Tests.StateSilos;
 
 namespace Actors.Log.Tests;
 
-/// <summary>Which classes a state may have, with the serializer that a silo has by default.</summary>
-public sealed class StateClassTests : IDisposable
+/// <summary>The names of classes in states.</summary>
+public sealed class StateNameTests : IDisposable
 {
-    private static readonly GrainId Grain = CartStorage.Grain;
-
-    private readonly MemoryRegisters _registers = new();
-    private readonly List<IHost> _silos = [];
+    private readonly StateSilos _silos = new();
 
     /// <summary>A silo of the released build reads with Orleans' own serializer, and does so beside new silos during an upgrade.</summary>
     [Fact]
     public async Task A_plain_class_is_a_state_and_a_released_silo_reads_it()
     {
-        var (writer, reader, released) = (Silo(), Silo(), ReleasedSilo());
+        var (writer, reader, released) = (_silos.Present(), _silos.Present(), _silos.Release03());
         var line = new Line("book", 1);
         await StaysAsync(new Basket { Lines = { line }, Notes = ["wrap it"] });
         await StaysAsync(line);
@@ -40,32 +33,32 @@ public sealed class StateClassTests : IDisposable
     [Fact]
     public async Task A_renamed_class_keeps_its_states()
     {
-        await WriteAsync(Silo(), new Basket { Lines = { new("book", 1) } });
-        Assert.Equal("book", Assert.Single((await ReadAsync<Cart2>(Silo())).Lines).Sku);
+        await WriteAsync(_silos.Present(), new Basket { Lines = { new("book", 1) } });
+        Assert.Equal("book", Assert.Single((await ReadAsync<Cart2>(_silos.Present())).Lines).Sku);
     }
 
     /// <summary>The released build writes the name of each class, also inside the names of collections.</summary>
     [Fact]
     public async Task A_state_with_the_name_of_a_class_that_is_gone_says_how_to_open_it_and_this_works()
     {
-        await WriteAsync(ReleasedSilo(), new Marked { Lines = { new() { Sku = "book" } } });
-        Replace(json => json.Replace("+Marked", "+Gone", StringComparison.Ordinal));
-        const string Gone = "Actors.Log.Tests.StateClassTests+Gone, Actors.Log.Tests",
-            GoneLine = "Actors.Log.Tests.StateClassTests+GoneLine, Actors.Log.Tests";
+        await WriteAsync(_silos.Release03(), new Marked { Lines = { new() { Sku = "book" } } });
+        _silos.Replace(json => json.Replace("+Marked", "+Gone", StringComparison.Ordinal));
+        const string Gone = "Actors.Log.Tests.StateNameTests+Gone, Actors.Log.Tests",
+            GoneLine = "Actors.Log.Tests.StateNameTests+GoneLine, Actors.Log.Tests";
         var former = new Dictionary<string, Type>();
         foreach (var (name, type) in new[] { (Gone, typeof(Cart2)), (GoneLine, typeof(Row)) })
         {
-            var refusal = await Assert.ThrowsAnyAsync<Exception>(() => ReadAsync<Cart2>(Silo(former)));
+            var refusal = await Assert.ThrowsAnyAsync<Exception>(() => ReadAsync<Cart2>(_silos.Present(former)));
             Assert.Contains($"\"Default\", o => o.FormerNames[\"{name}\"] = typeof(", refusal.ToString(), StringComparison.Ordinal);
             former.Add(name, type);
         }
-        Assert.Equal("book", Assert.Single((await ReadAsync<Cart2>(Silo(former))).Lines).Sku);
+        Assert.Equal("book", Assert.Single((await ReadAsync<Cart2>(_silos.Present(former))).Lines).Sku);
     }
 
     [Fact]
     public async Task A_value_whose_class_cannot_be_found_again_is_refused_at_each_write()
     {
-        var silo = Silo();
+        var silo = _silos.Present();
         await WriteAsync(silo, new Box { Any = "text" });
         for (var attempt = 0; attempt < 2; attempt++)
         {
@@ -84,63 +77,14 @@ public sealed class StateClassTests : IDisposable
     [InlineData("{'Any':{'$type':'{0}[], Actors.Log.Tests','$values':[{}]}}")]
     public async Task A_stored_name_makes_no_class_that_Orleans_refuses(string json)
     {
-        var silo = Silo(new() { ["Some.Class, Some"] = typeof(Row) });
+        var silo = _silos.Present(new() { ["Some.Class, Some"] = typeof(Row) });
         await WriteAsync(silo, new Box { Any = "text" });
-        Replace(_ => json.Replace("{0}", $"{typeof(Trap).FullName}, Actors.Log.Tests", StringComparison.Ordinal).Replace('\'', '"'));
+        _silos.Replace(_ => json.Replace("{0}", $"{typeof(Trap).FullName}, Actors.Log.Tests", StringComparison.Ordinal).Replace('\'', '"'));
         await Assert.ThrowsAnyAsync<Exception>(() => ReadAsync<Box>(silo));
         Assert.False(Trap.IsMade);
     }
 
-    public void Dispose() => _silos.ForEach(static silo => silo.Dispose());
-
-    /// <summary>Changes what is stored.</summary>
-    private void Replace(Func<string, string> change)
-    {
-        var (key, stored) = _registers.Decided.MaxBy(register => register.Key.Value, StringComparer.Ordinal);
-        var json = change(Encoding.UTF8.GetString(stored.Value.Bytes.Span));
-        _registers.Damage(key, new Proposal(stored.Id, new RegisterValue(Encoding.UTF8.GetBytes(json), stored.Value.ContentType)));
-    }
-
-    private IGrainStorage Silo(Dictionary<string, Type>? formerNames = null) =>
-        Build(silo =>
-            silo.AddWriteOnceGrainStorageAsDefault(options =>
-            {
-                foreach (var (name, type) in formerNames ?? [])
-                    options.FormerNames[name] = type;
-            })
-        );
-
-    private IGrainStorage ReleasedSilo() =>
-        Build(silo =>
-        {
-            silo.Services.AddKeyedSingleton<IGrainStorageSerializer, JsonGrainStorageSerializer>("Default");
-            silo.AddWriteOnceGrainStorageAsDefault();
-        });
-
-    private IGrainStorage Build(Action<ISiloBuilder> configure)
-    {
-        var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddSingleton<IRegisters>(_registers);
-        builder.UseOrleans(silo => configure(silo.UseLocalhostClustering()));
-        _silos.Add(builder.Build());
-        return _silos[^1].Services.GetRequiredKeyedService<IGrainStorage>("Default");
-    }
-
-    private static async Task WriteAsync<T>(IGrainStorage silo, T value, string name = "state")
-    {
-        var state = new GrainState<T>();
-        await silo.ReadStateAsync(name, Grain, state);
-        state.State = value;
-        await silo.WriteStateAsync(name, Grain, state);
-    }
-
-    private static async Task<T> ReadAsync<T>(IGrainStorage silo, string name = "state")
-    {
-        var state = new GrainState<T>();
-        await silo.ReadStateAsync(name, Grain, state);
-        Assert.True(state.RecordExists);
-        return state.State!;
-    }
+    public void Dispose() => _silos.Dispose();
 
     private sealed record Line(string Sku, int Quantity);
 

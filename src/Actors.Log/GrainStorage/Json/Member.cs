@@ -1,0 +1,138 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Newtonsoft.Json;
+using Newtonsoft.Json.Serialization;
+
+namespace Actors.Log.GrainStorage.Json;
+
+/// <summary>How a reader gives a member its value.</summary>
+internal enum Access
+{
+    /// <summary>As Json.NET does: by a public setter or field, or one with its attribute.</summary>
+    Public,
+
+    /// <summary>By a private setter, or a field that is read-only or behind a property. Json.NET writes it and cannot set it.</summary>
+    Private,
+
+    /// <summary>It is not public, and has Orleans' <c>[Id]</c>. Json.NET does not know it.</summary>
+    Marked,
+
+    /// <summary>It cannot be set. A reader may fill the collection or object that it returns.</summary>
+    Computed,
+}
+
+/// <summary>A property or field that is stored.</summary>
+internal sealed class Member
+{
+    public const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    private readonly Func<object, object?>? _get;
+    private readonly Action<object, object?>? _set;
+
+    /// <summary>A member that Json.NET writes.</summary>
+    public Member(JsonProperty property, JsonObjectContract owner)
+        : this(property.PropertyName!, InfoOf(property), property.PropertyType!)
+    {
+        Contract = property;
+        Place = new(property.PropertyType!, property.Converter ?? owner.ItemConverter, property.ItemConverter);
+        Access =
+            property.Writable ? Access.Public
+            : _set is null ? Access.Computed
+            : Access.Private;
+        _get = property.Readable ? property.ValueProvider!.GetValue : null;
+        _set = property.Writable ? property.ValueProvider!.SetValue : _set;
+        IsPopulated = property.DefaultValueHandling?.HasFlag(DefaultValueHandling.Populate) is true;
+        OmitsDefault =
+            (property.NullValueHandling ?? owner.ItemNullValueHandling) is NullValueHandling.Ignore && Default is null
+            || property.DefaultValueHandling is DefaultValueHandling.Ignore
+            || owner.ExtensionDataSetter is not null
+            || property.Required is Required.DisallowNull or Required.Always && Default is null;
+    }
+
+    /// <summary>A member that only Orleans' <c>[Id]</c> marks.</summary>
+    public Member(string name, MemberInfo info, Type type)
+    {
+        (Name, Place, Access, Field) = (name, new(type), Access.Marked, FieldOf(info));
+        Default = type.IsValueType && Nullable.GetUnderlyingType(type) is null ? RuntimeHelpers.GetUninitializedObject(type) : null;
+        var property = info as PropertyInfo;
+        IsPlain = Field is not null && property?.GetAccessors(nonPublic: true).All(IsGenerated) is not false;
+        _get = property is null ? Field!.GetValue : property.GetValue;
+        _set =
+            property?.SetMethod is not null ? property.SetValue
+            : IsPlain ? Field!.SetValue
+            : null;
+    }
+
+    /// <summary>Its name in JSON.</summary>
+    public string Name { get; }
+
+    public Place Place { get; }
+
+    public Access Access { get; }
+
+    /// <summary>What Json.NET's attributes say; null if the member is only marked.</summary>
+    public JsonProperty? Contract { get; }
+
+    /// <summary>The field that it is, or that the compiler has made for it.</summary>
+    public FieldInfo? Field { get; }
+
+    /// <summary>Whether it is read and set without code of the application.</summary>
+    public bool IsPlain { get; }
+
+    /// <summary>The default of its type.</summary>
+    public object? Default { get; }
+
+    /// <summary>Whether an attribute asks to leave the default out, or Json.NET would refuse it or take it for extension data.</summary>
+    public bool OmitsDefault { get; }
+
+    /// <summary>Whether an attribute gives it a value if it is missing.</summary>
+    public bool IsPopulated { get; }
+
+    /// <summary>Whether an attribute asks for a new value instead of filling the present one.</summary>
+    public bool IsReplaced => Contract?.ObjectCreationHandling is ObjectCreationHandling.Replace;
+
+    /// <summary>Whether a constructor takes it.</summary>
+    public bool IsArgument { get; set; }
+
+    public bool CanSet => _set is not null;
+
+    /// <summary>Whether it is stored for this owner.</summary>
+    public bool IsWritten(object owner) =>
+        _get is not null && Contract?.ShouldSerialize?.Invoke(owner) is not false && Contract?.GetIsSpecified?.Invoke(owner) is not false;
+
+    public object? Get(object owner) => _get!(owner);
+
+    /// <summary>Its value; null if there is no owner or no getter, or if the getter throws, as it may for an incomplete owner.</summary>
+    public object? Peek(object? owner)
+    {
+        try
+        {
+            return owner is null ? null : _get?.Invoke(owner);
+        }
+        catch (Exception)
+        {
+            return null;
+        }
+    }
+
+    public void Set(object owner, object? value)
+    {
+        _set!(owner, value);
+        Contract?.SetIsSpecified?.Invoke(owner, true);
+    }
+
+    public bool IsDefault(object? value) => Default is null ? value is null : RuntimeHelpers.Equals(value, Default);
+
+    public static MemberInfo InfoOf(JsonProperty property) =>
+        property
+            .DeclaringType!.GetMember(property.UnderlyingName!, MemberTypes.Field | MemberTypes.Property, Declared | BindingFlags.Static)
+            .First(info => info is not PropertyInfo indexer || indexer.GetIndexParameters().Length == 0);
+
+    public static FieldInfo? FieldOf(MemberInfo info) =>
+        info as FieldInfo ?? info.DeclaringType!.GetField($"<{info.Name}>k__BackingField", Declared);
+
+    /// <summary>The name in the source code: that of the property or parameter, if the compiler has made the field.</summary>
+    public static string NameOf(MemberInfo field) => field.Name.StartsWith('<') ? field.Name[1..field.Name.IndexOf('>')] : field.Name;
+
+    private static bool IsGenerated(MethodInfo accessor) => accessor.IsDefined(typeof(CompilerGeneratedAttribute));
+}

@@ -1,0 +1,146 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Newtonsoft.Json;
+using Newtonsoft.Json.Serialization;
+
+namespace Actors.Log.GrainStorage.Json;
+
+/// <summary>A class or struct that is stored member by member.</summary>
+internal sealed class ObjectShape : Shape
+{
+    private readonly Dictionary<string, Member> _members;
+    private readonly ConstructorInfo? _constructor;
+    private readonly Lazy<object?> _fresh;
+    private readonly bool _isPlain;
+
+    public ObjectShape(JsonObjectContract contract)
+        : base(contract.UnderlyingType)
+    {
+        (Contract, Members) = (contract, [.. ClassMembers.StoredOf(contract)]);
+        _members = Members.ToDictionary(member => member.Name);
+        var others = ClassMembers.FieldsOf(Type).Where(field => !Members.Any(member => member.Field == field)).ToList();
+        Unstored =
+            contract.MemberSerialization is MemberSerialization.OptIn ? [] : [.. others.Where(field => !ClassMembers.IsIgnored(field))];
+        HasPrivateData = others.Count > 0 || Members.Any(member => member.Access is Access.Marked);
+        // Without private data, a computed value is made of the other members. So a reader needs these first.
+        if (!HasPrivateData)
+            Members = [.. Members.OrderBy(member => member.Access is Access.Computed)];
+        HasSetterCode = Members.Any(member => member is { CanSet: true, IsPlain: false });
+        _constructor = ConstructorOf(contract);
+        Arguments = [.. _constructor?.GetParameters().Zip(contract.CreatorParameters, ArgumentOf) ?? []];
+        IsChosenConstructor = _constructor?.IsDefined(typeof(JsonConstructorAttribute)) is true;
+        NeedsConstructor = others.Count > 0 || IsChosenConstructor;
+        _fresh = new(TryCreate);
+        _isPlain =
+            Unstored.Length == 0
+            && !HasSetterCode
+            && !HasCallbacks
+            && (Arguments.Length == 0 || (!NeedsConstructor && Arguments.All(argument => argument.IsMember)));
+    }
+
+    public JsonObjectContract Contract { get; }
+
+    public Member[] Members { get; }
+
+    /// <summary>The parameters of the constructor with which an object is made.</summary>
+    public Argument[] Arguments { get; }
+
+    /// <summary>The fields that are neither stored nor marked as ignored. A property or the constructor may restore them.</summary>
+    public FieldInfo[] Unstored { get; }
+
+    /// <summary>Whether a computed member may return more than the public members tell.</summary>
+    public bool HasPrivateData { get; }
+
+    public bool HasSetterCode { get; }
+
+    /// <summary>Whether the application has marked the constructor for reading.</summary>
+    public bool IsChosenConstructor { get; }
+
+    /// <summary>Whether the members alone do not make a complete object.</summary>
+    public bool NeedsConstructor { get; }
+
+    /// <summary>Whether the application changes what is read, on purpose.</summary>
+    public bool HasCallbacks => Contract.OnDeserializingCallbacks.Count + Contract.OnDeserializedCallbacks.Count > 0;
+
+    /// <summary>Whether an object reads back if its members do: no code of the application can change or refuse it.</summary>
+    public bool IsPlain => _isPlain && (Arguments.Length > 0 || Fresh is not null);
+
+    /// <summary>An object that nothing changes, and that shows the initializers; null if none can be made.</summary>
+    public object? Fresh => _fresh.Value;
+
+    /// <summary>The member with a name, in any case.</summary>
+    public Member? Find(string name) =>
+        _members.GetValueOrDefault(name) ?? Array.Find(Members, member => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>A new object. If it has <see cref="Arguments"/>, <see cref="Construct"/> follows: they may refer to it.</summary>
+    public object Create()
+    {
+        if (Type.IsAbstract)
+            throw new JsonSerializationException(
+                $"The stored value names no class, and {Type} is abstract. Declare the class that it was written with."
+            );
+        if (Arguments.Length == 0 && (Contract.OverrideCreator?.Invoke() ?? Contract.DefaultCreator?.Invoke()) is { } made)
+            return made;
+        return Arguments.Length > 0 || !NeedsConstructor
+            ? RuntimeHelpers.GetUninitializedObject(Type)
+            : throw new JsonSerializationException($"{Type} needs a constructor without parameters, or one with [JsonConstructor].");
+    }
+
+    public void Construct(object made, object?[] arguments) => _constructor!.Invoke(made, arguments);
+
+    private object? TryCreate()
+    {
+        try
+        {
+            var made = Create();
+            if (Arguments.Length > 0)
+                Construct(made, [.. Arguments.Select(argument => argument.Default)]);
+            return made;
+        }
+        catch (Exception)
+        {
+            return null;
+        }
+    }
+
+    private Argument ArgumentOf(ParameterInfo parameter, JsonProperty property)
+    {
+        var member = Find(property.PropertyName!)
+            ?? Array.Find(Members, each => parameter.Name!.Equals(each.Contract?.UnderlyingName, StringComparison.OrdinalIgnoreCase));
+        member?.IsArgument = true;
+        var place = new Place(parameter.ParameterType, property.Converter ?? Contract.ItemConverter, member?.Place.ItemConverter);
+        var isPopulated = property.DefaultValueHandling?.HasFlag(DefaultValueHandling.Populate) is true;
+        var fallback =
+            isPopulated ? property.DefaultValue
+            : parameter.HasDefaultValue ? parameter.DefaultValue
+            : null;
+        if (fallback is not null && Nullable.GetUnderlyingType(place.Type) is { IsEnum: true } kind)
+            fallback = Enum.ToObject(kind, fallback);
+        return new(member?.Name ?? property.PropertyName!, place, member, fallback, isPopulated);
+    }
+
+    /// <summary>The constructor with parameters that Json.NET calls; null if it calls none.</summary>
+    private static ConstructorInfo? ConstructorOf(JsonObjectContract contract) =>
+        contract.CreatorParameters.Count == 0 || (contract.OverrideCreator is null && contract.DefaultCreator is not null)
+            ? null
+            : contract
+                .UnderlyingType.GetConstructors(Member.Declared)
+                .First(constructor =>
+                    constructor
+                        .GetParameters()
+                        .Select(parameter => parameter.ParameterType)
+                        .SequenceEqual(contract.CreatorParameters.Select(parameter => parameter.PropertyType))
+                );
+}
+
+/// <summary>A parameter of a constructor.</summary>
+/// <param name="Name">Its name in JSON.</param>
+/// <param name="Place">Its type.</param>
+/// <param name="Member">The member of this name; null if there is none.</param>
+/// <param name="Default">Its value if it is missing.</param>
+/// <param name="IsPopulated">Whether an attribute gives that value, and not the parameter.</param>
+internal sealed record Argument(string Name, Place Place, Member? Member, object? Default, bool IsPopulated)
+{
+    /// <summary>Whether the argument can be given to its member as it is.</summary>
+    public bool IsMember => Member is { IsPlain: true } && Member.Place.Type == Place.Type;
+}

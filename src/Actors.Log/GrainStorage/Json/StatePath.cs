@@ -1,0 +1,73 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
+using Newtonsoft.Json;
+
+namespace Actors.Log.GrainStorage.Json;
+
+/// <summary>Where a walk through a state is, such as <c>Lines[3].Sku</c>. After an exception it shows where that was thrown.</summary>
+internal sealed class StatePath
+{
+    /// <summary>The most members and items above a value. It ends a walk through properties that make new objects endlessly.</summary>
+    public const int DepthMax = 10_000;
+
+    private const int ShownAtEachEnd = 8;
+
+    private readonly List<(string? Member, object? Key, int Index)> _steps = [];
+
+    public int Depth => _steps.Count;
+
+    /// <summary>Whether this thread's stack is nearly used up. Its overflow would end the process.</summary>
+    public bool NeedsStack => Depth > 8 && !RuntimeHelpers.TryEnsureSufficientExecutionStack();
+
+    public void Enter(string member) => Enter((member, null, 0));
+
+    public void Enter(int index) => Enter((null, null, index));
+
+    public void EnterKey(object key) => Enter((null, key, 0));
+
+    public void Leave() => _steps.RemoveAt(Depth - 1);
+
+    public void ReturnTo(int depth) => _steps.RemoveRange(depth, Depth - depth);
+
+    public override string ToString()
+    {
+        var steps = _steps.Select(step => step.Member is null ? $"[{step.Key ?? step.Index}]" : $".{step.Member}");
+        return Depth == 0 ? "The state"
+            : Depth <= 2 * ShownAtEachEnd ? $"Member '{string.Concat(steps).TrimStart('.')}'"
+            : $"Member '{string.Concat(steps.Take(ShownAtEachEnd)).TrimStart('.')} … {string.Concat(steps.TakeLast(ShownAtEachEnd))}'";
+    }
+
+    /// <summary>Goes on with the walk on another thread, and waits for it.</summary>
+    public static TResult OnNewStack<TResult>(Func<TResult> walk)
+    {
+        (TResult Value, ExceptionDispatchInfo? Failure) result = default;
+        var thread = new Thread(
+            () =>
+            {
+                try
+                {
+                    result.Value = walk();
+                }
+                catch (Exception exception)
+                {
+                    result.Failure = ExceptionDispatchInfo.Capture(exception);
+                }
+            },
+            maxStackSize: 16 * 1024 * 1024
+        );
+        thread.Start();
+        thread.Join();
+        result.Failure?.Throw();
+        return result.Value!;
+    }
+
+    private void Enter((string?, object?, int) step)
+    {
+        if (Depth == DepthMax)
+            throw new JsonSerializationException(
+                $"It is more than {DepthMax} levels deep. Keep a chain in a list, and mark a "
+                    + "property that makes new objects with [JsonIgnore]."
+            );
+        _steps.Add(step);
+    }
+}

@@ -1,0 +1,88 @@
+using System.Text.Json;
+
+namespace Actors.Log.GrainStorage.Json;
+
+internal sealed partial class StateReader
+{
+    /// <summary>The collection of an initializer keeps its class, comparer and event handlers, and loses its items.</summary>
+    private object? ReadCollection(JsonElement node, Header header, CollectionShape shape, bool isNamed, Place place, Present present)
+    {
+        var first = present.Value is null ? null : _shapes.Of(present.Value) as CollectionShape;
+        var fits = first is not null && first.CanFill(present.Value!) && (!isNamed || present.IsFixed || first.Type == shape.Type);
+        var made = fits && (present.IsOwn || first!.IsMutable) ? first! : shape;
+        var comparer = first?.ComparerOf(present.Value!);
+        var empty = fits && present.IsOwn ? present.Value : made.CreateEmpty(comparer);
+        if (empty is not null)
+            Note(header.Id, empty);
+        // A list of cats can be a sequence of animals, and a dictionary one of pairs.
+        var stored = made is IDictionaryShape == shape is IDictionaryShape ? made : shape;
+        var isList = stored is not IDictionaryShape || header.Id is null;
+        var content = isList && header.Content is { } inner ? inner : node;
+        if (content.ValueKind is JsonValueKind.String && shape.Item.Type == typeof(byte) && shape.Type.IsInterface)
+            return content.GetBytesFromBase64();
+        if (shape.Type is { IsArray: true, IsSZArray: false })
+            return ReadGrid(content, shape, place);
+        var items =
+            stored is IDictionaryShape dictionary && (content.ValueKind is not JsonValueKind.Array || header is { Id: not null })
+                ? ReadEntries(node, header, dictionary, place)
+                : ReadItems(content, stored, stored is IDictionaryShape ? new(stored.Item.Type) : place.Inside(stored.Item));
+        if (empty is null)
+            return Note(header.Id, made.Create(items, comparer));
+        made.Fill(empty, items);
+        return empty;
+    }
+
+    private List<object?> ReadItems(JsonElement node, CollectionShape shape, Place place)
+    {
+        var items = new List<object?>(node.ValueKind is JsonValueKind.Array ? node.GetArrayLength() : throw Mismatch(node, shape));
+        foreach (var item in node.EnumerateArray())
+        {
+            Path.Enter(items.Count);
+            items.Add(Read(item, place));
+            Path.Leave();
+        }
+        return items;
+    }
+
+    private List<object?> ReadEntries(JsonElement node, Header header, IDictionaryShape shape, Place place)
+    {
+        var items = new List<object?>();
+        foreach (var entry in node.ValueKind is JsonValueKind.Object ? header.BodyOf(node) : throw Mismatch(node, (Shape)shape))
+        {
+            var name = entry.Key();
+            Path.EnterKey(name);
+            items.Add(shape.Pair(DictionaryKeys.Parse(name, shape.KeyType), Read(entry.Value, place.Inside(shape.Value))));
+            Path.Leave();
+        }
+        return items;
+    }
+
+    private Array ReadGrid(JsonElement node, CollectionShape shape, Place place)
+    {
+        var lengths = new int[shape.Type.GetArrayRank()];
+        List<JsonElement> rows = [node];
+        for (var rank = 0; rank < lengths.Length; rank++)
+        {
+            lengths[rank] = rows is [var row, ..] ? row.GetArrayLength() : 0;
+            rows =
+            [
+                .. rows.SelectMany(each => each.GetArrayLength() == lengths[rank] ? each.EnumerateArray() : throw Mismatch(node, shape)),
+            ];
+        }
+        var (grid, indexes) = (Array.CreateInstanceFromArrayType(shape.Type, lengths), new int[lengths.Length]);
+        foreach (var cell in rows)
+        {
+            grid.SetValue(Read(cell, place.Inside(shape.Item)), indexes);
+            for (var rank = lengths.Length - 1; rank >= 0 && ++indexes[rank] == lengths[rank]; rank--)
+                indexes[rank] = 0;
+        }
+        return grid;
+    }
+
+    private object Note(string? id, object value)
+    {
+        _objects.Add(id, value);
+        _filled.Add(value);
+        return value;
+    }
+}

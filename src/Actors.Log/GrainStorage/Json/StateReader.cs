@@ -1,0 +1,163 @@
+using System.Text.Json;
+using Newtonsoft.Json;
+using Newtonsoft.Json.Linq;
+using JsonSerializer = Newtonsoft.Json.JsonSerializer;
+
+namespace Actors.Log.GrainStorage.Json;
+
+/// <summary>Reads one state, of <see cref="StateWriter"/> or of an earlier release.</summary>
+internal sealed partial class StateReader
+{
+    private readonly Shapes _shapes;
+    private readonly StateTypeNames _names;
+    private readonly StateWarnings _warnings;
+    private readonly StoredObjects _objects;
+
+    /// <summary>The objects and collections that have their stored content, or are getting it.</summary>
+    private readonly HashSet<object> _filled = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>Whether the state names each class, as release 0.3 does.</summary>
+    private bool _namesAll;
+
+    public StateReader(Shapes shapes, StateTypeNames names, StateWarnings warnings, JsonElement root) =>
+        (_shapes, _names, _warnings, _objects) = (shapes, names, warnings, new(root, node => Read(node, new(typeof(object)))));
+
+    public StatePath Path { get; } = new();
+
+    private JsonSerializer Serializer => field ??= _shapes.NewSerializer(_objects);
+
+    /// <summary>The value of a place: a new one, or the present one with the stored content.</summary>
+    public object? Read(JsonElement node, Place place, Present present = default)
+    {
+        var declared = _shapes.Of(place.Type);
+        if (node.ValueKind is JsonValueKind.Null)
+            return DefaultOf(place.Type);
+        if (Path.NeedsStack)
+            return ReadOnNewStack(node, place, present);
+        if (place.Converter is not null || declared is ForeignShape)
+            return ReadForeign(node, place, declared, present);
+        var header = Header.Of(node);
+        // Earlier releases gave no id to a dictionary without a setter, so this may be its first key.
+        if (declared is IDictionaryShape && header.Id is not (null or [>= '0' and <= '9', ..]))
+            header = default;
+        if (header.Reference is { } reference && (declared is not IDictionaryShape || _objects.NodeOf(reference) is not null))
+            return Follow(reference, place);
+        if (header.Id is { } id && header.Content is null && _objects.Find(id) is { } known)
+            return known;
+        var named = ClassOf(ref header, declared, present);
+        _namesAll |= Path.Depth == 0 && named is not null;
+        return (named ?? declared) switch
+        {
+            ForeignShape foreign => ReadForeign(node, place, foreign, present),
+            ScalarShape scalar => ReadScalar(header.Content ?? node, scalar, header.Id),
+            CollectionShape collection => ReadCollection(node, header, collection, named is not null, place, present),
+            _ when named is null && IsUntyped(node, header, declared, present) => ReadUntyped(node) is var value
+            && declared.Type.IsInstanceOfType(value)
+                ? value
+                : throw Mismatch(node, declared),
+            var shape => ReadObject(node, header, (ObjectShape)shape, place, present),
+        };
+    }
+
+    private object? ReadOnNewStack(JsonElement node, Place place, Present present) =>
+        StatePath.OnNewStack(() => Read(node, place, present));
+
+    private object? Follow(string id, Place place) =>
+        _objects.Find(id)
+        ?? (
+            _objects.NodeOf(id) is { } node ? Read(node, place)
+            : _objects.IsEarlier ? null
+            : throw new JsonSerializationException($"It refers to the object '{id}', which the state does not have.")
+        );
+
+    /// <summary>The class that a stored value names; null if it names none that counts.</summary>
+    private Shape? ClassOf(ref Header header, Shape declared, Present present)
+    {
+        if (header.TypeName is not { } name)
+            return null;
+        // These classes are the application's choice, and not the stored state's.
+        if (name == _names.NameOf(declared.Type))
+            return declared;
+        if (declared is CollectionShape { Class: var usual } && name == _names.NameOf(usual))
+            return _shapes.Of(usual);
+        if (present.IsFixed && name == _names.NameOf(present.Value!.GetType()))
+            return _shapes.Of(present.Value);
+        try
+        {
+            var type = _names.Find(name);
+            return declared.Type.IsAssignableFrom(type)
+                ? _shapes.Of(type)
+                : throw new JsonSerializationException($"The stored {type} is no {declared.Type}. Declare a type that can hold it.");
+        }
+        // Release 0.4 has confirmed "$type" as a key.
+        catch (JsonSerializationException) when (!_namesAll && declared is IDictionaryShape map && map.Value.Type.IsInstanceOfType(name))
+        {
+            header = header with { TypeName = null, Content = null };
+            return null;
+        }
+        // Earlier releases have confirmed the names of queries, and of collections of plain classes.
+        catch (JsonSerializationException) when (_objects.IsEarlier && declared is CollectionShape { Type.IsInterface: true })
+        {
+            return null;
+        }
+    }
+
+    private object? ReadScalar(JsonElement node, ScalarShape shape, string? realType)
+    {
+        if (realType is not null && node.ValueKind is not JsonValueKind.Object)
+            shape = _shapes.Of(_names.Find(realType)) as ScalarShape ?? shape;
+        try
+        {
+            return shape.Read(node, () => Serializer);
+        }
+        catch (Exception exception) when (exception is Newtonsoft.Json.JsonException or FormatException or OverflowException)
+        {
+            throw Mismatch(node, shape);
+        }
+    }
+
+    /// <summary>Whether nothing tells the type of a value. An object with only an id is an <c>object</c>, such as a lock.</summary>
+    private static bool IsUntyped(JsonElement node, Header header, Shape declared, Present present) =>
+        node.ValueKind is not JsonValueKind.Object
+            ? declared.Type == typeof(object) || (declared.Type.IsAbstract && node.ValueKind is not JsonValueKind.Array)
+            : declared.Type == typeof(object)
+                && (header.BodyOf(node).Any() || (header.Id is null && present.Value?.GetType() != typeof(object)));
+
+    private object? ReadUntyped(JsonElement node) =>
+        node.ValueKind switch
+        {
+            JsonValueKind.Object or JsonValueKind.Array => node.ToToken(),
+            JsonValueKind.String when node.Text() is var text && !ScalarShape.LooksLikeDate(text) => text,
+            JsonValueKind.Number when node.TryGetInt64(out var number) => number,
+            _ => Serializer.Deserialize(node.NewReader()),
+        };
+
+    private object? ReadForeign(JsonElement node, Place place, Shape shape, Present present)
+    {
+        using var reader = node.NewReader();
+        var converter = place.Converter ?? (shape as ForeignShape)?.Converter;
+        if (converter is { CanRead: true } && reader.Read())
+            return converter.ReadJson(reader, place.Converter is null ? shape.Type : place.Type, present.Value, Serializer);
+        if (shape.Type.IsAssignableTo(typeof(JToken)))
+            return node.ToToken();
+        if (!present.IsFixed)
+            return Serializer.Deserialize(reader, place.Type);
+        Serializer.Populate(reader, present.Value!);
+        return present.Value;
+    }
+
+    private static object? DefaultOf(Type type) => type.IsValueType ? Array.CreateInstance(type, 1).GetValue(0) : null;
+
+    private static JsonSerializationException Mismatch(JsonElement node, Shape shape) =>
+        new(
+            $"The stored {node.ValueKind.ToString().ToLowerInvariant()} is no {shape.Type}. Declare the type that it was written with, "
+                + "or give the member a [JsonConverter] that reads both."
+        );
+}
+
+/// <summary>What a member has before its stored value is read.</summary>
+/// <param name="Value">Its value; null for none.</param>
+/// <param name="Initial">Its value in an object that nothing changes.</param>
+/// <param name="IsOwn">Whether the value may be changed. One that an initializer shares with other objects may not.</param>
+/// <param name="IsFixed">Whether the member cannot get another value.</param>
+internal readonly record struct Present(object? Value, object? Initial, bool IsOwn, bool IsFixed);

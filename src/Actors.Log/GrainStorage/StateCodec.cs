@@ -1,0 +1,149 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
+using Orleans.Serialization.Serializers;
+using Orleans.Storage;
+
+namespace Actors.Log.GrainStorage;
+
+/// <summary>
+/// Turns the states of one storage into bytes and back, with any serializer. It logs what it refuses, because a <c>JournaledGrain</c>
+/// swallows the exception and tries again. Its exceptions are those of .NET, which Orleans can send to a grain's caller.
+/// </summary>
+/// <param name="storage">The name of the storage.</param>
+/// <param name="serializer">Serializes the states.</param>
+/// <param name="bytesMax">The greatest size of a serialized state.</param>
+/// <param name="activators">Makes the state of a grain that has none.</param>
+/// <param name="time">The clock.</param>
+/// <param name="logger">Hears of states that are refused, unreadable or nearly too large.</param>
+internal sealed class StateCodec(
+    string storage,
+    IGrainStorageSerializer serializer,
+    int bytesMax,
+    IActivatorProvider activators,
+    TimeProvider time,
+    ILogger<StateCodec> logger
+)
+{
+    private const string SizeRemedy = "Raise StateBytesMax in its options, or split the state.";
+    private const int SaidMax = 10_000;
+
+    private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);
+
+    private readonly ConcurrentDictionary<Type, bool> _readable = new();
+    private readonly ConcurrentDictionary<(Problem, string State, GrainId Grain), long> _said = new();
+
+    private enum Problem
+    {
+        NearlyTooLarge = 1,
+        TooLarge,
+        Refused,
+        Unreadable,
+    }
+
+    /// <summary>The state of a grain that has none.</summary>
+    public T Empty<T>() => activators.GetActivator<T>().Create();
+
+    /// <summary>Whether both are the same when they are serialized.</summary>
+    public bool AreEqual<T>(T one, T other) => IsSame(serializer.Serialize(one), serializer.Serialize(other));
+
+    /// <exception cref="ArgumentException">The state is too large, or would not read back.</exception>
+    public ReadOnlyMemory<byte> Encode<T>(string stateName, GrainId grainId, T? state)
+    {
+        BinaryData bytes;
+        try
+        {
+            bytes = serializer.Serialize(state);
+            if (bytes.Length <= bytesMax && !_readable.ContainsKey(typeof(T)))
+                RequireReadable<T>(bytes);
+        }
+        catch (Exception cause)
+        {
+            var refusal = $"was not written to storage '{storage}', because it would not read back. {cause.Message}";
+            throw new ArgumentException(Say(Problem.Refused, stateName, grainId, refusal, cause), Sendable(cause));
+        }
+        if (bytes.Length < bytesMax * 0.8)
+            return bytes;
+        var size = $"has {bytes.Length} bytes; storage '{storage}' takes at most {bytesMax}. {SizeRemedy}";
+        if (bytes.Length > bytesMax)
+            throw new ArgumentException(Say(Problem.TooLarge, stateName, grainId, $"was not written: it {size}"), nameof(state));
+        Say(Problem.NearlyTooLarge, stateName, grainId, $"is nearly too large: it {size}");
+        return bytes;
+    }
+
+    /// <exception cref="InvalidDataException">The bytes do not fit the class.</exception>
+    public T Decode<T>(string stateName, GrainId grainId, ReadOnlyMemory<byte> bytes)
+    {
+        try
+        {
+            return serializer.Deserialize<T>(new BinaryData(bytes))!;
+        }
+        catch (Exception cause)
+        {
+            var failure =
+                $"in storage '{storage}' cannot be read as {typeof(T)}. {cause.Message} The stored state is unchanged: deploy a class "
+                + "and a serializer that read it, such as those that have written it.";
+            throw new InvalidDataException(Say(Problem.Unreadable, stateName, grainId, failure, cause), Sendable(cause));
+        }
+    }
+
+    /// <summary>Refuses a class of which the serializer reads nothing back. This is all that can be asked of the application's own
+    /// serializer: once for each class, with the first state that is not empty.</summary>
+    private void RequireReadable<T>(BinaryData written)
+    {
+        var empty = SerializeEmpty<T>();
+        if (empty is not null && IsSame(written, empty))
+            return;
+        var read = serializer.Deserialize<T>(written);
+        if (empty is not null && IsSame(serializer.Serialize(read), empty))
+            throw new InvalidDataException(
+                $"The serializer writes {typeof(T)}, but reads an empty one back. Give each property a setter or a constructor "
+                    + "parameter of its name."
+            );
+        _readable[typeof(T)] = true;
+    }
+
+    /// <summary>The empty state; null if the serializer does not take it. Without a public parameterless constructor, its members are not
+    /// initialized.</summary>
+    private BinaryData? SerializeEmpty<T>()
+    {
+        try
+        {
+            return serializer.Serialize(Empty<T>());
+        }
+        catch (Exception)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Logs the problem of a state, unless it has just done so, and returns the text.</summary>
+    private string Say(Problem problem, string stateName, GrainId grainId, string what, Exception? cause = null)
+    {
+        if (_said.Count >= SaidMax)
+            _said.Clear();
+        if (!_said.TryGetValue((problem, stateName, grainId), out var at) || time.GetElapsedTime(at) >= RepeatAfter)
+        {
+            _said[(problem, stateName, grainId)] = time.GetTimestamp();
+            var level = problem is Problem.NearlyTooLarge ? LogLevel.Warning : LogLevel.Error;
+            logger.Log(
+                level,
+                new((int)problem, problem.ToString()),
+                cause,
+                "State '{State}' of grain {Grain} {Problem}",
+                stateName,
+                grainId,
+                what
+            );
+        }
+        return $"State '{stateName}' of grain {grainId} {what}";
+    }
+
+    /// <summary>The exception if Orleans can send it; else null. It would send its own failure to serialize instead.</summary>
+    private static Exception? Sendable(Exception exception) =>
+        exception.GetType().Namespace?.Split('.')[0] is "System"
+        && (exception.InnerException is not { } inner || Sendable(inner) is not null)
+            ? exception
+            : null;
+
+    private static bool IsSame(BinaryData one, BinaryData other) => one.ToMemory().Span.SequenceEqual(other.ToMemory().Span);
+}

@@ -1,0 +1,203 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Orleans.Serialization;
+using Orleans.Storage;
+using static Actors.Log.Tests.OddStates;
+using static Actors.Log.Tests.StateSilos;
+
+namespace Actors.Log.Tests;
+
+/// <summary>What cannot be stored is refused at its write, or named in a warning.</summary>
+public sealed class StateRefusalTests : IDisposable
+{
+    private readonly StateSilos _silos = new();
+    private readonly IGrainStorage _silo;
+
+    public StateRefusalTests() => _silo = _silos.With(options => options.StateBytesMax = 200_000);
+
+    [Fact]
+    public async Task A_value_that_would_not_read_back_is_refused_with_its_path_after_good_values_of_its_class()
+    {
+        await RefusedAsync(new List<Animal> { new() }, [new Animal(), new Dog()], "Value[1]", "[GenerateSerializer]");
+        await RefusedAsync<IEnumerable<Animal>>([], new[] { new Dog() }.Where(_ => true), "Value[0]", "[GenerateSerializer]");
+        await RefusedAsync<object>(1, new { Name = "a" }, "Value", "[GenerateSerializer]");
+        await RefusedAsync(new Range(), new Range { To = 9, From = 5 }, "Value.From", "setter");
+        await RefusedAsync(null, new PriorityQueue<int, int>([(1, 1)]), "Value", "PriorityQueue");
+        await RefusedAsync<System.Text.Json.JsonElement?>(
+            null,
+            System.Text.Json.JsonSerializer.SerializeToElement(1),
+            "Value",
+            "JsonElement"
+        );
+        await RefusedAsync<ReadOnlyMemory<byte>?>(null, new byte[] { 1 }, "Value", "ReadOnlyMemory");
+        await RefusedAsync(new Paged { 1 }, new Paged { Total = 7 }, "Value", "'Total'");
+        await RefusedAsync(new Dictionary<object, int> { ["a"] = 1 }, new() { [1] = 1 }, "Value[1]", "System.String");
+        await RefusedAsync(
+            new Headers(),
+            new Headers
+            {
+                ByName = new() { ["a"] = 1, ["A"] = 2 },
+            },
+            "Value.ByName",
+            "comparer"
+        );
+        await RefusedAsync(null, Chain.Of(20_000), "Value.Next", "levels deep");
+
+        async Task RefusedAsync<T>(T good, T bad, string path, string remedy)
+        {
+            var name = typeof(T).ToString();
+            await WriteAsync(_silo, Hold(good), name);
+            var refusal = await Record.ExceptionAsync(() => WriteAsync(_silo, Hold(bad), name));
+            Assert.True(refusal is ArgumentException, $"{name}: {refusal}");
+            Assert.All([$"Member '{path}", remedy, "cart/17"], part => Assert.Contains(part, refusal.Message, StringComparison.Ordinal));
+            RequireSendable(refusal);
+            Assert.Equal(Facts.Of(Hold(good)), Facts.Of(await ReadAsync<Holder<T>>(_silo, name)));
+            Assert.Contains(_silos.Log.All, line => line.Level is LogLevel.Error && line.Text == refusal.Message);
+        }
+    }
+
+    [Fact]
+    public void A_chain_deeper_than_the_stack_of_a_thread_reads_back()
+    {
+        var (json, length) = (_silos.SerializerOf(silos => silos.Present()), 0);
+        var thread = new Thread(
+            () =>
+            {
+                for (var link = json.Deserialize<Chain>(json.Serialize(Chain.Of(3000))); link is not null; link = link.Next)
+                    length++;
+            },
+            maxStackSize: 512 * 1024
+        );
+        thread.Start();
+        thread.Join();
+        Assert.Equal(3000, length);
+    }
+
+    [Fact]
+    public async Task Private_fields_with_data_are_named_once_for_their_class()
+    {
+        await WriteAsync(_silo, new Secretive { Name = "a" });
+        Assert.Empty(_silos.Warnings);
+        for (var write = 0; write < 3; write++)
+            await WriteAsync(_silo, new Secretive { Name = "a" }.Visit());
+        var warning = Assert.Single(_silos.Warnings);
+        Assert.Contains($"store '_visits', 'Last' of {typeof(Secretive)}", warning, StringComparison.Ordinal);
+        Assert.Equal("a", (await ReadAsync<Secretive>(_silo)).Name);
+    }
+
+    [Fact]
+    public async Task A_comparer_that_no_initializer_has_is_named()
+    {
+        await WriteAsync(_silo, Hold(new HashSet<string>(["a"], StringComparer.OrdinalIgnoreCase)));
+        Assert.Contains("Member 'Value'", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_state_that_cannot_be_read_names_grain_state_member_and_remedy_to_any_caller()
+    {
+        await WriteAsync(_silo, Hold(new List<Holder<string>> { Hold("many") }));
+        var failure = await Assert.ThrowsAsync<InvalidDataException>(() => ReadAsync<Holder<List<Holder<int>>>>(_silo));
+        Assert.All(
+            ["State 'state' of grain cart/17", "Member 'Value[0].Value'", "The stored string is no System.Int32", "Declare the type"],
+            part => Assert.Contains(part, failure.Message, StringComparison.Ordinal)
+        );
+        RequireSendable(failure);
+    }
+
+    [Fact]
+    public async Task The_storage_logs_a_size_near_the_limit_and_a_refused_one_once()
+    {
+        await WriteAsync(_silo, Hold(new string('a', 150_000)));
+        Assert.Empty(_silos.Log.All);
+        for (var attempt = 0; attempt < 3; attempt++)
+        {
+            await WriteAsync(_silo, Hold(new string('a', 160_000)));
+            await Assert.ThrowsAsync<ArgumentException>(() => WriteAsync(_silo, Hold(new string('a', 200_000))));
+        }
+        Assert.Equal([LogLevel.Warning, LogLevel.Error], _silos.Log.All.Select(line => line.Level));
+        Assert.All(_silos.Log.All, line => Assert.Matches("cart/17.*at most 200000.*StateBytesMax", line.Text));
+    }
+
+    [Fact]
+    public async Task A_state_that_fitted_without_its_defaults_still_fits()
+    {
+        var state = Hold((Enumerable.Range(0, 10_000).Select(_ => new Holder<long>()).ToList(), new Flags { Active = false }));
+        await WriteAsync(_silos.Release04(), state, "before");
+        await WriteAsync(_silo, state);
+        Assert.Equal(Facts.Of(state), Facts.Of(await ReadAsync<Holder<(List<Holder<long>>, Flags)>>(_silo)));
+    }
+
+    [Fact]
+    public async Task Only_a_state_that_could_go_wrong_is_read_back_at_its_write()
+    {
+        var plain = new List<Counted> { new("a", [1]), new("b", []) };
+        await WriteAsync(_silo, plain, "first");
+        var made = Counted.Made;
+        await WriteAsync(_silo, plain, "second");
+        Assert.Equal(made, Counted.Made);
+        await WriteAsync(_silo, new List<Counted> { plain[0], plain[0] }, "third");
+        Assert.Equal(made + 1, Counted.Made);
+    }
+
+    public void Dispose() => _silos.Dispose();
+
+    private static void RequireSendable(Exception exception)
+    {
+        using var services = new ServiceCollection().AddSerializer().BuildServiceProvider();
+        var orleans = services.GetRequiredService<Serializer>();
+        Assert.Equal(exception.Message, orleans.Deserialize<Exception>(orleans.SerializeToArray(exception))!.Message);
+    }
+
+    private sealed class Dog : Animal;
+
+    private sealed class Range
+    {
+        public int From
+        {
+            get;
+            set => field = Math.Min(value, To);
+        }
+        public int To { get; set; }
+    }
+
+    private sealed class Paged : List<int>
+    {
+        public int Total { get; set; }
+    }
+
+    private sealed class Headers
+    {
+        public Dictionary<string, int> ByName { get; set; } = new(StringComparer.OrdinalIgnoreCase);
+    }
+
+    private sealed class Secretive
+    {
+        private readonly object _gate = new();
+        private string? _name;
+        private int _visits;
+
+        [NonSerialized]
+        private string? _cache;
+
+        public string? Name
+        {
+            get => _name;
+            set => _name = value;
+        }
+        private string? Last { get; set; }
+
+        public Secretive Visit()
+        {
+            lock (_gate)
+                Last = _cache ??= $"visit {++_visits}";
+            return this;
+        }
+    }
+
+    private sealed record Counted(string Name, List<int> Numbers)
+    {
+        public static int Made { get; private set; }
+
+        public int Number { get; init; } = Made++ * 0;
+    }
+}

@@ -1,0 +1,120 @@
+using System.IO.Compression;
+using System.Reflection;
+using System.Runtime.Loader;
+using System.Text;
+using Actors.Protocol.Register;
+using Actors.Server.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Serialization;
+using Orleans.Storage;
+
+namespace Actors.Log.Tests;
+
+/// <summary>The grain storages of silos of several releases, on the same registers. No silo is started.</summary>
+internal sealed class StateSilos : IDisposable
+{
+    private static readonly Lazy<Assembly> Log04 = new(() =>
+    {
+        using var release = ZipFile.OpenRead(Path.Combine(AppContext.BaseDirectory, "Golden", "actors-0.4.zip"));
+        using var bytes = new MemoryStream();
+        release.GetEntry("Actors.Log.dll")!.Open().CopyTo(bytes);
+        bytes.Position = 0;
+        // With attributes of its own, Orleans does not take it for a part of the silos.
+        var context = new AssemblyLoadContext("0.4");
+        context.LoadFromAssemblyPath(typeof(ApplicationPartAttribute).Assembly.Location);
+        return context.LoadFromStream(bytes);
+    });
+
+    private readonly MemoryRegisters _registers = new();
+    private readonly List<IHost> _silos = [];
+
+    public LogLines Log { get; } = new();
+
+    public IEnumerable<string> Warnings => Log.All.Where(line => line.Level is LogLevel.Warning).Select(line => line.Text);
+
+    public IGrainStorage Present(Dictionary<string, Type>? formerNames = null) =>
+        With(options =>
+        {
+            foreach (var (name, type) in formerNames ?? [])
+                options.FormerNames[name] = type;
+        });
+
+    public IGrainStorage With(Action<WriteOnceGrainStorageOptions> configure) => Build(_ => { }, configure);
+
+    public IGrainStorage WithJson(Action<Newtonsoft.Json.JsonSerializerSettings> configure) =>
+        Build(services => services.Configure<OrleansJsonSerializerOptions>(options => configure(options.JsonSerializerSettings)));
+
+    /// <summary>It has Orleans' own serializer.</summary>
+    public IGrainStorage Release03() =>
+        Build(services => services.AddKeyedSingleton<IGrainStorageSerializer, JsonGrainStorageSerializer>("Default"));
+
+    /// <summary>It has the serializer from the assembly of the release.</summary>
+    public IGrainStorage Release04() => Build(services => services.AddKeyedSingleton("Default", (provider, _) =>
+            {
+                var settings = provider.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings;
+                var names = Create("StateTypeNames", settings.SerializationBinder!, new Dictionary<string, Type>());
+                return (IGrainStorageSerializer)Create("StateJson", settings, names);
+            }));
+
+    /// <summary>The JSON that was last written under a name.</summary>
+    public string Stored(string name = "state") => Encoding.UTF8.GetString(Last(name).Value.Value.Bytes.Span);
+
+    /// <summary>Changes what is stored.</summary>
+    public void Replace(Func<string, string> change)
+    {
+        var (key, stored) = Last("state");
+        _registers.Damage(
+            key,
+            new Proposal(stored.Id, new RegisterValue(Encoding.UTF8.GetBytes(change(Stored())), stored.Value.ContentType))
+        );
+    }
+
+    public static async Task WriteAsync<T>(IGrainStorage silo, T value, string name = "state")
+    {
+        var state = new GrainState<T>();
+        await silo.ReadStateAsync(name, CartStorage.Grain, state);
+        state.State = value;
+        await silo.WriteStateAsync(name, CartStorage.Grain, state);
+    }
+
+    public static async Task<T> ReadAsync<T>(IGrainStorage silo, string name = "state")
+    {
+        var state = new GrainState<T>();
+        await silo.ReadStateAsync(name, CartStorage.Grain, state);
+        Assert.True(state.RecordExists);
+        return state.State!;
+    }
+
+    /// <summary>The serializer of a new silo, without the storage and its first check of each class.</summary>
+    public IGrainStorageSerializer SerializerOf(Func<StateSilos, IGrainStorage> silo)
+    {
+        silo(this);
+        return _silos[^1]
+            .Services.GetRequiredService<IOptionsMonitor<WriteOnceGrainStorageOptions>>()
+            .Get("Default")
+            .GrainStorageSerializer;
+    }
+
+    public void Dispose() => _silos.ForEach(static silo => silo.Dispose());
+
+    private static object Create(string type, params object[] arguments) =>
+        Activator.CreateInstance(Log04.Value.GetType($"Actors.Log.GrainStorage.{type}", throwOnError: true)!, ["Default", .. arguments])!;
+
+    private KeyValuePair<RegisterKey, Proposal> Last(string name) =>
+        _registers
+            .Decided.Where(register => register.Key.Value.Contains($"/{Uri.EscapeDataString(name)}/", StringComparison.Ordinal))
+            .MaxBy(register => register.Key.Value, StringComparer.Ordinal);
+
+    private IGrainStorage Build(Action<IServiceCollection> add, Action<WriteOnceGrainStorageOptions>? configure = null)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Logging.AddProvider(Log);
+        add(builder.Services.AddSingleton<IRegisters>(_registers));
+        builder.UseOrleans(silo => silo.UseLocalhostClustering().AddWriteOnceGrainStorageAsDefault(configure ?? (_ => { })));
+        _silos.Add(builder.Build());
+        return _silos[^1].Services.GetRequiredKeyedService<IGrainStorage>("Default");
+    }
+}
