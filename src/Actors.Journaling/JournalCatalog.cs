@@ -7,8 +7,13 @@ using Orleans.Journaling;
 namespace Actors.Journaling;
 
 /// <summary>All journals of a storage: a map from their ids to the logs of their contents and to their properties.</summary>
-internal sealed class JournalCatalog(IRegisters registers, KeyValueMap map, TimeProvider time, CancellationToken stopping)
-    : IAsyncDisposable
+internal sealed class JournalCatalog(
+    IRegisters registers,
+    KeyValueMap map,
+    TimeProvider time,
+    CancellationToken stopping,
+    ShardOwners? owners = null
+) : IAsyncDisposable
 {
     /// <summary>Finds a journal; null if there is none.</summary>
     public async Task<OpenJournal?> FindAsync(JournalId id, CancellationToken cancellationToken)
@@ -18,6 +23,8 @@ internal sealed class JournalCatalog(IRegisters registers, KeyValueMap map, Time
             if (await FindItemAsync(id, cancellationToken).ConfigureAwait(false) is not { } item)
                 return null;
             var entry = JsonSerializer.Deserialize<JournalEntry>(item.Value)!;
+            if (owners is not null)
+                entry = await owners.InThisClusterAsync(entry, cancellationToken).ConfigureAwait(false);
             var log = LogOf(entry);
             if (await log.OpenAsync(cancellationToken).ConfigureAwait(false))
                 return new OpenJournal(entry, item.Version, log);

@@ -30,7 +30,10 @@ internal sealed class WriteOnceJournalStorageProvider : IJournalStorageProvider,
                 registers,
                 new KeyValueMap(registers, $"journals/{service}/{name}", quota: quota, loggers: services.GetService<ILoggerFactory>()),
                 time,
-                services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default
+                services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default,
+                services.GetService<IMembershipTable>() is { } table
+                    ? new(services.GetRequiredService<IClusterMembershipService>(), table)
+                    : null
             );
         });
     }

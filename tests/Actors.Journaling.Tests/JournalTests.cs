@@ -1,7 +1,11 @@
 using System.Buffers;
 using System.Text;
 using Actors.Log.KeyValues;
+using Actors.Server.Clustering;
+using Actors.Server.Membership;
+using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Orleans.Journaling;
 using Orleans.Storage;
 
@@ -22,13 +26,47 @@ public sealed class JournalTests
         Assert.Equal(1, await Tally("n1").AddAsync(1));
         await Tally("n2").ScheduleAsync(10);
         await Task.WhenAll(nodes.Nodes.Keys.Select(nodes.KillAsync));
-        TallyGrain.JobsMayEnd.SetResult();
+        TallyGrain.JobsMayEnd("tally").SetResult();
         await StartAsync(nodes);
         await Eventually.IsAsync("the job has run", async () => await Tally("n3").AddAsync(0) >= 11);
         // A job may run again after its silo died.
         Assert.Equal(1, await Tally("n3").AddAsync(0) % 10);
 
         ITallyGrain Tally(string node) => nodes.Services(node).GetRequiredService<IGrainFactory>().GetGrain<ITallyGrain>("tally");
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_durable_job_of_a_backup_runs_in_the_restored_cluster()
+    {
+        using var backup = new MemoryStream();
+        await using (var old = new NodeSet())
+        {
+            await StartAsync(old);
+            // As after some restarts: the membership has a later version than a new cluster reaches.
+            var versions = old.Services("n1").GetRequiredService<ISiloMembership>().Versions;
+            while (await versions.LatestAsync(Token) is { Version: < 30 } table)
+                await versions.TryAppendAsync(new MemberTable(table.Version + 1, table.Rows), Token);
+            foreach (var node in old.Nodes.Keys)
+                await old.Services(node).GetRequiredService<IClusterMembershipService>().Refresh(new MembershipVersion(30), Token);
+            await Tally(old).ScheduleAsync(10);
+            await old.Services("n1").GetRequiredService<IClusterOperator>().BackUpAsync(backup, cancellationToken: Token);
+        }
+        TallyGrain.JobsMayEnd("restored").SetResult();
+
+        await using var nodes = new NodeSet();
+        var hosts = nodes.Nodes.Keys.ToDictionary(node => node, node => Build(nodes, node, restore: true));
+        var started = nodes.StartAsync(node => hosts[node]);
+        await Eventually.IsAsync("all wait for the backup", () =>
+            Task.FromResult(hosts.Values.All(host => host.Services.GetRequiredService<ClusterNode>().Pause is not null))
+        );
+        backup.Position = 0;
+        await hosts["n1"].Services.GetRequiredService<IClusterOperator>().RestoreAsync(backup, cancellationToken: Token);
+        await started;
+
+        await Eventually.IsAsync("the job has run", async () => await Tally(nodes).AddAsync(0) >= 10);
+
+        static ITallyGrain Tally(NodeSet nodes) =>
+            nodes.Services("n1").GetRequiredService<IGrainFactory>().GetGrain<ITallyGrain>("restored");
     }
 
     [Fact(Timeout = 600_000)]
@@ -162,14 +200,21 @@ public sealed class JournalTests
         );
     }
 
-    private static Task StartAsync(NodeSet nodes) =>
-        nodes.StartAsync(
-            (silo, name) =>
-                silo.UseWriteOnce(o => nodes.Fill(o, name))
+    private static Task StartAsync(NodeSet nodes) => nodes.StartAsync(node => Build(nodes, node));
+
+    private static IHost Build(NodeSet nodes, string name, bool restore = false) =>
+        NodeSet.Build(builder =>
+            builder.UseOrleans(silo =>
+                silo.UseWriteOnce(o =>
+                    {
+                        nodes.Fill(o, name);
+                        o.Restore = restore;
+                    })
                     .AddWriteOnceJournalStorage()
                     .UseJournaledDurableJobs(o =>
                         (o.ShardActivationBufferPeriod, o.ShardCheckInterval) = (TimeSpan.FromHours(1), TimeSpan.FromSeconds(1))
                     )
+            )
         );
 
     private static JournalCatalog Catalog(MemoryRegisters registers, CancellationToken stopping = default) =>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.DurableJobs;
@@ -20,8 +21,11 @@ internal sealed class TallyGrain([FromKeyedServices("sum")] IDurableValue<int> s
         ITallyGrain,
         IDurableJobHandler
 {
-    /// <summary>Jobs end only after this.</summary>
-    public static TaskCompletionSource JobsMayEnd { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private static readonly ConcurrentDictionary<string, TaskCompletionSource> Gates = new();
+
+    /// <summary>The jobs of a grain end only after this.</summary>
+    public static TaskCompletionSource JobsMayEnd(string grain) =>
+        Gates.GetOrAdd(grain, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 
     public async Task<int> AddAsync(int number)
     {
@@ -43,7 +47,7 @@ internal sealed class TallyGrain([FromKeyedServices("sum")] IDurableValue<int> s
 
     public async Task ExecuteJobAsync(IJobRunContext context, CancellationToken attemptCancellationToken)
     {
-        await JobsMayEnd.Task.WaitAsync(attemptCancellationToken);
+        await JobsMayEnd(this.GetPrimaryKeyString()).Task.WaitAsync(attemptCancellationToken);
         await AddAsync(int.Parse(context.Job.Name, CultureInfo.InvariantCulture));
     }
 }
