@@ -30,7 +30,7 @@ internal sealed class ClusterProposer : IDisposable
         // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
         var name = ClientName.New();
         var layout = new ClusterLayout(handshake.Nodes, handshake.Acceptors, handshake.Epoch, handshake.Format, handshake.Remaining);
-        Cluster = handshake.Fingerprint.Split('@')[0];
+        (Cluster, Format) = (handshake.Fingerprint.Split('@')[0], handshake.Format);
         var ids = new ProposerIds(name, incarnation: 1, Random.Shared);
         var engine = new ProposerEngine(layout, ids, new ProposerOptions(), Random.Shared, _decided);
         _proposer = new ProposerLoop(
@@ -49,6 +49,9 @@ internal sealed class ClusterProposer : IDisposable
     /// <summary>The cluster, independent of its epoch. A call that ends with a change of the configuration can be repeated in
     /// the same cluster.</summary>
     public string Cluster { get; }
+
+    /// <inheritdoc cref="ClusterLayout.Format"/>
+    public int Format { get; }
 
     /// <summary>Whether a node shows the fingerprint of another cluster, or nodes contradict each other.</summary>
     public bool IsOver => _isBroken || _routes.IsOver;

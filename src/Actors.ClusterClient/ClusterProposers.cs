@@ -25,6 +25,9 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
     /// <summary>The proposer; null if none has begun or if it is over.</summary>
     public ClusterProposer? Current => !_isDisposed && Volatile.Read(ref _current) is { IsOver: false } proposer ? proposer : null;
 
+    /// <summary>The format that the cluster is known to have reached. Asks no node.</summary>
+    public int Format => Current?.Format ?? FormatRange.First;
+
     /// <summary>Begins a proposer if there is none. Null if no node answered the handshake within 2 s.</summary>
     /// <exception cref="InvalidOperationException">This build does not read the cluster's format.</exception>
     public async Task<ClusterProposer?> GetAsync(CancellationToken cancellationToken)

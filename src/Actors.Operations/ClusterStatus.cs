@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Actors.Protocol.Node.Identity;
 
 namespace Actors.Operations;
 
@@ -37,10 +38,21 @@ public sealed record ClusterStatus
     /// <summary>The names of the silos that are up and are no nodes.</summary>
     public IReadOnlyList<string> Guests { get; init; } = [];
 
+    /// <summary>The guests that run an earlier release. The next format waits until they have stopped.</summary>
+    public IReadOnlyList<string> EarlierGuests { get; init; } = [];
+
+    /// <summary>Whether nodes can go back to the release before this one: it reads the format that they work in.</summary>
+    public bool CanGoBack => Format <= FormatRange.LastRelease.Format;
+
+    /// <summary>For people: <see cref="CanGoBack"/>.</summary>
+    [JsonIgnore]
+    public string WayBack =>
+        $"The way back to {FormatRange.LastRelease.Name} is {(CanGoBack ? "open" : $"closed: it does not read format {Format}")}.";
+
     /// <summary>The same as <see cref="Decides"/>, under its earlier name.</summary>
     public bool Ready => Decides;
 
-    /// <summary>For people: the format that follows, with the nodes that it waits for; null if no node reads a later one.</summary>
+    /// <summary>For people: the next format, with the nodes and guests that it waits for; null if no node reads a later one.</summary>
     [JsonIgnore]
     public string? Next
     {
@@ -49,6 +61,7 @@ public sealed record ClusterStatus
             if (Nodes.Max(node => node.LatestFormat) is not { } latest || latest <= Format)
                 return null;
             var missing = Nodes.Where(node => !node.Votes || node.LatestFormat != latest).Select(node => node.Name).ToList();
+            missing.AddRange(EarlierGuests.Select(guest => $"guest {guest}"));
             return missing.Count == 0
                 ? $"format {latest} begins now"
                 : $"format {latest} begins when all nodes vote and read it. It waits for {string.Join(", ", missing)}.";

@@ -27,6 +27,7 @@ public sealed partial class DashboardTests(Application application)
         Assert.Contains("data-node=\"n3\" data-how=\"does not answer\"", page, StringComparison.Ordinal);
         Assert.Contains("data-skips=\"n1-n3-skips\"", page, StringComparison.Ordinal);
         Assert.Contains("data-epoch=\"7\"", page, StringComparison.Ordinal);
+        Assert.Contains("The way back to 0.4 is closed", page, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert", page, StringComparison.Ordinal);
     }
 

@@ -38,6 +38,7 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
             new ClusterStatus
             {
                 Epoch = 7,
+                Format = 4,
                 Decides = true,
                 Nodes =
                 [

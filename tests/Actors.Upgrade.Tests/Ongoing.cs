@@ -33,6 +33,10 @@ internal static class Ongoing
         app.MapGet("/streams/{key}", async (string key, HttpContext http) =>
             (await StoredStreams.Listener(http.RequestServices, key).HeardAsync()).Select(heard => heard.Event)
         );
+        app.MapGet("/streams/{key}/last", async (string key, HttpContext http) =>
+            (await StoredStreams.Listener(http.RequestServices, key).HeardAsync())[^1]
+        );
+        app.MapGet("/status", (IClusterOperator cluster) => cluster.GetStatusAsync());
         app.MapPut("/sessions/{key}", (string key, KeyValueMap map) => map.SetAsync(Sessions + key, [1], TimeSpan.FromSeconds(1)));
         app.MapGet("/keys", (string prefix, KeyValueMap map) =>
             map.ListAsync(prefix).Select(entry => entry.Key[prefix.Length..]).ToListAsync()

@@ -8,6 +8,9 @@ switch (args)
     case ["node", .. var node]:
         await UpgradeNode.RunAsync(node);
         return 0;
+    case ["client", var nodes]:
+        Console.Write(await UpgradeClient.RunAsync(nodes));
+        return 0;
     case ["keep", var release, var source, var kept]:
         await Keeper.KeepAsync(new Release(release), source, kept);
         return 0;

@@ -7,12 +7,15 @@ namespace Actors.Upgrade.Tests;
 /// <summary>Three nodes, a process each, whose versions change one by one.</summary>
 internal sealed class UpgradeCluster : IAsyncDisposable
 {
+    /// <summary>The name of a silo that can be started beside the nodes.</summary>
+    public const string Guest = "web";
+
     private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(40);
 
     private readonly TempDirectory _data = new();
     private readonly ConcurrentDictionary<string, (Process Process, Task<string[]> Output)> _running = new();
 
-    private UpgradeCluster(Release application) => Application = application;
+    public UpgradeCluster(Release application) => Application = application;
 
     /// <summary>The release against which the application of all nodes is written: that of their first build.</summary>
     public Release Application { get; }
@@ -22,9 +25,14 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     /// <summary>All nodes, each as NAME=HOST:PORT.</summary>
     public string Addresses { get; } = FreePorts.Cluster(3);
 
+    /// <summary>The directory that has the directory of each node.</summary>
+    public string Data => _data.Path;
+
     /// <summary>The HTTP of each node.</summary>
     public IReadOnlyDictionary<string, HttpClient> Clients { get; } =
-        Names.ToDictionary(name => name, _ => new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{FreePorts.One()}") });
+        Names
+            .Append(Guest)
+            .ToDictionary(name => name, _ => new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{FreePorts.One()}") });
 
     /// <summary>The nodes that a load balancer would send calls to: those that serve and are not about to stop.</summary>
     public ConcurrentDictionary<string, bool> Serving { get; } = new();
@@ -74,7 +82,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
             "node",
             name,
             Addresses,
-            Path.Combine(_data.Path, name),
+            Path.Combine(Data, name),
             Clients[name].BaseAddress!.ToString(),
             build.Format.ToString(CultureInfo.InvariantCulture),
             Application.Name,

@@ -1,9 +1,8 @@
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Upgrade.Tests.Stored;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
+using static Actors.Upgrade.Tests.UpgradeClient;
 
 namespace Actors.Upgrade.Tests;
 
@@ -23,7 +22,7 @@ public sealed class UpgradeTests
         long counted;
         await using (var nodes = await UpgradeCluster.StartAsync(release))
         {
-            using var client = await ConnectAsync(nodes);
+            using var client = await ConnectAsync(nodes.Addresses);
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
             await using var load = await Load.StartAsync(nodes);
 
@@ -55,7 +54,7 @@ public sealed class UpgradeTests
         using var program = new TempDirectory();
         var release = Build.Unpack(Release.All[0], program.Path);
         await using var nodes = await UpgradeCluster.StartAsync(release);
-        using var client = await ConnectAsync(nodes);
+        using var client = await ConnectAsync(nodes.Addresses);
         await nodes.AskAsync("n2", HttpMethod.Put, "/stored");
         await using var load = await Load.StartAsync(nodes);
         foreach (var build in new[] { Build.Present, release })
@@ -71,7 +70,7 @@ public sealed class UpgradeTests
     {
         var next = Build.Present with { Format = Later };
         await using var nodes = await UpgradeCluster.StartAsync(Build.Present);
-        using var client = await ConnectAsync(nodes);
+        using var client = await ConnectAsync(nodes.Addresses);
         await using var load = await Load.StartAsync(nodes);
         await nodes.ChangeAsync(next, "n1", "n2");
         await nodes.ChangeAsync(Build.Present, "n1");
@@ -97,28 +96,4 @@ public sealed class UpgradeTests
     }
 
     private static Task<string> FormatOfAsync(UpgradeCluster nodes, string name) => nodes.Clients[name].GetStringAsync("/format");
-
-    /// <summary>An Orleans client of the present version, which is a proposer of its own.</summary>
-    private static async Task<IHost> ConnectAsync(UpgradeCluster nodes)
-    {
-        var builder = Host.CreateApplicationBuilder();
-        builder.Logging.ClearProviders();
-        builder.UseOrleansClient(client =>
-            client.UseWriteOnce(options =>
-            {
-                foreach (var node in nodes.Addresses.Split(','))
-                    options.Nodes[node.Split('=')[0]] = node.Split('=')[1];
-            })
-        );
-        var host = builder.Build();
-        await host.StartAsync();
-        return host;
-    }
-
-    private static async Task DecideAsync(IHost client)
-    {
-        var value = $"{Guid.NewGuid()}";
-        var register = client.Services.GetRequiredService<IRegisters>().WriteOnce<string>($"clients/{value}");
-        Assert.Equal(value, (await register.TryInitializeAsync(value)).Value);
-    }
 }

@@ -29,6 +29,8 @@ internal sealed class StoresLeft : IDisposable
                 throw new BackupException("A backup was being restored into this cluster. Restore it into a new one.");
             StoreOwner[] owners = [.. _stores.Select(store => StoreOwner.Of(store.Read)).OfType<StoreOwner>()];
             Owner = owners.MaxBy(owner => owner.Epoch) ?? throw new BackupException("The node has never voted: nothing is left.");
+            if (FormatRange.Present.Refusal(Owner.Format ?? FormatRange.First) is { } refusal)
+                throw new BackupException(refusal);
             Nodes = [.. owners.Select(owner => owner.Node).Distinct().Order(StringComparer.Ordinal)];
             if (Nodes.Count >= BackupPages.SourcesMin(new ClusterLayout(Owner.Nodes, Owner.Acceptors)))
                 throw new BackupException(

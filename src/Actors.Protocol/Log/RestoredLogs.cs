@@ -5,7 +5,8 @@ namespace Actors.Protocol.Log;
 /// <summary>
 /// Prepares the registers of a backup for a new cluster, page by page in the order of the keys. It leaves out slots that
 /// their log has forgotten. It fills the gaps in each log of entries, and adds a <see cref="RestoreMark"/> behind them. All
-/// later entries follow that mark. Logs that the backup does not have begin with <see cref="RestoreMark.Key"/>.
+/// later entries follow that mark. Logs that the backup does not have begin with <see cref="RestoreMark.Key"/>. For the queues of streams,
+/// it adds to the <see cref="RestoreHistory"/>.
 /// </summary>
 /// <param name="floorOf">The slot below which the new cluster has forgotten the log of a given slot.</param>
 /// <param name="least">See <see cref="RestoreMark.At"/>.</param>
@@ -15,6 +16,9 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
     private static readonly ProposalId Id = new(new Guid("2f0c9a54-1d0e-4c38-9a2b-5b6f1f7c8e02"));
 
     private readonly LogRuns _runs = new(floorOf);
+    private IReadOnlyList<long> _earlier = [];
+
+    private long Number => RestoreHistory.Next(_earlier, least);
 
     /// <summary>The registers of the next page, as the new cluster must have them.</summary>
     /// <param name="page">Decisions, in the order of the keys.</param>
@@ -28,8 +32,10 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
         foreach (var register in page)
         {
             EndRuns(register.Key, registers);
-            // That of an earlier restore.
-            if (register.Key == RestoreMark.Key)
+            if (register.Key == RestoreHistory.Key)
+                _earlier = RestoreHistory.Decode(register.Value.Chosen);
+            // Those of an earlier restore.
+            if (register.Key == RestoreMark.Key || register.Key == RestoreHistory.Key)
                 continue;
             if (!SlotKey.TryParse(register.Key, out var slot) || IsKept(slot, register.Value, registers))
                 registers.Add(register);
@@ -38,6 +44,7 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
         {
             EndRuns(null, registers);
             registers.Add(Of(RestoreMark.Key, RestoreMark.At(0, least)));
+            registers.Add(Of(RestoreHistory.Key, RestoreHistory.Encode([.. _earlier, Number])));
         }
         return registers;
     }
@@ -63,11 +70,18 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
     private void EndRuns(RegisterKey? before, List<KeyValuePair<RegisterKey, AcceptorState>> registers)
     {
         while (_runs.TakeEnded(before) is { } run)
-            if (run.HasEntries)
-                registers.Add(Of(new SlotKey(run.Log, run.Next).Key, RestoreMark.At(run.Next, least)));
+        {
+            if (!run.HasEntries)
+                continue;
+            registers.Add(Of(new SlotKey(run.Log, run.Next).Key, RestoreMark.At(run.Next, least)));
+            if (run.Log.StartsWith(RestoreHistory.Queues, StringComparison.Ordinal))
+                registers.Add(Of(RestoreHistory.EndKey(run.Log, Number), RestoreHistory.Encode(run.Next)));
+        }
     }
 
     /// <summary>A decision that no caller has proposed.</summary>
-    internal static KeyValuePair<RegisterKey, AcceptorState> Of(RegisterKey key, SlotBatch batch) =>
-        new(key, AcceptorState.Initial with { Chosen = new Proposal(Id, batch.Encode()) });
+    internal static KeyValuePair<RegisterKey, AcceptorState> Of(RegisterKey key, SlotBatch batch) => Of(key, batch.Encode());
+
+    private static KeyValuePair<RegisterKey, AcceptorState> Of(RegisterKey key, RegisterValue value) =>
+        new(key, AcceptorState.Initial with { Chosen = new Proposal(Id, value) });
 }

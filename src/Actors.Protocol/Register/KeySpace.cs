@@ -21,16 +21,16 @@ public sealed class KeySpace
     /// <summary>The configurations of the cluster.</summary>
     public const string Config = "config/";
 
-    /// <summary>Reserved for later versions, like <see cref="Bucket"/>, <see cref="Membership"/> and <see cref="Future"/>.</summary>
+    /// <summary>Which formats a guest reads.</summary>
     public const string Format = "format/";
 
-    /// <inheritdoc cref="Format"/>
+    /// <summary>Reserved for later versions.</summary>
     public const string Bucket = "bucket/";
 
-    /// <inheritdoc cref="Format"/>
+    /// <inheritdoc cref="Bucket"/>
     public const string Membership = "membership/";
 
-    /// <inheritdoc cref="Format"/>
+    /// <inheritdoc cref="Bucket"/>
     public const string Future = "system/";
 
     /// <summary>Which of the silos that start together joins next.</summary>

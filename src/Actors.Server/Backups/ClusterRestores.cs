@@ -12,13 +12,17 @@ namespace Actors.Server.Backups;
 /// interrupted, either no node is open, and a new attempt begins from nothing; or one is, and the others only have to open.</summary>
 /// <param name="requests">Asks the nodes.</param>
 /// <param name="own">This node's own part in backups.</param>
+/// <param name="earlier">The nodes and guests that do not read the latest format.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, TimeProvider time)
+internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Func<IReadOnlyList<string>> earlier, TimeProvider time)
 {
     private static readonly DateTimeOffset Epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     // No machine gives out more numbers in a second. The result stays below 2^53 for a century, so JSON can represent it.
-    private const int NumbersPerSecondBits = 20;
+    private const int NumbersPerSecond = 1 << 20;
+
+    private static readonly TimeSpan FormatPause = TimeSpan.FromMilliseconds(100),
+        FormatPatience = TimeSpan.FromSeconds(10);
 
     private volatile RestoreAttempt? _attempt;
 
@@ -27,7 +31,8 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Tim
     /// <param name="backup">The id of the backup.</param>
     /// <param name="format">The format of the cluster that made the backup.</param>
     /// <param name="cancellationToken">Ends the call.</param>
-    /// <exception cref="ClusteringException">A node does not answer or is in use, or this version does not read the backup.</exception>
+    /// <exception cref="ClusteringException">A node does not answer, is in use or runs an earlier release, or this version does not read
+    /// the backup.</exception>
     public async Task<RestoreAttempt> BeginAsync(Guid backup, int format, CancellationToken cancellationToken)
     {
         if (FormatRange.Present.Refusal(format) is { } refusal)
@@ -35,13 +40,14 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Tim
         // Before any node stops answering: the cluster may be in use, and the command a mistake.
         if (await FindOpenAsync(backup, cancellationToken) is { } open)
             return _attempt = new RestoreAttempt(open, null);
+        await RequireLatestFormatAsync(cancellationToken);
         var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun);
         await requests.AskAllAsync(
             Wire.BeginRestore,
             JsonSerializer.SerializeToUtf8Bytes(record, WireJson.Default.RestoreRecord),
             cancellationToken
         );
-        var least = (long)(time.GetUtcNow() - Epoch).TotalSeconds << NumbersPerSecondBits;
+        var least = (long)((time.GetUtcNow() - Epoch).TotalSeconds * NumbersPerSecond);
         return _attempt = new RestoreAttempt(record.Attempt, new RestoredLogs(slot => TrimmedSlot.FloorOf(own.Read(slot.FloorKey)), least));
     }
 
@@ -67,6 +73,25 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Tim
         if (Require(attempt).Logs is not null)
             await requests.AskAllAsync(Wire.EndRestore, id, cancellationToken);
         await requests.AskAllAsync(Wire.OpenRestored, id, cancellationToken);
+    }
+
+    /// <summary>Whatever the format of the backup: an earlier release would misread what a restore adds (<see cref="RestoreHistory"/>). A
+    /// cluster whose last node has just started takes the format within seconds.</summary>
+    private async Task RequireLatestFormatAsync(CancellationToken cancellationToken)
+    {
+        for (var began = time.GetTimestamp(); own.Layout.Format < FormatRange.Present.Max; )
+        {
+            if (time.GetElapsedTime(began) >= FormatPatience)
+                throw new ClusteringException(
+                    $"A restore needs format {FormatRange.Present.Max}, and the cluster works in format {own.Layout.Format}. "
+                        + (
+                            earlier() is { Count: > 0 } silos
+                                ? $"Install this release on {string.Join(", ", silos)}, and run the same command again."
+                                : "Run the same command again once all nodes vote."
+                        )
+                );
+            await Task.Delay(FormatPause, time, cancellationToken);
+        }
     }
 
     /// <summary>The attempt that has given everything to all nodes, if some of them are open and others are not.</summary>

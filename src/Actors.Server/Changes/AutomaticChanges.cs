@@ -6,23 +6,37 @@ namespace Actors.Server.Changes;
 
 /// <summary>
 /// Takes the steps from one configuration to the next for which no operator asks. Acceptors leave their registers once the others have
-/// inherited. And the cluster goes on to the latest format that all its nodes read: until then every node can go back to the version that
-/// it had.
+/// inherited. And the cluster goes on to the latest format that all its nodes and guests read: until then every node can go back to the
+/// version that it had.
 /// </summary>
 /// <param name="reconfiguration">The configuration that this node is in.</param>
 /// <param name="registers">The registers of the clustering.</param>
 /// <param name="ask">Asks all nodes how they are, this one included.</param>
+/// <param name="guests">Finds the guests, and the latest format of each: see <see cref="GuestFormats"/>.</param>
 /// <param name="all">How many nodes there are at present.</param>
 /// <param name="time">The clock.</param>
 internal sealed class AutomaticChanges(
     Reconfiguration reconfiguration,
     RetryingRegisters registers,
     Func<CancellationToken, Task<IReadOnlyList<NodeDescription>>> ask,
+    Func<CancellationToken, Task<(string Name, int Format)[]>> guests,
     Func<int> all,
     TimeProvider time
 )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    private volatile IReadOnlyList<string> _earlier = [];
+
+    /// <summary>The nodes and guests that did not read this node's latest format at the last look.</summary>
+    public IReadOnlyList<string> Earlier => reconfiguration.Present.Format < reconfiguration.Formats.Max ? _earlier : [];
+
+    /// <summary>The configuration with which a new cluster begins to serve. If all nodes are there, it has their latest format at once, and
+    /// callers meet no change.</summary>
+    public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken) =>
+        await ask(cancellationToken) is var nodes && nodes.Count == all()
+            ? ClusterConfiguration.First.In(nodes.Min(node => node.Formats?.Max ?? FormatRange.First))
+            : ClusterConfiguration.Serving;
 
     /// <summary>Takes them until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -38,7 +52,15 @@ internal sealed class AutomaticChanges(
             await Task.Delay(Pause, time, cancellationToken);
             try
             {
-                if (Next(reconfiguration.Present, await ask(cancellationToken), all()) is not { } next)
+                // The guests last: one that joins after this look meets the new format before it is a member.
+                var (nodes, others) = (await ask(cancellationToken), await guests(cancellationToken));
+                _earlier =
+                [
+                    .. from silo in nodes.Select(node => (Name: node.Node, Format: node.Formats?.Max ?? 0)).Concat(others)
+                    where silo.Format < reconfiguration.Formats.Max
+                    select silo.Name,
+                ];
+                if (Next(reconfiguration.Present, nodes, all(), others.Select(guest => guest.Format)) is not { } next)
                     continue;
                 var decided = await registers.ProposeAsync(NodeKeys.Configuration(next.Epoch), next.Proposal, cancellationToken);
                 reconfiguration.OnConfiguration(ClusterConfiguration.Decode(decided.Value));
@@ -51,19 +73,28 @@ internal sealed class AutomaticChanges(
     }
 
     /// <summary>The next configuration; null if there is nothing to do, or not yet. A node that is down may come back with an earlier
-    /// version, and one that does not vote has not settled the present configuration.</summary>
-    internal static ClusterConfiguration? Next(ClusterConfiguration present, IReadOnlyList<NodeDescription> nodes, int all)
+    /// version, and one that does not vote has not settled the present configuration. One that only waits for a backup has: the
+    /// restore needs the latest format.</summary>
+    internal static ClusterConfiguration? Next(
+        ClusterConfiguration present,
+        IReadOnlyList<NodeDescription> nodes,
+        int all,
+        IEnumerable<int> guests
+    )
     {
         if (
             nodes.Count != all
             || nodes.Any(node =>
-                node is not { NotVotingReason: null, HasInherited: true, Formats: not null }
+                node is not ({ NotVotingReason: null } or { IsPaused: true })
+                || node is not { HasInherited: true, Formats: not null }
                 || (node.Configuration?.Epoch ?? 0) != present.Epoch
             )
         )
             return null;
         if (present.Members is { Remaining: { } remaining } members)
             return present.With(members, remaining);
-        return nodes.Min(node => node.Formats!.Max) is var latest && latest > present.Format ? present.In(latest) : null;
+        return nodes.Select(node => node.Formats!.Max).Concat(guests).Min() is var latest && latest > present.Format
+            ? present.In(latest)
+            : null;
     }
 }

@@ -186,8 +186,8 @@ internal sealed class NodeChange(
         );
         // What the caller asks this node next is answered in that configuration.
         await reconfiguration.MoveToAsync(decided, cancellationToken);
-        return isAsked(decided) ? null
-            : decided.Format != _present.Format ? $"The cluster has just gone on to format {decided.Format}. Ask again."
+        return isAsked(decided)
+            ? null
             : $"Another change was decided first. Wait until {statusCommand} shows that it is done, then ask again.";
     }
 }

@@ -218,13 +218,10 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
         {
             _moving.Release();
         }
+        // Every cluster leaves its setup and takes new formats without an operator.
+        var isRoutine = next.Before is null && !next.Replaced.Any();
         LogMoved(
-            // Every cluster does so at its first start, without an operator.
-            next.Epoch == ClusterConfiguration.Serving.Epoch
-            && next.Members is null
-            && !next.Replaced.Any()
-                ? LogLevel.Information
-                : LogLevel.Warning,
+            isRoutine ? LogLevel.Information : LogLevel.Warning,
             node,
             next.Epoch,
             next.Format,

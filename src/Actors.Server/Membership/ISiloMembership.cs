@@ -40,6 +40,10 @@ internal interface ISiloMembership : IAsyncDisposable
     /// <exception cref="ClusteringException">The table has a later silo.</exception>
     Task RequireLatestAsync(SiloAddress silo);
 
+    /// <summary>Lets the nodes know which formats the silo reads. Call it before the silo joins.</summary>
+    /// <exception cref="Clustering.ClusteringException">No quorum answers.</exception>
+    Task TellFormatsAsync(SiloAddress silo, CancellationToken cancellationToken);
+
     /// <summary>
     /// Prepares a silo to stop at once, as if it had crashed: from now on, all its changes of the membership seem to succeed but
     /// have no effect. Otherwise, without a majority, Orleans would retry the silo's last change for minutes. The other silos detect

@@ -27,6 +27,7 @@ internal sealed partial class MembershipGuest : ISiloMembership
     private readonly string _greet;
     private readonly NodeClient _client;
     private readonly ClusterProposers _proposers;
+    private readonly RetryingRegisters _registers;
     private readonly HeartbeatExchange _exchange;
     private readonly ConcurrentDictionary<string, bool> _silent = new();
     private readonly CancellationTokenSource _stopping = new();
@@ -56,6 +57,13 @@ internal sealed partial class MembershipGuest : ISiloMembership
         _addresses = options.Nodes.ToImmutableSortedDictionary(node => node.Key, node => NodeAddress.Parse(node.Value));
         _client = new NodeClient(options.ConnectTimeout, certificates, byName: true);
         _proposers = new ClusterProposers(RouteOf, time);
+        _registers = new RetryingRegisters(
+            (key, own, token) => _proposers.CallAsync(key, own, options.OperationTimeout, token),
+            _ => Task.CompletedTask,
+            () => _silent.Keys.Order(),
+            options.OperationTimeout,
+            time
+        );
         Versions = VersionsOf(clusterId);
         Heartbeats = new Heartbeats(time);
         _exchange = new HeartbeatExchange(() => _addresses.Keys, BeatAsync, Heartbeats, options.MessageTimeout, time);
@@ -87,17 +95,7 @@ internal sealed partial class MembershipGuest : ISiloMembership
     }
 
     /// <inheritdoc/>
-    public TableVersions VersionsOf(string clusterId) =>
-        new(
-            clusterId,
-            new RetryingRegisters(
-                (key, own, token) => _proposers.CallAsync(key, own, _options.OperationTimeout, token),
-                _ => Task.CompletedTask,
-                () => _silent.Keys.Order(),
-                _options.OperationTimeout,
-                _time
-            )
-        );
+    public TableVersions VersionsOf(string clusterId) => new(clusterId, _registers);
 
     /// <inheritdoc/>
     public Task BeatAsync(SiloAddress silo, CancellationToken cancellationToken)
@@ -117,6 +115,12 @@ internal sealed partial class MembershipGuest : ISiloMembership
                 $"The table has a later silo at {silo.Endpoint} than {silo}: it started within the same second, or a clock was "
                     + "ahead. Start the process again; if this remains, give it another port."
             )
+            : Task.CompletedTask;
+
+    /// <inheritdoc/>
+    public Task TellFormatsAsync(SiloAddress silo, CancellationToken cancellationToken) =>
+        _proposers.Format < FormatRange.Present.Max
+            ? new GuestFormats(_registers).TellAsync(silo, FormatRange.Present.Max, cancellationToken)
             : Task.CompletedTask;
 
     /// <inheritdoc/>

@@ -45,6 +45,7 @@ internal sealed class MembershipLifetime(
             );
         }
         await membership.RequireLatestAsync(silo.SiloAddress);
+        await membership.TellFormatsAsync(silo.SiloAddress, cancellationToken);
     }
 
     private Task OnSiloStops(CancellationToken cancellationToken)

@@ -64,6 +64,9 @@ internal sealed partial class ClusterNode : ISiloMembership
         );
     }
 
+    /// <summary>Nothing to do: the other nodes ask a node what it reads.</summary>
+    public Task TellFormatsAsync(SiloAddress silo, CancellationToken cancellationToken) => Task.CompletedTask;
+
     /// <summary>
     /// For a silo that is to go at once, as if it crashed: from now on whatever it writes about itself is taken and forgotten. Without it,
     /// and without a majority that takes its goodbye, Orleans would try for minutes. The others find out by themselves, as after any crash.
@@ -82,6 +85,14 @@ internal sealed partial class ClusterNode : ISiloMembership
     /// Never throws.
     /// </summary>
     public Task LeaveAsync(CancellationToken cancellationToken) => _barrier.RunAsync(cancellationToken);
+
+    /// <exception cref="ClusteringException">No quorum answers.</exception>
+    private async Task<(string Name, int Format)[]> FindGuestsAsync(CancellationToken cancellationToken) =>
+        await new GuestFormats(_identity!).ReadAsync(
+            await Versions.AskAsync(cancellationToken) ?? throw NotRunning(),
+            Nodes,
+            cancellationToken
+        );
 
     /// <summary>What the table says of silos before this one is for <see cref="GenerationAt"/> and the heartbeats; without a quorum the
     /// silo's start will wait for it.</summary>

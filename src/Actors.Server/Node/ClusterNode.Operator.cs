@@ -22,7 +22,7 @@ internal sealed partial class ClusterNode
         {
             var counts = _reconfiguration.Stores.Find(StoreIds.Registers)?.Metrics?.Counts;
             var free = NodeDetails.FreeAt(_options.DataDirectory);
-            return new NodeDetails(NodeDetails.ThisVersion, _proof?.VotesSince, counts?.Decided, counts?.StoreBytes, free);
+            return new NodeDetails(NodeDetails.ThisVersion, _proof?.VotesSince, counts?.Decided, counts?.StoreBytes, free, Earlier);
         }
     }
 
@@ -63,8 +63,8 @@ internal sealed partial class ClusterNode
     }
 
     /// <inheritdoc cref="IClusterOperator.ReplaceAsync"/>
-    public async Task<string?> ReplaceAsync(string node, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
-        await (await BeginChangeAsync(othersMayBeDown, cancellationToken)).ReplaceAsync(node, null, cancellationToken);
+    public Task<string?> ReplaceAsync(string node, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
+        ChangeAsync(change => change.ReplaceAsync(node, null, cancellationToken), othersMayBeDown, cancellationToken);
 
     /// <inheritdoc cref="IClusterOperator.ReplaceAtAsync"/>
     public async Task<string?> ReplaceAtAsync(
@@ -78,7 +78,12 @@ internal sealed partial class ClusterNode
             return $"'{address}' is not host:port.";
         var transport = _options.ToTransport(parsed);
         var found = await _peers.DescribeAsync(node, transport, cancellationToken);
-        return await (await BeginChangeAsync(othersMayBeDown, cancellationToken, found)).ReplaceAsync(node, transport, cancellationToken);
+        return await ChangeAsync(
+            change => change.ReplaceAsync(node, transport, cancellationToken),
+            othersMayBeDown,
+            cancellationToken,
+            found
+        );
     }
 
     /// <inheritdoc cref="IClusterOperator.AddAsync"/>
@@ -95,24 +100,42 @@ internal sealed partial class ClusterNode
             return $"'{address}' is not host:port.";
         var transport = _options.ToTransport(parsed);
         var newcomer = await _peers.DescribeAsync(node, transport, cancellationToken);
-        return await (await BeginChangeAsync(othersMayBeDown, cancellationToken)).AddAsync(node, transport, newcomer, cancellationToken);
+        return await ChangeAsync(
+            change => change.AddAsync(node, transport, newcomer, cancellationToken),
+            othersMayBeDown,
+            cancellationToken
+        );
     }
 
     /// <inheritdoc cref="IClusterOperator.RemoveAsync"/>
-    public async Task<string?> RemoveAsync(string node, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
-        await (await BeginChangeAsync(othersMayBeDown, cancellationToken)).RemoveAsync(node, cancellationToken);
+    public Task<string?> RemoveAsync(string node, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
+        ChangeAsync(change => change.RemoveAsync(node, cancellationToken), othersMayBeDown, cancellationToken);
 
     /// <inheritdoc cref="IClusterOperator.SetAcceptorsAsync"/>
-    public async Task<string?> SetAcceptorsAsync(
-        int acceptors,
-        bool othersMayBeDown = false,
-        CancellationToken cancellationToken = default
-    ) => await (await BeginChangeAsync(othersMayBeDown, cancellationToken)).SetAcceptorsAsync(acceptors, cancellationToken);
+    public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
+        ChangeAsync(change => change.SetAcceptorsAsync(acceptors, cancellationToken), othersMayBeDown, cancellationToken);
 
-    private async Task<NodeChange> BeginChangeAsync(
+    /// <summary>Asks again if a new format has taken the epoch that the change was meant for: no operator has asked for that.</summary>
+    private async Task<string?> ChangeAsync(
+        Func<NodeChange, Task<string?>> change,
         bool othersMayBeDown,
         CancellationToken cancellationToken,
         NodeDescription? elsewhere = null
+    )
+    {
+        while (true)
+        {
+            var format = Configuration.Format;
+            var refusal = await change(await BeginChangeAsync(othersMayBeDown, elsewhere, cancellationToken));
+            if (refusal is null || Configuration.Format == format)
+                return refusal;
+        }
+    }
+
+    private async Task<NodeChange> BeginChangeAsync(
+        bool othersMayBeDown,
+        NodeDescription? elsewhere,
+        CancellationToken cancellationToken
     ) =>
         new(
             _reconfiguration,

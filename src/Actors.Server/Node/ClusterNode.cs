@@ -49,6 +49,7 @@ internal sealed partial class ClusterNode
     private RetryingRegisters? _identity;
     private readonly WaitLog _waits;
     private NodeProof? _proof;
+    private AutomaticChanges? _changes;
 
     /// <summary>Prepares a node; nothing is opened yet.</summary>
     /// <param name="name">Its name, one of the options' nodes.</param>
@@ -88,7 +89,8 @@ internal sealed partial class ClusterNode
         _peers.OnConfiguration = _reconfiguration.OnConfiguration;
         OwnBackups = new BackupNode(() => _reconfiguration.Stores.Require(StoreIds.Registers), time);
         var requests = new NodeRequests(name, _peers.PostAsync, OwnBackups, time);
-        (Backups, Restores) = (new ClusterBackups(requests, OwnBackups, time), new ClusterRestores(requests, OwnBackups, time));
+        Backups = new ClusterBackups(requests, OwnBackups, time);
+        Restores = new ClusterRestores(requests, OwnBackups, () => Earlier, time);
         Heartbeats = new Heartbeats(time);
         _exchange = new HeartbeatExchange(
             () => _peers.Others,
@@ -195,6 +197,9 @@ internal sealed partial class ClusterNode
         set => _reconfiguration.Formats = value;
     }
 
+    /// <inheritdoc cref="AutomaticChanges.Earlier"/>
+    private IReadOnlyList<string> Earlier => _changes?.Earlier ?? [];
+
     /// <summary>How far the node has come with what it inherits; null if it has everything.</summary>
     internal InheritanceProgress? Inherits => _proof?.Inherits;
 
@@ -255,7 +260,8 @@ internal sealed partial class ClusterNode
             Configuration,
             Formats,
             _proof?.HasInherited == true,
-            asker is null ? Details : null
+            asker is null ? Details : null,
+            Pause is { } pause && Refusal == pause
         );
 
     /// <summary>A part of one of this node's stores, for a node that inherits.</summary>
@@ -296,7 +302,7 @@ internal sealed partial class ClusterNode
             _proof.Begin();
             _following = Task.WhenAll(
                 _reconfiguration.RunAsync(_proof.BeginAgainAsync, _proof.RefuseAsync, _stopping.Token),
-                new AutomaticChanges(_reconfiguration, _identity!, DescribeAllAsync, () => Nodes.Count, _time).RunAsync(_stopping.Token)
+                _changes!.RunAsync(_stopping.Token)
             );
             await _proof.IsClear.WaitAsync(either.Token);
             await LearnTableAsync(either.Token);
@@ -381,7 +387,20 @@ internal sealed partial class ClusterNode
         (_identity, _membership) = (Through(_registers.AddProposer()), Through(_registers.AddProposer()));
         _versions = new TableVersions(Identity.ClusterId, _membership);
         _gateways = new Gateways(_versions, Through(_registers.Proposer), () => NotVotingReason, _time);
-        return new NodeProof(this, _ownGate, _stores, _identity, _peers, _reconfiguration, _waits, _loggers, _time, _stopping.Token);
+        _changes = new AutomaticChanges(_reconfiguration, _identity, DescribeAllAsync, FindGuestsAsync, () => Nodes.Count, _time);
+        return new NodeProof(
+            this,
+            _ownGate,
+            _stores,
+            _identity,
+            _peers,
+            _reconfiguration,
+            _changes,
+            _waits,
+            _loggers,
+            _time,
+            _stopping.Token
+        );
     }
 
     /// <summary>Waits for the other nodes.</summary>

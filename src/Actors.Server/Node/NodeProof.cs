@@ -20,6 +20,7 @@ namespace Actors.Server.Node;
 /// <param name="registers">The registers by which nodes are known.</param>
 /// <param name="peers">The other nodes.</param>
 /// <param name="reconfiguration">The configuration that the stores are in.</param>
+/// <param name="changes">Knows the configuration with which a new cluster begins.</param>
 /// <param name="waits">Told what it waits for.</param>
 /// <param name="loggers">For the node.</param>
 /// <param name="time">The clock.</param>
@@ -31,6 +32,7 @@ internal sealed partial class NodeProof(
     RetryingRegisters registers,
     PeerClient peers,
     Reconfiguration reconfiguration,
+    AutomaticChanges changes,
     WaitLog waits,
     ILoggerFactory loggers,
     TimeProvider time,
@@ -161,6 +163,7 @@ internal sealed partial class NodeProof(
             registers,
             node.Gate,
             Recall,
+            changes.FindFirstAsync,
             reconfiguration.MoveToAsync,
             waits,
             _logger,

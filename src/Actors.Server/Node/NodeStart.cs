@@ -16,6 +16,7 @@ namespace Actors.Server.Node;
 /// <param name="registers">The registers by which nodes are known.</param>
 /// <param name="others">The gate of the node's other stores. The engine has that of its own.</param>
 /// <param name="recall">Told what was recorded of all stores when nodes stopped.</param>
+/// <param name="first">Finds what to propose for epoch 1. The engine takes whichever configuration wins.</param>
 /// <param name="move">Moves all stores to a configuration.</param>
 /// <param name="waits">Told what it waits for.</param>
 /// <param name="logger">For the node.</param>
@@ -27,6 +28,7 @@ internal sealed partial class NodeStart(
     RetryingRegisters registers,
     VotingGate others,
     Action<StopRecord> recall,
+    Func<CancellationToken, Task<ClusterConfiguration>> first,
     Func<ClusterConfiguration, CancellationToken, Task> move,
     WaitLog waits,
     ILogger logger,
@@ -59,6 +61,8 @@ internal sealed partial class NodeStart(
                     step = await StoreAsync(() => node.LearnAsync(remember.Key, remember.Value), cancellationToken);
                     break;
                 case StartStep.Decide decide:
+                    if (decide.Proposal == ClusterConfiguration.Serving.Proposal)
+                        decide = decide with { Proposal = (await first(cancellationToken)).Proposal };
                     step = engine.OnDecided(await DecideAsync(decide, cancellationToken));
                     break;
                 case StartStep.Move next:

@@ -58,6 +58,10 @@ internal static class StatusView
                     .Select(view => Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node))),
             ],
             Guests = guests,
+            EarlierGuests =
+            [
+                .. shown.Values.SelectMany(node => node.Details?.Earlier ?? []).Except(layout.Nodes).Order(StringComparer.Ordinal),
+            ],
         };
     }
 

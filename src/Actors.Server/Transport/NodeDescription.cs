@@ -26,6 +26,7 @@ namespace Actors.Server.Transport;
 /// <param name="Formats">The formats that it reads; null from builds that know no epochs: see <see cref="StartEngine"/>.</param>
 /// <param name="HasInherited">Whether it has all registers that it must have in its configuration.</param>
 /// <param name="Details">What only operators want to know; null if another node asks about itself.</param>
+/// <param name="IsPaused">Whether its stores vote, and <paramref name="NotVotingReason"/> only tells why its silo waits.</param>
 internal sealed record NodeDescription(
     string Node,
     ClusterIdentity Cluster,
@@ -45,7 +46,8 @@ internal sealed record NodeDescription(
     ClusterConfiguration? Configuration = null,
     FormatRange? Formats = null,
     bool HasInherited = true,
-    NodeDetails? Details = null
+    NodeDetails? Details = null,
+    bool IsPaused = false
 )
 {
     /// <summary>Whether all is there that must be: JSON may have null anywhere. What nodes of earlier versions do not tell may be
@@ -97,7 +99,15 @@ internal sealed record NodeDescription(
 /// <param name="Decided">The registers of the application whose decision it has learned since its start.</param>
 /// <param name="StoreBytes">The size of the store of these registers; null if that is not known.</param>
 /// <param name="FreeBytes">How much more its disk can take; null if that is not known.</param>
-internal sealed record NodeDetails(string? Version, DateTimeOffset? VotesSince, long? Decided, long? StoreBytes, long? FreeBytes)
+/// <param name="Earlier">The nodes and guests that do not read its latest format; null from earlier versions.</param>
+internal sealed record NodeDetails(
+    string? Version,
+    DateTimeOffset? VotesSince,
+    long? Decided,
+    long? StoreBytes,
+    long? FreeBytes,
+    IReadOnlyList<string>? Earlier = null
+)
 {
     /// <summary>The version of this process.</summary>
     public static string? ThisVersion { get; } =

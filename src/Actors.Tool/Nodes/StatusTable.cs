@@ -34,6 +34,7 @@ internal static class StatusTable
         );
         if (status.Guests.Count > 0)
             lines.Add(Line($"guests: {status.Guests.Count}"));
+        lines.Add(Line(status.WayBack));
         if (status.Next is { } next)
             lines.Add(Line(next));
         return new Rows(lines);

@@ -59,11 +59,28 @@ public sealed class RestoredLogsTests
     [Fact]
     public void Each_restore_writes_its_mark_into_a_register()
     {
-        var first = Assert.Single(new RestoredLogs(_ => 0, Least - 1).Take([], isLast: true));
-        var second = Assert.Single(new RestoredLogs(_ => 0, Least).Take([first], isLast: true));
-        Assert.Equal((RestoreMark.Key, Least), (second.Key, MarkOf(second.Value.Chosen!)));
+        var first = new RestoredLogs(_ => 0, Least - 1).Take([], isLast: true);
+        var second = new RestoredLogs(_ => 0, Least).Take(first, isLast: true);
+        Assert.Equal([RestoreMark.Key, RestoreHistory.Key], second.Select(register => register.Key));
+        Assert.Equal(Least, MarkOf(second[0].Value.Chosen!));
+        Assert.Equal([Least - 1, Least], RestoreHistory.Decode(second[1].Value.Chosen));
         Assert.Equal(KeyKind.System, KeySpace.KindOfAny(RestoreMark.Key));
         Assert.False(SlotKey.TryParse(RestoreMark.Key, out _));
+    }
+
+    /// <summary>Clusters keep these registers permanently.</summary>
+    [Fact]
+    public void The_end_of_a_queue_is_noted_in_a_register_that_is_no_slot()
+    {
+        var slot = RestoredLogs.Of(new SlotKey("streams/s/p/0", 200).Key, SlotBatch.Empty);
+        var registers = new RestoredLogs(_ => 200, Least).Take([slot], isLast: true).Where(each => !SlotKey.TryParse(each.Key, out _));
+        Assert.Equal(
+            [("log/streams/s/p/0@1000", "C901"), ("log/restores", "E807")],
+            from each in registers
+            where each.Key != RestoreMark.Key
+            select (each.Key.Value, Convert.ToHexString(each.Value.Chosen!.Value.Bytes.Span))
+        );
+        Assert.False(SlotKey.TryParse(RestoreHistory.EndKey(new string('a', SlotKey.LogBytesMax), SlotKey.SlotMax), out _));
     }
 
     private static Dictionary<SlotKey, Proposal> Restore(long floor, params (string Log, long Slot)[] slots)
@@ -76,7 +93,7 @@ public sealed class RestoredLogsTests
             .SelectMany(key => logs.Take([new(key, batch)], isLast: false))
             .ToList()
             .Concat(logs.Take([], isLast: true))
-            .Where(register => register.Key != RestoreMark.Key)
+            .Where(register => register.Key != RestoreMark.Key && register.Key != RestoreHistory.Key)
             .ToDictionary(
                 register => SlotKey.TryParse(register.Key, out var slot) ? slot : throw new InvalidOperationException(),
                 register => register.Value.Chosen!

@@ -14,7 +14,7 @@ namespace Actors.Server.Tests;
 /// before all have everything; and the next attempt completes.</summary>
 public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
 {
-    private static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3);
+    private static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3, format: FormatRange.Present.Max);
     private static readonly Guid Backup = Guid.NewGuid();
 
     private static readonly KeyValuePair<RegisterKey, AcceptorState>[] Registers =
@@ -31,6 +31,7 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     private Dictionary<string, RegisterNode> _nodes = [];
     private TaskCompletionSource<Dictionary<string, RegisterNode>> _started = new();
     private Dictionary<string, BackupNode> _parts = [];
+    private ClusterLayout _layout = Layout;
     private int _requests;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -60,6 +61,24 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
             AssertWhole();
         }
         Assert.True(_requests > 5 * Layout.Nodes.Count);
+    }
+
+    [Fact]
+    public async Task A_cluster_in_which_an_earlier_release_may_run_takes_no_backup_and_goes_on()
+    {
+        (_layout, _disks) = (new(Layout.Nodes, 3), Layout.Nodes.ToDictionary(node => node, _ => new MemoryDisk()));
+        await StartAsync();
+
+        var restore = RestoreAsync(int.MaxValue);
+        await Eventually.IsAsync("it gives up", () =>
+        {
+            if (_requests == Layout.Nodes.Count)
+                _time.Advance(TimeSpan.FromMilliseconds(500));
+            return Task.FromResult(restore.IsCompleted);
+        });
+
+        Assert.EndsWith("works in format 3. Install this release on n3, and run the same command again.", await restore);
+        Assert.All(_nodes.Values, node => Assert.Null(node.NotVotingReason));
     }
 
     async Task<AcceptorAnswer> IAcceptorTransport.SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>
@@ -93,7 +112,7 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
         {
             var settings = new RegisterNodeSettings(
                 name,
-                Layout,
+                _layout,
                 this,
                 new ProposerOptions(),
                 TimeSpan.FromSeconds(60),
@@ -114,7 +133,7 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     {
         _requests = 0;
         var asked = new NodeRequests("", AskAsync, _parts["n1"], _time);
-        var restores = new ClusterRestores(asked, _parts["n1"], _time);
+        var restores = new ClusterRestores(asked, _parts["n1"], () => ["n3"], _time);
         try
         {
             var attempt = await restores.BeginAsync(Backup, FormatRange.Present.Min, Token);

@@ -34,15 +34,18 @@ public sealed class RestoredApplicationTests
         nodes.Forget();
         begun.Silos = 0;
         Dictionary<string, IHost> hosts = nodes.Nodes.Keys.ToDictionary(node => node, node => Build(node, restore: true));
-        var started = nodes.StartAsync(node => hosts[node]);
+        var started = Task.WhenAll(nodes.StartAsync("n1", hosts["n1"]), nodes.StartAsync("n2", hosts["n2"]));
         var cluster = hosts["n2"].Services.GetRequiredService<IClusterOperator>();
+        // Without n3, the cluster begins in the first format.
+        await Eventually.IsAsync("two wait for the backup", async () => (await ProblemsAsync()).Count(IsWaiting) == 2);
+        started = Task.WhenAll(started, nodes.StartAsync("n3", hosts["n3"]));
         await Eventually.IsAsync("all wait for the backup", async () => (await ProblemsAsync()).All(IsWaiting));
         Assert.Equal((false, 0), (started.IsCompleted, begun.Silos));
 
         await using (var backup = File.OpenRead(file))
             await cluster.RestoreAsync(backup, cancellationToken: Token);
         await started;
-        Assert.Equal(3, begun.Silos);
+        Assert.Equal((3, false), (begun.Silos, (await cluster.GetStatusAsync(Token)).CanGoBack));
         services = nodes.Services("n3");
         Assert.Equal(shipped, (await services.GetRequiredService<IRegisters>().ReadAsync(new RegisterKey("orders/17"), Token)).Proposal);
         Assert.Equal(3, await services.GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("Ada").AddAsync(1));

@@ -1,13 +1,15 @@
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Changes;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
+using Actors.Server.Operator;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Nodes of a build that reads one more format than this one, beside nodes of this one.</summary>
+/// <summary>Nodes that read one more format than the first, beside nodes that do not.</summary>
 public sealed class AutomaticChangesTests
 {
     private const int Later = FormatRange.First + 1;
@@ -18,7 +20,7 @@ public sealed class AutomaticChangesTests
     [Fact]
     public async Task Nodes_are_upgraded_one_by_one_and_back_until_all_read_the_next_format()
     {
-        await using var nodes = await BareNodes.StartAsync();
+        await using var nodes = await StartAsync(Old);
         await RestartAsync(nodes, New, "n1", "n2");
         await RestartAsync(nodes, Old, "n2", "n1");
         Assert.All(nodes.Names, name => Assert.Equal(FormatRange.First, nodes[name].Configuration.Format));
@@ -40,12 +42,63 @@ public sealed class AutomaticChangesTests
     }
 
     [Fact]
-    public async Task Nodes_that_all_propose_the_step_at_once_agree()
+    public async Task A_new_cluster_whose_nodes_are_all_there_begins_in_their_latest_format()
+    {
+        await using var nodes = await StartAsync(New);
+        Assert.All(nodes.Names, name => Assert.Equal((1, Later), (nodes[name].Configuration.Epoch, nodes[name].Configuration.Format)));
+    }
+
+    [Fact]
+    public async Task A_new_cluster_waits_for_a_node_that_it_has_not_seen_and_then_all_agree_on_the_step()
     {
         await using var nodes = new BareNodes { Formats = New };
-        await nodes.StartAllAsync();
+        await Task.WhenAll(nodes.StartAsync("n1"), nodes.StartAsync("n2"));
+        await RestartAsync(nodes, Old, "n3");
+        Assert.Null(nodes["n3"].NotVotingReason);
+
+        await RestartAsync(nodes, New, "n3");
+
         await WorkInAsync(nodes, Later);
         Assert.All(nodes.Names, name => Assert.Equal(2, nodes[name].Configuration.Epoch));
+    }
+
+    [Fact]
+    public async Task A_format_waits_for_a_guest_that_has_not_said_that_it_reads_it_and_the_status_names_the_guest()
+    {
+        await using var nodes = await StartAsync(Old);
+        var (table, guest) = (nodes.Table("n1"), Member.New(SiloStatus.Active));
+        Assert.True(await table.InsertRow(guest, (await table.ReadAll()).Version.Next()));
+
+        await RestartAsync(nodes, New, nodes.Names);
+
+        await Eventually.IsAsync("the guest alone is named", async () =>
+            (await nodes["n1"].StatusAsync(default)).All(node => node.Details?.Earlier is [var only] && only == guest.SiloName)
+        );
+        var status = StatusView.Of("test", nodes["n1"].Registers.Layout, [], await nodes["n1"].StatusAsync(default), []);
+        Assert.Equal((true, guest.SiloName), (status.CanGoBack, Assert.Single(status.EarlierGuests)));
+        (table, guest.Status) = (nodes.Table("n1"), SiloStatus.Dead);
+        var rows = await table.ReadAll();
+        Assert.True(await table.UpdateRow(guest, rows.Members[0].Item2, rows.Version.Next()));
+        await WorkInAsync(nodes, Later);
+    }
+
+    [Fact]
+    public async Task A_change_that_loses_its_epoch_to_a_new_format_takes_the_next_one()
+    {
+        await using var nodes = new BareNodes(5) { Formats = Old };
+        var step = new Lazy<Task>(() => ProposeAsync(nodes["n2"]));
+        nodes.WrapTransport = way => new Detour(way, request => IsChange(request) ? step.Value : Task.CompletedTask);
+        await nodes.StartAllAsync();
+        foreach (var name in nodes.Names)
+            nodes[name].Formats = New;
+
+        Assert.Null(await nodes["n1"].SetAcceptorsAsync(3, othersMayBeDown: true));
+
+        Assert.Equal(Later, nodes["n1"].Configuration.Format);
+        Assert.NotNull(nodes["n1"].Configuration.Members);
+
+        static bool IsChange(AcceptorRequest request) =>
+            request.From == "n1" && request.Messages.Any(each => each.Key == NodeKeys.Configuration(2) && each.Message is not Read);
     }
 
     /// <summary>The node that proposed the step was killed, and another one was down.</summary>
@@ -68,7 +121,7 @@ public sealed class AutomaticChangesTests
     [Fact]
     public async Task A_node_that_does_not_read_the_new_format_stops_voting_and_says_what_to_install()
     {
-        await using var nodes = new BareNodes();
+        await using var nodes = new BareNodes { Formats = Old };
         var old = nodes.StartAsync("n3");
         nodes.Formats = New;
         await Task.WhenAll(old, nodes.StartAsync("n1"), nodes.StartAsync("n2"));
@@ -91,17 +144,26 @@ public sealed class AutomaticChangesTests
         Assert.Null(Next(ready, ready, Node("n3", null)));
         Assert.Null(Next(ready, ready));
         Assert.Null(Next(ready, ready, ready with { NotVotingReason = "It inherits." }));
+        Assert.NotNull(Next(ready, ready, ready with { NotVotingReason = "It waits for a backup.", IsPaused = true }));
+        Assert.Null(AutomaticChanges.Next(ClusterConfiguration.First, [ready, ready, ready], all: 3, guests: [Later, 0]));
         Assert.Null(Next(ready, ready, ready with { HasInherited = false }));
         Assert.Null(Next(ready, ready, ready with { Configuration = ClusterConfiguration.First.Replacing("n2") }));
 
         static ClusterConfiguration? Next(params NodeDescription[] nodes) =>
-            AutomaticChanges.Next(ClusterConfiguration.First, nodes, all: 3);
+            AutomaticChanges.Next(ClusterConfiguration.First, nodes, all: 3, guests: [Later]);
 
         static NodeDescription Node(string name, FormatRange? formats) =>
             new(name, ClusterIdentity.New("c", ["n1", "n2", "n3"]), default, 1, null, true, false, false, false, 1, null, null, null)
             {
                 Formats = formats,
             };
+    }
+
+    private static async Task<BareNodes> StartAsync(FormatRange formats)
+    {
+        var nodes = new BareNodes { Formats = formats };
+        await nodes.StartAllAsync();
+        return nodes;
     }
 
     private static async Task RestartAsync(BareNodes nodes, FormatRange formats, params IEnumerable<string> names)

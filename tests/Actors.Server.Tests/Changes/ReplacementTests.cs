@@ -162,7 +162,7 @@ public sealed class ReplacementTests
         var disk = RocksDbRegisterStore.Open(nodes.DirectoryOf("n1-registers"), "n1");
         using var store = StartRegisters(nodes, "n1", new FailingStore(disk, NodeKeys.Owner, int.MaxValue, after: 2));
         await nodes["n1"].AttachAsync("registers", store);
-        await nodes["n1"].DecideAsync(ClusterConfiguration.Serving.Replacing("n3"));
+        await nodes["n1"].DecideAsync(nodes["n1"].Configuration.Replacing("n3"));
         await nodes.Log.WaitAsync("Node n1 cannot move to the next configuration yet: The disk is full.");
 
         await nodes["n1"].DetachAsync("registers").WaitAsync(TimeSpan.FromMinutes(5), TestContext.Current.CancellationToken);
@@ -177,7 +177,7 @@ public sealed class ReplacementTests
     {
         await using var nodes = await BareNodes.StartAsync();
         await LoseAsync(nodes, "n3");
-        await nodes["n1"].DecideAsync(ClusterConfiguration.Serving.Replacing("n3"));
+        await nodes["n1"].DecideAsync(nodes["n1"].Configuration.Replacing("n3"));
 
         await WaitAsync(nodes, () => nodes["n3"].NotVotingReason is null);
     }

@@ -68,7 +68,27 @@ internal sealed class BareNodes : IAsyncDisposable
     /// <summary>Nodes that are made from now on are configured with another address of a node.</summary>
     public void Relocate(string name) => _addresses[name] = $"127.0.0.1:{FreePorts.One()}";
 
-    public Task StartAllAsync() => Task.WhenAll(Names.Select(name => StartAsync(name)));
+    /// <summary>No node proposes before all listen, so a new cluster has its latest format in epoch 1.</summary>
+    public async Task StartAllAsync()
+    {
+        var (wrap, missing, allListen) = (
+            WrapTransport,
+            Names.Count,
+            new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
+        );
+        WrapTransport = way =>
+        {
+            if (Interlocked.Decrement(ref missing) == 0)
+                allListen.TrySetResult();
+            return wrap(new Detour(way, _ => allListen.Task));
+        };
+        Task[] started = [.. Names.Select(name => StartAsync(name))];
+        WrapTransport = wrap;
+        // One may have failed.
+        await Task.WhenAny(started);
+        allListen.TrySetResult();
+        await Task.WhenAll(started);
+    }
 
     public ClusterNode this[string name] => _running[name];
 
@@ -138,9 +158,17 @@ internal sealed class BareNodes : IAsyncDisposable
 
 internal static class ClusterNodeExtensions
 {
-    /// <summary>Gets the second configuration decided, and tells no node. A busy machine may need more than one call.</summary>
+    /// <summary>Gets a configuration decided, and tells no node. A busy machine may need more than one call.</summary>
     public static Task DecideAsync(this ClusterNode node, ClusterConfiguration next) =>
         Eventually.IsAsync("the change is decided", async () =>
-            (await node.Registers.ProposeAsync(NodeKeys.Configuration(2), next.Proposal, CancellationToken.None)).Proposal is not null
+            (await node.Registers.ProposeAsync(NodeKeys.Configuration(next.Epoch), next.Proposal, CancellationToken.None)).Proposal
+                is not null
         );
+
+    /// <summary>The configuration of a new cluster, which has taken one step more if a node came late.</summary>
+    public static async Task<ClusterConfiguration> InLatestFormatAsync(this ClusterNode node)
+    {
+        await Eventually.IsAsync("the latest format has begun", () => Task.FromResult(node.Configuration.Format == node.Formats.Max));
+        return node.Configuration;
+    }
 }

@@ -107,14 +107,42 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         await StartNodesAsync(nodes);
         var later = FormatRange.Present.Max + 1;
         var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<ClusterNode>()).ToList();
+        var present = (await Task.WhenAll(members.Select(member => member.InLatestFormatAsync())))[0];
         foreach (var member in members)
             member.Formats = new FormatRange(FormatRange.First, later);
-        await members[0].DecideAsync(ClusterConfiguration.Serving.In(later));
+        await members[0].DecideAsync(present.In(later));
         await Eventually.IsAsync("all nodes work in the later format", () =>
             Task.FromResult(members.TrueForAll(member => member.Configuration.Format == later))
         );
         var refused = await Assert.ThrowsAsync<ClusteringException>(() => nodes.StartGuestAsync("guest"));
         Assert.EndsWith("Install a later version here.", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_new_format_begins_under_a_guest_that_reads_it()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartAsync(node =>
+            Build(node, new FormatRange(FormatRange.First, node == "n3" ? FormatRange.First : FormatRange.Present.Max))
+        );
+        await nodes.StartGuestAsync("guest");
+        var registers = nodes.Services("guest").GetRequiredService<IRegisters>();
+        await DecideAsync(registers, "before");
+        var cluster = nodes.Services("n1").GetRequiredService<IClusterOperator>();
+        Assert.True((await cluster.GetStatusAsync(Token)).CanGoBack);
+
+        nodes.Services("n3").GetRequiredService<ClusterNode>().Formats = FormatRange.Present;
+
+        await nodes.Services("n1").GetRequiredService<ClusterNode>().InLatestFormatAsync();
+        await DecideAsync(registers, "after");
+        Assert.False((await cluster.GetStatusAsync(Token)).CanGoBack);
+
+        IHost Build(string node, FormatRange formats)
+        {
+            var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, node))));
+            host.Services.GetRequiredService<ClusterNode>().Formats = formats;
+            return host;
+        }
     }
 
     /// <summary>What a guest remembers of the old stores would keep the new ones from voting, and its table would be the latest.</summary>

@@ -1,7 +1,9 @@
+using System.Net;
 using Actors.Server.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.Configuration;
 using Orleans.Storage;
 
 namespace Actors.Upgrade.Tests.Stored;
@@ -64,9 +66,15 @@ internal sealed class StoredApplication : IAsyncDisposable
     {
         builder.UseOrleans(silo =>
         {
+            if (node == UpgradeCluster.Guest)
+                silo.Configure<SiloOptions>(options => options.SiloName = node)
+                    .ConfigureEndpoints(IPAddress.Loopback, FreePorts.One(), FreePorts.One());
             silo.UseWriteOnce(options =>
                 {
-                    (options.Node, options.DataDirectory) = (node, data);
+                    if (node == UpgradeCluster.Guest)
+                        options.Votes = false;
+                    else
+                        (options.Node, options.DataDirectory) = (node, data);
                     foreach (var each in nodes.Split(','))
                         options.Nodes[each.Split('=')[0]] = each.Split('=')[1];
                 })

@@ -30,4 +30,18 @@ public sealed class UpgradeStatusTests
                 LatestFormat = latest,
             };
     }
+
+    [Fact]
+    public void The_way_back_is_open_while_a_guest_holds_the_format()
+    {
+        var status = new ClusterStatus
+        {
+            Format = 3,
+            Nodes = [new() { Name = "n1", LatestFormat = 4 }],
+            EarlierGuests = ["web"],
+        };
+        Assert.Equal("The way back to 0.4 is open.", status.WayBack);
+        Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
+        Assert.Equal("The way back to 0.4 is closed: it does not read format 4.", (status with { Format = 4 }).WayBack);
+    }
 }

@@ -128,8 +128,10 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
         await Eventually.IsAsync("all say in time that they vote", async () =>
         {
             var status = await RunAsync("cluster", "status", "--http", silo.Url, "--json");
-            Assert.Equal((1, 3), (status.Json.GetProperty("epoch").GetInt64(), status.Json.GetProperty("format").GetInt32()));
+            // One more if the third node came late.
+            Assert.InRange(status.Json.GetProperty("epoch").GetInt64(), 1, 2);
             return status.ExitCode == 0
+                && (status.Json.GetProperty("format").GetInt32(), status.Json.GetProperty("canGoBack").GetBoolean()) == (4, false)
                 && status.Json.GetProperty("nodes").EnumerateArray().All(node => node.GetProperty("state").GetString() == "Voting");
         });
         var replaced = await RunAsync("cluster", "replace", "n3", "--http", silo.Url);

@@ -1,6 +1,8 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Text;
 using Actors.ClusterClient;
+using Actors.Operations;
 using Actors.Pages.Tracing;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -15,7 +17,6 @@ namespace Actors.Silo.Tests;
 public sealed class ExtremeNumbersTests(SharedSilo silo) : IClassFixture<SharedSilo>, IDisposable
 {
     private static readonly string[] Nodes = ["n1", "n2", "n3"];
-    private static readonly ClusterLayout Layout = new(Nodes, 3, epoch: 1);
     private static readonly TimeSpan CallMax = TimeSpan.FromSeconds(5);
     private static readonly string SomeBoot = Guid.NewGuid().ToString();
 
@@ -25,6 +26,8 @@ public sealed class ExtremeNumbersTests(SharedSilo silo) : IClassFixture<SharedS
         DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
     };
 
+    private ClusterLayout Layout { get; set; } = null!;
+
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     public void Dispose() => _transport.Dispose();
@@ -32,6 +35,12 @@ public sealed class ExtremeNumbersTests(SharedSilo silo) : IClassFixture<SharedS
     [Fact]
     public async Task A_stranger_stops_nothing()
     {
+        await Eventually.IsAsync("the latest format has begun", async () =>
+        {
+            var status = (await silo.Client.GetFromJsonAsync<ClusterStatus>("/cluster", Stop))!;
+            Layout = new ClusterLayout(Nodes, 3, status.Epoch, status.Format);
+            return status.Format == FormatRange.Present.Max;
+        });
         await SendAsOrleansClientAsync();
         await SendToTransportAsync();
         await DropMembershipAsync();
@@ -60,8 +69,8 @@ public sealed class ExtremeNumbersTests(SharedSilo silo) : IClassFixture<SharedS
             var garbage in (byte[][])
                 [
                     [],
-                    [3],
-                    [3, .. Enumerable.Repeat((byte)0xff, 64)],
+                    [(byte)Layout.Format],
+                    [(byte)Layout.Format, .. Enumerable.Repeat((byte)0xff, 64)],
                 ]
         )
             await PostAsync("v1/acceptors", garbage, HttpStatusCode.BadRequest);
@@ -100,7 +109,7 @@ public sealed class ExtremeNumbersTests(SharedSilo silo) : IClassFixture<SharedS
         var grains = client.Services.GetRequiredService<IClusterClient>();
         var (endpoint, key) = (grains.GetGrain<IClientEndpointGrain>(0), new RegisterKey("numbers/17"));
         var handshake = await endpoint.HandshakeAsync();
-        foreach (var batch in Extremes(key).Select(Encode).Append([3]))
+        foreach (var batch in Extremes(key).Select(Encode).Append([(byte)Layout.Format]))
         {
             foreach (var node in Nodes)
             {
@@ -157,7 +166,7 @@ public sealed class ExtremeNumbersTests(SharedSilo silo) : IClassFixture<SharedS
         );
     }
 
-    private static byte[] Encode(AcceptorRequest request) => BatchCodec.Encode(request with { Epoch = Layout.Epoch }, Layout);
+    private byte[] Encode(AcceptorRequest request) => BatchCodec.Encode(request with { Epoch = Layout.Epoch }, Layout);
 
     private async Task RequireServedAsync(string key)
     {

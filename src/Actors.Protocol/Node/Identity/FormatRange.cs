@@ -3,14 +3,17 @@ namespace Actors.Protocol.Node.Identity;
 /// <summary>The formats that a build reads. A format is one number for all that nodes send and store. Each epoch of a cluster has one
 /// format, which all its nodes and clients write (<see cref="ClusterLayout.Format"/>). A new format begins with a new epoch.</summary>
 /// <param name="Min">The first format.</param>
-/// <param name="Max">The last format. The cluster moves to it as soon as all its nodes read it.</param>
+/// <param name="Max">The last format. The cluster moves to it as soon as all its nodes and guests read it.</param>
 internal sealed record FormatRange(int Min, int Max)
 {
-    /// <summary>The format with which every cluster begins: 3.</summary>
+    /// <summary>The format in which every cluster is set up: 3.</summary>
     public const int First = 3;
 
-    /// <summary>The formats that this build reads.</summary>
-    public static FormatRange Present { get; } = new(First, First);
+    /// <summary>The formats that this build reads. docs/compatibility.md says what each one is.</summary>
+    public static FormatRange Present { get; } = new(First, 4);
+
+    /// <summary>The release before this one, and the latest format that it reads.</summary>
+    public static (string Name, int Format) LastRelease { get; } = ("0.4", 3);
 
     /// <summary>Why a build with this range cannot take part in a cluster, and what to do; null if it can.</summary>
     /// <param name="format">The format of the cluster; 0 if its nodes state none.</param>

@@ -12,11 +12,13 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Nodes">The names of all nodes in ordinal order.</param>
 /// <param name="Acceptors">How many of the nodes keep a register.</param>
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
+/// <param name="Format">The format of that epoch; null for the first one.</param>
 internal sealed record StoreOwner(
     string Node,
     IReadOnlyList<string> Nodes,
     int Acceptors,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] long Epoch = 0
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] long Epoch = 0,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Format = null
 )
 {
     /// <summary>What to add to the refusal of a store that has never voted on a register of the application.</summary>
@@ -32,7 +34,8 @@ internal sealed record StoreOwner(
     /// <exception cref="StoreException">The store cannot be read or written.</exception>
     public static string? Claim(IRegisterStore store, string node, ClusterLayout layout)
     {
-        var owner = new StoreOwner(node, layout.Nodes, layout.Quorums.Acceptors, layout.Epoch);
+        var format = layout.Format > FormatRange.First ? layout.Format : (int?)null;
+        var owner = new StoreOwner(node, layout.Nodes, layout.Quorums.Acceptors, layout.Epoch, format);
         if (Of(store.Read) is { } bound && (bound.Epoch >= owner.Epoch || bound.Node != node))
             return owner.Conflict(bound);
         store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = IdentityProposal.Of(NodeKeys.Owner, owner.Encode()) });

@@ -68,7 +68,10 @@ public sealed class PortTests(TlsNodes cluster)
         Assert.Equal(gateways, await caller.AskAsync(port + 2, HttpMethod.Get, $"{Wire.FindGateways}?cluster=default"));
         Assert.Equal(describe, await caller.AskAsync(port + 2, HttpMethod.Get, Wire.Describe));
         var node = cluster.Nodes.Services("n1").GetRequiredService<ClusterNode>();
-        var batch = BatchCodec.Encode(new AcceptorRequest("n2", default, [], []) { Epoch = 1 }, node.Registers.Layout);
+        var batch = BatchCodec.Encode(
+            new AcceptorRequest("n2", default, [], []) { Epoch = node.Registers.Layout.Epoch },
+            node.Registers.Layout
+        );
         Assert.Equal(batchFromN2, await caller.AskAsync(port + 2, HttpMethod.Post, Wire.Acceptors, batch, node.Identity.Fingerprint));
     }
 
@@ -83,7 +86,8 @@ public sealed class PortTests(TlsNodes cluster)
         using var certificates = CertificatesOf(client);
         using var ofNode = CertificatesOf(cluster.Options["n3"]);
 
-        byte[] From(string sender) => BatchCodec.Encode(new AcceptorRequest(sender, default, [], []) { Epoch = 1 }, silo.Node.Layout);
+        byte[] From(string sender) =>
+            BatchCodec.Encode(new AcceptorRequest(sender, default, [], []) { Epoch = silo.Node.Layout.Epoch }, silo.Node.Layout);
         var own = new Greeting("n1", (await silo.HandshakeAsync()).Fingerprint);
         Task<DirectConnection> OpenAsync(Greeting greeting, ClusterCertificates shown) =>
             DirectConnection.OpenAsync(n1, greeting, shown, TimeProvider.System, Token);
@@ -139,13 +143,16 @@ public sealed class PortTests(TlsNodes cluster)
             node.Addresses.ToDictionary(other => other.Key, other => other.Value.ToString()),
             new Dictionary<string, int> { [StoreIds.Clustering] = 3 }
         );
-        await node.DecideAsync(ClusterConfiguration.Serving.Adding(members, "n4", "127.0.0.1:1"));
+        await node.DecideAsync((await node.InLatestFormatAsync()).Adding(members, "n4", "127.0.0.1:1"));
         await Eventually.IsAsync("n4 is added", () => Task.FromResult(node.Registers.Layout.Nodes.Contains("n4")));
 
         using var caller = new Caller(own.Certificates.Of(ClusterRole.Node, "n3"));
         foreach (var (from, answer) in new[] { ("n3", HttpStatusCode.OK), ("n4", HttpStatusCode.Forbidden) })
         {
-            var batch = BatchCodec.Encode(new AcceptorRequest(from, default, [], []) { Epoch = 2 }, node.Registers.Layout);
+            var batch = BatchCodec.Encode(
+                new AcceptorRequest(from, default, [], []) { Epoch = node.Registers.Layout.Epoch },
+                node.Registers.Layout
+            );
             Assert.Equal(
                 answer,
                 await caller.AskAsync(own.PortOf("n1") + 2, HttpMethod.Post, Wire.Acceptors, batch, node.Identity.Fingerprint)

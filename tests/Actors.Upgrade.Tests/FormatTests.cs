@@ -1,0 +1,75 @@
+using System.Diagnostics;
+using System.Net.Http.Json;
+using Actors.Operations;
+using Actors.Upgrade.Tests.Stored;
+
+namespace Actors.Upgrade.Tests;
+
+/// <summary>Format 4, beside real processes of 0.4.</summary>
+public sealed class FormatTests
+{
+    private const string Guest = UpgradeCluster.Guest,
+        Refusal = "The cluster works in format 4, and this version reads formats 3 to 3. Install a later version here.";
+
+    [Fact(Explicit = true)]
+    public async Task It_waits_for_the_last_node_and_guest_of_the_release_and_then_keeps_them_out_also_of_a_restored_cluster()
+    {
+        using TempDirectory program = new(),
+            data = new();
+        var (release, backup) = (Build.Unpack(new Release("0.4"), program.Path), Path.Combine(data.Path, "backup"));
+        Heard lost;
+        await using (var nodes = await UpgradeCluster.StartAsync(release))
+        {
+            await nodes.StartAsync(Guest, release);
+            await using var load = await Load.StartAsync(nodes);
+            await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
+
+            await nodes.ChangeAsync(Build.Present, "n1", "n2");
+            await nodes.StopAsync("n3");
+            await WaitsForAsync(nodes, $"n3, guest {Guest}");
+            await nodes.StartAsync("n3", Build.Present);
+            await WaitsForAsync(nodes, $"guest {Guest}");
+            Assert.Equal("decided", await RunClientAsync(nodes, release));
+            Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/mine"));
+
+            await nodes.ChangeAsync(Build.Present, Guest);
+
+            await Eventually.IsAsync("the way back is closed", async () => await StatusAsync(nodes) is { CanGoBack: false, Format: 4 });
+            await load.EndAsync();
+            lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
+            Assert.Equal(Refusal, await RunClientAsync(nodes, release));
+            await RefusesAsync(nodes.ChangeAsync(release, Guest));
+            await RefusesAsync(nodes.ChangeAsync(release, "n2"));
+        }
+
+        await using var again = new UpgradeCluster(release.Release);
+        await using (var restored = await StoredApplication.RestoreAsync(release.Release, again.Data, backup))
+        {
+            var listener = StoredStreams.Listener(restored.Services, "ada");
+            await StoredStreams.Open(restored.Services, StoredStreams.Events, "ada").OnNextAsync("restored");
+            await Eventually.IsAsync("the event arrives", async () => await listener.HeardAsync() is [.., { Event: "restored" }]);
+            Assert.True((await listener.HeardAsync())[^1].Number > lost.Number);
+        }
+        await RefusesAsync(again.StartAsync("n1", release));
+    }
+
+    private static async Task RefusesAsync(Task start) =>
+        Assert.Contains(Refusal, (await Assert.ThrowsAsync<InvalidOperationException>(() => start)).Message, StringComparison.Ordinal);
+
+    private static async Task<ClusterStatus> StatusAsync(UpgradeCluster nodes) =>
+        (await nodes.Clients["n1"].GetFromJsonAsync<ClusterStatus>("/status"))!;
+
+    private static Task WaitsForAsync(UpgradeCluster nodes, string names) =>
+        Eventually.IsAsync($"the format waits for {names}", async () =>
+            await StatusAsync(nodes) is { CanGoBack: true, Next: { } next }
+            && next.EndsWith($"It waits for {names}.", StringComparison.Ordinal)
+        );
+
+    private static async Task<string> RunClientAsync(UpgradeCluster nodes, Build build)
+    {
+        using var client = Process.Start(
+            new ProcessStartInfo("dotnet", [build.Path, "client", nodes.Addresses]) { RedirectStandardOutput = true }
+        )!;
+        return await client.StandardOutput.ReadToEndAsync();
+    }
+}
