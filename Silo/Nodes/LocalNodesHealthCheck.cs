@@ -4,7 +4,7 @@ namespace Actors.Silo.Nodes;
 
 /// <summary>Whether the nodes of this process vote and serve, and its state machines answer. Nodes that a switch has stopped do not
 /// count.</summary>
-internal sealed class LocalNodesHealthCheck(LocalNodes nodes, ServedMachines machines) : IHealthCheck
+internal sealed class LocalNodesHealthCheck(LocalNodes nodes, ServedMachines machines, LocalRegisters registers) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
@@ -13,6 +13,8 @@ internal sealed class LocalNodesHealthCheck(LocalNodes nodes, ServedMachines mac
         var problem = await nodes.ProblemAsync(context.Registration.Name, cancellationToken);
         if (problem.Length > 0)
             return HealthCheckResult.Unhealthy(problem);
-        return machines.FindProblem() is { } missing ? HealthCheckResult.Unhealthy(missing) : HealthCheckResult.Healthy();
+        return (machines.FindProblem() ?? registers.Stopped.Problem) is { } missing
+            ? HealthCheckResult.Unhealthy(missing)
+            : HealthCheckResult.Healthy();
     }
 }

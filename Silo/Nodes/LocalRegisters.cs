@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Actors.Infrastructure;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Silo.Configuration;
 
@@ -47,6 +48,10 @@ internal sealed class LocalRegisters(LocalNodes nodes, SiloSettings settings, Ti
             )
         )?.Value
         ?? 0;
+
+    public int Format => nodes.All.Max(node => node.Services?.Registers.Format) ?? FormatRange.First;
+
+    public StoppedMachines Stopped { get; } = new();
 
     /// <summary>If there is one node, it stands for the process. Several have all logs in common, so none of them can forward entries to
     /// another.</summary>

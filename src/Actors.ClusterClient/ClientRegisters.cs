@@ -35,6 +35,10 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         _proposers = new ClusterProposers(route => ClientEndpoint.Of(client.GetGrain<IClientEndpointGrain>(route), linkTo), _time);
     }
 
+    int ILogRegisters.Format => _proposers.Format;
+
+    StoppedMachines ILogRegisters.Stopped { get; } = new();
+
     /// <inheritdoc/>
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {

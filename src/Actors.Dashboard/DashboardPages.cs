@@ -57,7 +57,7 @@ internal sealed class DashboardPages
             _time
         );
         _logs = new(name => new LogWatch(services.GetRequiredService<IRegisters>(), name, _time), _time);
-        _locks = new(name => new LockService(services.GetRequiredService<IRegisters>(), name, time: _time), _time);
+        _locks = new(name => new LockService(services.GetRequiredService<IRegisters>(), name, LockOptions.OnlyShown, _time), _time);
         _application.ApplicationStopping.Register(() =>
         {
             _logs.CloseAfter(TimeSpan.Zero);

@@ -19,6 +19,12 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <inheritdoc cref="ILogRegisters.Peers"/>
     public ILogPeers? Peers => _registers.Peers;
 
+    /// <inheritdoc cref="ILogRegisters.Format"/>
+    public int Format => _registers.Format;
+
+    /// <inheritdoc cref="ILogRegisters.Stopped"/>
+    public StoppedMachines? Stopped => _registers.Stopped;
+
     /// <summary>How many slots to read at a time.</summary>
     public const int BlockMax = 256;
 

@@ -65,7 +65,7 @@ internal sealed class ScheduleStore(
         get
         {
             lock (_lock)
-                return _machine ??= new(Registers, Name, ScheduleTable.Empty, Apply, Options, loggers: loggers);
+                return _machine ??= new(Registers, Name, ScheduleTable.Empty, Apply, Options, loggers: loggers) { OwnRules = [] };
         }
     }
 

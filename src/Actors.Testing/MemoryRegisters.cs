@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Testing;
@@ -38,6 +39,8 @@ public sealed class MemoryRegisters : ILogRegisters
         get => _fault;
         set => _fault = value;
     }
+
+    int ILogRegisters.Format => FormatRange.Present.Max;
 
     /// <summary>All decided registers with their values.</summary>
     public IReadOnlyDictionary<RegisterKey, Proposal> Decided =>

@@ -1,4 +1,5 @@
 using Actors.Protocol.Log;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Infrastructure;
@@ -23,7 +24,15 @@ public interface ILogRegisters : IRegisters
     /// <summary>The other nodes that may currently append to the same logs; null if these registers do not belong to a node.</summary>
     internal ILogPeers? Peers => null;
 
-    /// <summary>Does the same in the background, and skips nodes that do not answer. So trim the log again later. Default: calls
+    /// <summary>Where machines note that this process cannot follow them; null if no health check asks.</summary>
+    internal StoppedMachines? Stopped => null;
+
+    /// <summary>A format that the cluster is known to have reached. Asks no other node. New rules of maps and locks wait for their
+    /// format.</summary>
+    /// <value>Default: 3, the first one, which is always right.</value>
+    int Format => FormatRange.First;
+
+    /// <summary>Trims in the background, and skips nodes that do not answer. So trim the log again later. Default: calls
     /// <see cref="TrimAsync"/> and does not wait.</summary>
     void TrimSoon(SlotKey below) => _ = TrimAsync(below);
 

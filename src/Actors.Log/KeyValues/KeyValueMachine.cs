@@ -32,7 +32,7 @@ internal sealed record KeyValueMachine(
     {
         return new(Registers, Name, KeyValueState.Empty, (state, command) => Apply(state, command, 1), Options, Time, Loggers)
         {
-            LaterRules = [(state, command) => Apply(state, command, Rules)],
+            OwnRules = [(Format: 3, (state, command) => Apply(state, command, Rules))],
             Upgraded = (state, _) => Observed(state, state.Upgraded()),
             Restored = (state, least) => Observed(state, state.Restored(least)),
             Loaded = state => Array.ForEach(observers, observer => observer.OnLoaded(state)),

@@ -41,11 +41,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     /// <summary>The longest time after which an item can expire: 3,650 days.</summary>
     public static readonly TimeSpan ExpiresAfterMax = TimeSpan.FromDays(3650);
 
-    private static readonly TimeSpan RulesPause = TimeSpan.FromMilliseconds(50),
-        RulesPatience = TimeSpan.FromSeconds(30);
-
     private readonly string _name;
-    private readonly TimeProvider _time;
     private readonly MachineQuota _quota;
     private readonly KeyValueHistory _history;
     private readonly KeyValueWatches _watches;
@@ -69,13 +65,13 @@ public sealed class KeyValueMap : IAsyncDisposable
         ILoggerFactory? loggers = null
     )
     {
-        (_name, _time, _quota) = (name, time ?? TimeProvider.System, (quota ?? MachineQuota.Default).Validated());
-        var rules = new KeyValueMachine(registers, name, options, _time, loggers);
-        var expiry = new ExpiryWatch(_time);
+        (_name, time, _quota) = (name, time ?? TimeProvider.System, (quota ?? MachineQuota.Default).Validated());
+        var rules = new KeyValueMachine(registers, name, options, time, loggers);
+        var expiry = new ExpiryWatch(time);
         _history = new KeyValueHistory(name);
         _machine = rules.New(isReplay: false, _history, expiry);
         _watches = new KeyValueWatches(rules, _history, _machine.QueryAsync);
-        _keeper = new KeyValueKeeper(_machine, _history, expiry, _time);
+        _keeper = new KeyValueKeeper(_machine, _history, expiry, time);
     }
 
     /// <summary>The item of a key, null if there is none. Linearizable.</summary>
@@ -160,10 +156,12 @@ public sealed class KeyValueMap : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(prefix);
         ArgumentOutOfRangeException.ThrowIfNegative(after ?? 0, nameof(after));
         _keeper.Begin();
-        // A watcher that keeps its version will want to go on there.
-        await _machine.BringRulesAsync(cancellationToken).ConfigureAwait(false);
         if (after is not { } version)
+        {
+            // A watcher that keeps its version will want to go on there.
+            await _machine.BringRulesAsync(cancellationToken).ConfigureAwait(false);
             return await _watches.BeginAsync(prefix, cancellationToken).ConfigureAwait(false);
+        }
         await RequireRulesAsync(cancellationToken).ConfigureAwait(false);
         return await _watches.ResumeAsync(prefix, version, cancellationToken).ConfigureAwait(false);
     }
@@ -366,18 +364,8 @@ public sealed class KeyValueMap : IAsyncDisposable
     }
 
     /// <summary>Waits until the map follows the rules that the call needs. The first version would misread its command.</summary>
-    private async Task RequireRulesAsync(CancellationToken cancellationToken)
-    {
-        for (var began = _time.GetTimestamp(); ; )
-        {
-            var now = await _machine.BringRulesAsync(cancellationToken).ConfigureAwait(false);
-            if (now.Version >= KeyValueMachine.Rules)
-                return;
-            if (now.IsHeldBack || _time.GetElapsedTime(began) > RulesPatience)
-                throw new VersionPendingException(_name, KeyValueMachine.Rules);
-            await Task.Delay(RulesPause, _time, cancellationToken).ConfigureAwait(false);
-        }
-    }
+    private Task RequireRulesAsync(CancellationToken cancellationToken) =>
+        _machine.RequireRulesAsync(KeyValueMachine.Rules, cancellationToken);
 
     private static byte[] Checked(byte[] value)
     {

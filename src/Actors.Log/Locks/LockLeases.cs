@@ -32,6 +32,7 @@ public sealed class LockLeases
         // The log keeps the system's clock. Otherwise a test that sets the time of leases would stop the log.
         _machine = new(registers, name, LockState.Empty, Apply, options.Machine, loggers: loggers)
         {
+            OwnRules = [],
             // The processes of the holders may have lost their locks since the backup.
             Restored = static (state, least) => LockState.Empty with { LastToken = Math.Max(state.LastToken, least) },
         };

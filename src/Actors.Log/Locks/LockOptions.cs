@@ -16,6 +16,9 @@ public sealed record LockOptions
     private const double DriftMin = 0.001,
         DriftMax = 1;
 
+    /// <inheritdoc cref="StateMachineOptions.IsOnlyShown"/>
+    internal static LockOptions OnlyShown => new() { Machine = new() { IsOnlyShown = true } };
+
     /// <summary>The holder's name, which other callers see: 1 to 200 characters. Default: the machine and the process.</summary>
     public string Owner { get; init; } = $"{Environment.MachineName}/{Environment.ProcessId}";
 

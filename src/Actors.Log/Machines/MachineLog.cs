@@ -19,6 +19,14 @@ internal static class MachineLog
             + "the log. If the type of its state was changed, make it read what the earlier version wrote; the cause is below."
     );
 
+    private static readonly Action<ILogger, string, Exception?> Misfit = LoggerMessage.Define<string>(
+        LogLevel.Error,
+        new EventId(3, nameof(Misfit)),
+        "{Reason}"
+    );
+
+    public static void Stopped(this ILogger logger, Exception reason) => Misfit(logger, reason.Message, null);
+
     public static void SkippedSnapshot(this ILogger logger, string name, long next, Exception reason) =>
         OddSnapshot(logger, name, next, reason);
 

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Log.Machines;
@@ -34,7 +35,23 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
 /// <summary>The surroundings of a state machine.</summary>
 /// <param name="Registers">Its registers.</param>
 /// <param name="Options">Valid options.</param>
-/// <param name="Version">The latest version of its rules that this process knows.</param>
+/// <param name="Formats">For each version of the rules after the first, the format of the cluster that it waits for.</param>
+/// <param name="Stopped">Where to note that the machine has stopped; null if the health of the process does not depend on it.</param>
 /// <param name="Time">The clock.</param>
 /// <param name="Logger">For events that no caller learns of.</param>
-internal sealed record MachineHost(MachineRegisters Registers, StateMachineOptions Options, int Version, TimeProvider Time, ILogger Logger);
+internal sealed record MachineHost(
+    MachineRegisters Registers,
+    StateMachineOptions Options,
+    IReadOnlyList<int> Formats,
+    StoppedMachines? Stopped,
+    TimeProvider Time,
+    ILogger Logger
+)
+{
+    /// <summary>The latest version of the rules that this process knows.</summary>
+    public int Version => 1 + Formats.Count;
+
+    /// <summary>The latest one that it may bring now. A process that is down cannot object to a version, but a format waits for each node,
+    /// and keeps out all that do not read it.</summary>
+    public int VersionAllowed => 1 + Formats.TakeWhile(format => format <= Registers.Log.Format).Count();
+}

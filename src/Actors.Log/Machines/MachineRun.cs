@@ -56,7 +56,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         _schedule = new SnapshotSchedule(host.Options.SnapshotDistance, host.Options.SnapshotLogBytes, machine.Next, snapshotSize);
         window.Forgets = Forget;
         Driver = new LogDriver(host.Registers.Log, new LogReplica(machine.Next, window), host.Options.Log, host.Time, Apply);
-        _change = new VersionChange(Driver, () => Version, host.Version, host.Options.ObjectionTime, host.Time);
+        _change = new VersionChange(Driver, () => Version, host, _stopping.Token);
     }
 
     public LogDriver Driver { get; }
@@ -74,11 +74,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         get
         {
             lock (_lock)
-                return new StateAt<TState>(_machine.State, _machine.Next)
-                {
-                    Version = _machine.Version.Present,
-                    IsHeldBack = _change.IsRefused,
-                };
+                return new StateAt<TState>(_machine.State, _machine.Next) { Version = _machine.Version.Present };
         }
     }
 
@@ -120,7 +116,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
                 await run.Driver.StartAsync(cancellationToken).ConfigureAwait(false);
                 if (rules.IsReplay)
                     return run;
-                run._objecting = run._change.ObjectAsync(run._stopping.Token);
+                run._objecting = run._change.ObjectAsync();
                 if (!rules.IsPatient)
                     run.BringVersion();
                 return run;
@@ -143,15 +139,19 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     public void BringVersion()
     {
         lock (_lock)
-            if (_bringing.IsCompleted && !_stopping.IsCancellationRequested)
-                _bringing = Task.Run(() => _change.BringAsync(_stopping.Token), _stopping.Token);
+            if (_machine.Version.Present < _host.Version && _bringing.IsCompleted && !_stopping.IsCancellationRequested)
+                _bringing = Task.Run(_change.BringAsync, _stopping.Token);
     }
+
+    /// <inheritdoc cref="VersionChange.TryBringAsync"/>
+    public Task<bool> TryBringAsync(int version, CancellationToken cancellationToken) => _change.TryBringAsync(version, cancellationToken);
 
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync().ConfigureAwait(false);
         await Driver.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(_snapshot, _objecting, _bringing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _host.Stopped?.Remove(this);
     }
 
     private static async Task<MachineRun<TState, TResult>?> LoadAsync(
@@ -245,14 +245,21 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     private void OnVersion()
     {
         RequireVersion();
-        _objecting = Task.WhenAll(_objecting, _change.ObjectAsync(_stopping.Token));
+        _objecting = Task.WhenAll(_objecting, _change.ObjectAsync());
     }
 
     /// <summary>Stops the machine if it follows rules that this process does not know.</summary>
     private void RequireVersion()
     {
         if (Version.Present > _host.Version)
-            throw Misfit = new VersionUnknownException(_host.Registers.Log.Name, Version.Present, _host.Version);
+            throw StopFor(new VersionUnknownException(_host.Registers.Log.Name, Version.Present, _host.Version));
+    }
+
+    private Exception StopFor(Exception misfit)
+    {
+        _host.Stopped?.Add(this, misfit.Message);
+        _host.Logger.Stopped(misfit);
+        return Misfit = misfit;
     }
 
     private static RememberedCommand<TResult> Remembered(RememberedEntry entry, CommandOutcome<TResult>? outcome) =>
@@ -275,7 +282,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             var hash = await StateHash.OfAsync(body.State, _host.Options.Json, cancellationToken).ConfigureAwait(false);
             var (isFirst, agreed) = await _host.Registers.Comparison.AgreeAsync(next, hash, cancellationToken).ConfigureAwait(false);
             if (agreed != hash)
-                Driver.Stop(Misfit = new StateDivergedException(_host.Registers.Log.Name, next, hash, agreed));
+                Driver.Stop(StopFor(new StateDivergedException(_host.Registers.Log.Name, next, hash, agreed)));
             if (!isFirst)
                 return;
             if (body.State is null && _rules.Initial is not null)

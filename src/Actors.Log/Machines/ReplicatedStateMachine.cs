@@ -57,19 +57,17 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         // A state that cannot be written could never be put in a snapshot, and that would show long after.
         _ = JsonSerializer.Deserialize<TState>(JsonSerializer.SerializeToUtf8Bytes(initial, _options.Json), _options.Json);
         _registers = new MachineRegisters(registers, name, _options);
-        var host = new MachineHost(
-            _registers,
-            _options,
-            Version: 1,
-            _time,
-            (loggers ?? NullLoggerFactory.Instance).CreateLogger(typeof(ReplicatedStateMachine<,,>).Namespace!)
-        );
+        var logger = (loggers ?? NullLoggerFactory.Instance).CreateLogger(typeof(ReplicatedStateMachine<,,>).Namespace!);
         _running = new(token =>
             MachineRun<TState, TResult>.StartAsync(
-                host with
-                {
-                    Version = 1 + LaterRules.Count,
-                },
+                new MachineHost(
+                    _registers,
+                    _options,
+                    [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)],
+                    OwnRules is null || _options.IsOnlyShown ? null : _registers.Log.Stopped,
+                    _time,
+                    logger
+                ),
                 new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, IsReplay, IsPatient),
                 token
             )
@@ -78,7 +76,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         (TState, TResult) Apply(TState state, ReadOnlyMemory<byte> command, int version) =>
             RestoreMark.Find(command.Span) is { } least
                 ? (Restored(state, least), default!)
-                : (version == 1 ? apply : LaterRules[version - 2])(
+                : (version == 1 ? apply : OwnRules?[version - 2].Apply ?? LaterRules[version - 2])(
                     state,
                     JsonSerializer.Deserialize<TCommand>(command.Span, _options.Json)!
                 );
@@ -98,6 +96,11 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// </summary>
     public IReadOnlyList<Func<TState, TCommand, (TState State, TResult Result)>> LaterRules { get; init; } = [];
 
+    /// <summary>What each machine of this library has instead of <see cref="LaterRules"/>, even if it has none yet. A version begins once
+    /// the cluster has its format, so give a new one a format that no release reads. A silo that cannot follow such a machine is not
+    /// ready.</summary>
+    internal IReadOnlyList<(int Format, Func<TState, TCommand, (TState State, TResult Result)> Apply)>? OwnRules { get; init; }
+
     /// <summary>What becomes of the state where the log was restored from a backup. What followed it is lost, and callers may know of it:
     /// numbers that the machine gives out from then on must be greater than the one given here. By default, nothing changes.</summary>
     internal Func<TState, long, TState> Restored { get; init; } = static (state, _) => state;
@@ -113,8 +116,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// changes of the rules. Default: false.</summary>
     internal bool IsReplay { get; init; }
 
-    /// <summary>Whether <see cref="LaterRules"/> wait until they are needed: see <see cref="BringRulesAsync"/>. Until then, an application
-    /// can go back to a release that does not know them. Default: false.</summary>
+    /// <summary>Whether later rules wait for <see cref="BringRulesAsync"/> or <see cref="RequireRulesAsync"/>. Default: false.</summary>
     internal bool IsPatient { get; init; }
 
     /// <summary>An id for a command: see <see cref="IReplicatedLog{T}.NewIdAsync"/>.</summary>
@@ -183,14 +185,30 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     public async Task<StateAt<TState>> QueryStaleAsync(CancellationToken cancellationToken = default) =>
         (await RunAsync(cancellationToken).ConfigureAwait(false)).Now;
 
-    /// <summary>Begins to bring the latest rules, unless the machine follows them, and returns the state as this replica knows
-    /// it.</summary>
-    internal async Task<StateAt<TState>> BringRulesAsync(CancellationToken cancellationToken)
+    /// <summary>Begins to bring the latest rules, unless the machine follows them, and goes on until it does.</summary>
+    internal async Task BringRulesAsync(CancellationToken cancellationToken) =>
+        (await RunAsync(cancellationToken).ConfigureAwait(false)).BringVersion();
+
+    /// <summary>Waits until the machine follows the rules that a call needs, and asks for them once if it does not.</summary>
+    /// <exception cref="VersionPendingException">A process of an earlier release is in the way. Nothing asks again.</exception>
+    internal async Task RequireRulesAsync(int version, CancellationToken cancellationToken)
     {
-        var run = await RunAsync(cancellationToken).ConfigureAwait(false);
-        if (run.Now.Version <= LaterRules.Count)
-            run.BringVersion();
-        return run.Now;
+        while (true)
+        {
+            var run = await RunAsync(cancellationToken).ConfigureAwait(false);
+            try
+            {
+                if (await run.TryBringAsync(version, cancellationToken).ConfigureAwait(false))
+                    return;
+                if (run.IsOfUse)
+                    throw run.Misfit ?? new VersionPendingException(_name, version);
+            }
+            catch (Exception) when (!cancellationToken.IsCancellationRequested && (!run.IsOfUse || _running.IsDisposed))
+            {
+                // It fell behind, and the next one begins with a newer snapshot.
+                ObjectDisposedException.ThrowIf(_running.IsDisposed, this);
+            }
+        }
     }
 
     /// <summary>Stops following. What is under way ends with "unknown outcome".</summary>

@@ -7,7 +7,4 @@ public sealed record StateAt<TState>(TState State, long Slot)
 {
     /// <summary>The version of the rules that the machine follows from there on.</summary>
     public int Version { get; init; } = 1;
-
-    /// <summary>Whether this process has asked for a later version, and another one does not know it.</summary>
-    internal bool IsHeldBack { get; init; }
 }

@@ -6,67 +6,106 @@ namespace Actors.Log.Machines;
 /// brings, and objects to a version that it does not know.</summary>
 /// <param name="driver">The log of the machine.</param>
 /// <param name="present">The present version, according to the log.</param>
-/// <param name="known">The latest version that this process knows.</param>
-/// <param name="patience">How long the other processes have to object.</param>
-/// <param name="time">The clock.</param>
-internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> present, int known, TimeSpan patience, TimeProvider time)
+/// <param name="host">Knows the versions of this process.</param>
+/// <param name="stopping">Ends all that it does.</param>
+internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> present, MachineHost host, CancellationToken stopping)
 {
-    /// <summary>Whether the last question of this process was refused, and it waits before the next one.</summary>
-    public bool IsRefused { get; private set; }
+    /// <summary>How many times the patience a process asks nothing after an objection. Every question stays in the log.</summary>
+    private const int RestMin = 5;
 
-    /// <summary>Brings the version that this process knows. Ends when the machine follows it.</summary>
-    public async Task BringAsync(CancellationToken cancellationToken)
+    private readonly Lock _lock = new();
+    private Task<bool> _question = Task.FromResult(true);
+    private long? _refusedAt;
+
+    /// <summary>How long the other processes have to object.</summary>
+    private TimeSpan Patience => host.Options.ObjectionTime;
+
+    /// <summary>Brings the version that this process knows, however long it takes. Ends when the machine follows it.</summary>
+    public async Task BringAsync()
     {
-        while (present().Present < known)
-        {
-            if (present().Asked == 0)
-                await TellAsync(new VersionStep(VersionStepKind.Ask, known), cancellationToken).ConfigureAwait(false);
-            var asked = present();
-            await Task.Delay(patience, time, cancellationToken).ConfigureAwait(false);
-            if (asked.Asked > 0 && asked.Asked <= known && asked == present())
-                await TellAsync(new VersionStep(VersionStepKind.Take, asked.Asked, asked.Slot), cancellationToken).ConfigureAwait(false);
-            else
+        while (present().Present < host.Version)
+            try
             {
-                IsRefused = present() is { Asked: 0, Slot: > 0 };
-                await RestAsync(cancellationToken).ConfigureAwait(false);
-                IsRefused = false;
+                if (present().Present >= host.VersionAllowed)
+                    await Task.Delay(Patience, host.Time, stopping).ConfigureAwait(false);
+                else if (!await AskOnceAsync().ConfigureAwait(false))
+                    await RestAsync().ConfigureAwait(false);
             }
-        }
+            catch (Exception exception) when (IsPassing(exception))
+            {
+                await Task.Delay(Patience / 4, host.Time, stopping).ConfigureAwait(false);
+            }
+    }
+
+    /// <summary>Brings a version for a call that needs it.</summary>
+    /// <returns>Whether the machine follows it. If not, nothing is left that would bring it later.</returns>
+    /// <exception cref="RegisterException">It is unknown whether the machine follows it.</exception>
+    public async Task<bool> TryBringAsync(int version, CancellationToken cancellationToken)
+    {
+        while (present().Present < version)
+            if (host.VersionAllowed < version || !await AskOnceAsync().WaitAsync(cancellationToken).ConfigureAwait(false))
+                return present().Present >= version;
+        return true;
     }
 
     /// <summary>Objects if the log asks about a version that this process does not know. One objection is enough, so each process first
     /// waits for a random time whether another one objects.</summary>
-    public async Task ObjectAsync(CancellationToken cancellationToken)
+    public async Task ObjectAsync()
     {
-        if (present().Asked <= known)
+        if (present().Asked <= host.Version)
             return;
-        await Task.Delay(patience * (Random.Shared.NextDouble() / 4), time, cancellationToken).ConfigureAwait(false);
-        while (present().Asked > known)
-            await TellAsync(new VersionStep(VersionStepKind.Object, known), cancellationToken).ConfigureAwait(false);
+        await Task.Delay(Patience * (Random.Shared.NextDouble() / 4), host.Time, stopping).ConfigureAwait(false);
+        while (present().Asked > host.Version)
+            try
+            {
+                await TellAsync(new VersionStep(VersionStepKind.Object, host.Version)).ConfigureAwait(false);
+            }
+            catch (Exception exception) when (IsPassing(exception))
+            {
+                await Task.Delay(Patience / 4, host.Time, stopping).ConfigureAwait(false);
+            }
     }
 
-    /// <summary>Waits until no other process has asked for a while. An upgrade takes some time, and every question stays in the log, so the
-    /// processes that bring the version take turns.</summary>
-    private async Task RestAsync(CancellationToken cancellationToken)
+    /// <summary>The question of this process that is under way, or the one that was just refused, or a new one.</summary>
+    private Task<bool> AskOnceAsync()
+    {
+        lock (_lock)
+            return !_question.IsCompleted || (_refusedAt is { } at && host.Time.GetElapsedTime(at) < RestMin * Patience)
+                ? _question
+                : _question = Task.Run(AskAsync, stopping);
+    }
+
+    /// <returns>Whether the machine has taken a later version.</returns>
+    private async Task<bool> AskAsync()
+    {
+        var before = present();
+        if (before.Asked == 0 && before.Present < host.VersionAllowed)
+            await TellAsync(new VersionStep(VersionStepKind.Ask, host.VersionAllowed)).ConfigureAwait(false);
+        var asked = present();
+        if (asked.Present < host.VersionAllowed)
+            await Task.Delay(Patience, host.Time, stopping).ConfigureAwait(false);
+        if (asked.Asked > 0 && asked.Asked <= host.Version && asked == present())
+            await TellAsync(new VersionStep(VersionStepKind.Take, asked.Asked, asked.Slot)).ConfigureAwait(false);
+        var isTaken = present().Present > before.Present || before.Present >= host.VersionAllowed;
+        lock (_lock)
+            _refusedAt = isTaken ? null : host.Time.GetTimestamp();
+        return isTaken;
+    }
+
+    /// <summary>Waits until no other process has asked for a while. An upgrade takes some time, so the processes that bring the version
+    /// take turns.</summary>
+    private async Task RestAsync()
     {
         MachineVersion before;
         do
         {
             before = present();
-            await Task.Delay(patience * (5 + 5 * Random.Shared.NextDouble()), time, cancellationToken).ConfigureAwait(false);
+            await Task.Delay(Patience * RestMin * (1 + Random.Shared.NextDouble()), host.Time, stopping).ConfigureAwait(false);
         } while (before != present() && present().Asked == 0);
     }
 
-    private async Task TellAsync(VersionStep step, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await driver.AppendAsync(new EntryId(Guid.NewGuid(), driver.Next), step.Encode(), cancellationToken).ConfigureAwait(false);
-        }
-        catch (Exception exception) when (exception is RegisterException or LogFullException && driver.Broken is null)
-        {
-            // The step may be in the log or not. The caller reads the log again.
-            await Task.Delay(patience / 4, time, cancellationToken).ConfigureAwait(false);
-        }
-    }
+    private Task TellAsync(VersionStep step) => driver.AppendAsync(new EntryId(Guid.NewGuid(), driver.Next), step.Encode(), stopping);
+
+    /// <summary>Whether a step may be in the log or not, and the log can be read again.</summary>
+    private bool IsPassing(Exception exception) => exception is RegisterException or LogFullException && driver.Broken is null;
 }

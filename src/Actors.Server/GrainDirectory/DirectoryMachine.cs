@@ -32,7 +32,9 @@ internal sealed class DirectoryMachine(IRegisters registers, string log, ILogger
         loggers: loggers
     )
     {
-        LaterRules = [static (state, commands) => state.Apply(commands, rules: 2)],
+        OwnRules = [(Format: 3, static (state, commands) => state.Apply(commands, rules: 2))],
+        // A silo reads it at its start. That decides nothing, so the cluster still takes a backup.
+        IsPatient = true,
         // No activation of a cluster is older than the cluster.
         Restored = static (_, _) => DirectoryState.Empty,
     };
@@ -84,6 +86,7 @@ internal sealed class DirectoryMachine(IRegisters registers, string log, ILogger
                 _waiting = new Batch();
             _waitingBytes -= batch.Bytes;
         }
+        await _machine.BringRulesAsync(CancellationToken.None).ConfigureAwait(false);
         return await _machine.ExecuteAsync(batch.Commands).ConfigureAwait(false);
     }
 

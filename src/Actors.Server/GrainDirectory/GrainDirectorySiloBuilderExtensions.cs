@@ -35,6 +35,9 @@ public static class GrainDirectorySiloBuilderExtensions
         if (builder.Services.Any(service => service.ServiceType == typeof(IGrainDirectory) && name.Equals(service.ServiceKey)))
             return builder;
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
+        MachineStart.Add(builder.Services, services =>
+            ((WriteOnceGrainDirectory)services.GetRequiredKeyedService<IGrainDirectory>(name)).ReadAsync
+        );
         return builder
             .UseSiloLease()
             .AddGrainDirectory(name, static (services, name) => ActivatorUtilities.CreateInstance<WriteOnceGrainDirectory>(services, name));

@@ -54,6 +54,10 @@ internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposabl
 
     private DirectoryMachine MachineOf(GrainId grain) => _machines[grain.GetUniformHashCode() % Machines].Value;
 
+    /// <summary>Reads the whole directory.</summary>
+    public Task ReadAsync(CancellationToken cancellationToken) =>
+        Task.WhenAll(_machines.Select(machine => machine.Value.QueryAsync(cancellationToken)));
+
     /// <summary>Answers from memory. If the answer is old, the call or the registration that follows finds out.</summary>
     public async Task<GrainAddress?> Lookup(GrainId grainId)
     {

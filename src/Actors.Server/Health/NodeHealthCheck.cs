@@ -1,12 +1,14 @@
+using Actors.Server.Node;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Actors.Server.Health;
 
-/// <summary>Checks that this silo serves its callers, as a node that votes or as a guest.</summary>
-internal sealed class NodeHealthCheck(IServing silo) : IHealthCheck
+/// <summary>Checks that this silo serves its callers, as a node that votes or as a guest, and follows the state machines of
+/// this library.</summary>
+internal sealed class NodeHealthCheck(IServing silo, SiloRegisters registers) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
-        await silo.FindProblemAsync().WaitAsync(cancellationToken) is { } problem
+        (await silo.FindProblemAsync().WaitAsync(cancellationToken) ?? registers.Registers.Stopped?.Problem) is { } problem
             ? new HealthCheckResult(context.Registration.FailureStatus, problem)
             : HealthCheckResult.Healthy($"{silo.Who} serves.");
 }

@@ -19,8 +19,9 @@ public static class WriteOnceHealthChecksBuilderExtensions
     /// <summary>The name of the check that the cluster decides.</summary>
     public const string Quorum = "quorum";
 
-    /// <summary>Adds the check <see cref="Node"/>: healthy while this node votes and its silo is an active member of the cluster. Made for
-    /// a readiness probe, because a rolling deployment must pause while it fails. It asks no other node.</summary>
+    /// <summary>Adds the check <see cref="Node"/>: healthy while this node votes, its silo is an active member of the cluster, and it
+    /// follows the reminders, directories, schedules, maps and locks that it uses. Made for a readiness probe, because a rolling deployment
+    /// must pause while it fails. It asks no other node.</summary>
     /// <param name="builder">The checks.</param>
     /// <param name="failureStatus">The status to report for a failure. Default: unhealthy.</param>
     /// <param name="tags">Tags to filter by.</param>

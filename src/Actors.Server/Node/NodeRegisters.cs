@@ -56,6 +56,10 @@ internal sealed class NodeRegisters(SiloNode silo, IGrainFactory grains, LiveNod
     public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default) =>
         UnlessStopped(Node.Inquiries.TrimAsync(below, cancellationToken));
 
+    public int Format => silo.Format;
+
+    public StoppedMachines Stopped { get; } = new();
+
     ILogPeers ILogRegisters.Peers => this;
 
     string ILogPeers.Name => silo.Name;

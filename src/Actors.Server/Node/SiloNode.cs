@@ -46,6 +46,9 @@ internal sealed partial class SiloNode(
     /// <summary>All nodes of the cluster; none unless this one runs.</summary>
     public IReadOnlyList<string> Nodes => _node?.Layout.Nodes ?? [];
 
+    /// <inheritdoc cref="Infrastructure.ILogRegisters.Format"/>
+    public int Format => _node?.Layout.Format ?? FormatRange.First;
+
     /// <summary>What its start waits for; null if it does not wait.</summary>
     public string? WaitsBecause => cluster?.WaitsBecause;
 

@@ -210,7 +210,7 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, MapEndpoin
 
     private async Task<LockGrant?> FindAsync(string service, string name, HttpContext context)
     {
-        await using var locks = new LockService(Registers.Registers, service, time: time);
+        await using var locks = new LockService(Registers.Registers, service, LockOptions.OnlyShown, time);
         return await locks.Leases.FindAsync(name, context.RequestAborted);
     }
 

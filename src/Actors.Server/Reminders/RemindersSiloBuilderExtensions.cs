@@ -28,7 +28,7 @@ public static class RemindersSiloBuilderExtensions
         builder.Services.AddSingleton<WriteOnceReminderTable>();
         // The last table counts, so that another one can be added before it, to copy its reminders.
         builder.Services.AddSingleton<IReminderTable>(services => services.GetRequiredService<WriteOnceReminderTable>());
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ReminderStart>();
+        MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().ReadAsync);
         builder.AddOutgoingGrainCallFilter<TickDelivery>();
         builder.AddIncomingGrainCallFilter<TickDelivery>();
         return builder;

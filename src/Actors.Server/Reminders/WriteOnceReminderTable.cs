@@ -50,7 +50,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
                 loggers: loggers
             )
             {
-                LaterRules = [static (state, command) => state.ApplyWithTicks(command)],
+                OwnRules = [(Format: 3, static (state, command) => state.ApplyWithTicks(command))],
                 Restored = static (state, least) => state with { Version = Math.Max(state.Version, least) },
             }
         );

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Globalization;
+using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Actors.Server.Health;
 using Actors.Server.Node;
@@ -6,6 +8,7 @@ using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using Orleans.Configuration;
 
@@ -56,11 +59,44 @@ public sealed class HealthTests(ClusterFixture fixture)
         );
     }
 
+    /// <summary>No grain has used the directory since the start.</summary>
+    [Theory]
+    [InlineData("reminders/{0}")]
+    [InlineData("directory/{1}/strong/2")]
+    public async Task A_node_that_cannot_follow_one_of_our_machines_votes_and_is_not_healthy_from_its_start_on(string machine)
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartAsync((silo, node) => silo.UseWriteOnce(o => nodes.Fill(o, node)));
+        var ids = nodes.Services("n1").GetRequiredService<IOptions<ClusterOptions>>().Value;
+        var log = string.Format(CultureInfo.InvariantCulture, machine, ids.ServiceId, ids.ClusterId);
+        VersionStep[] steps = [new(VersionStepKind.Ask, 99), new(VersionStepKind.Take, 99)];
+        var batch = new SlotBatch([.. steps.Select(step => new LogEntry(new EntryId(Guid.NewGuid(), 0), step.Encode()))]);
+        var registers = nodes.Services("n1").GetRequiredService<SiloRegisters>().Registers;
+        await registers.ProposeSystemAsync(new SystemKey(new SlotKey(log, 0)), new Proposal(ProposalId.New(), batch.Encode()));
+        await nodes.StopAsync("n3");
+
+        await nodes.StartAsync(
+            "n3",
+            NodeSet.Build(builder =>
+                builder.UseOrleans(silo =>
+                    silo.UseWriteOnce(o => nodes.Fill(o, "n3")).UseWriteOnceReminders().AddWriteOnceGrainDirectory("strong")
+                )
+            )
+        );
+
+        var node = nodes.Services("n3").GetRequiredService<SiloNode>().Node;
+        await Eventually.IsAsync("it votes", () => Task.FromResult(node.NotVotingReason is null));
+        var health = (await nodes.Services("n3").GetRequiredService<HealthCheckService>().CheckHealthAsync()).Entries["node"];
+        Assert.Equal(HealthStatus.Unhealthy, health.Status);
+        Assert.StartsWith($"State machine '{log}' has stopped in this process", health.Description, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_node_that_membership_does_not_call_active_is_not_healthy()
     {
         var check = new NodeHealthCheck(
-            new NodeServing(fixture.Cluster.Services("n1").GetRequiredService<SiloNode>(), new LiveNodes(new NobodyActive()))
+            new NodeServing(fixture.Cluster.Services("n1").GetRequiredService<SiloNode>(), new LiveNodes(new NobodyActive())),
+            fixture.Cluster.Services("n1").GetRequiredService<SiloRegisters>()
         );
         var result = await check.CheckHealthAsync(Context(check));
         Assert.Equal((HealthStatus.Degraded, "Node n1 is not an active member of the cluster."), (result.Status, result.Description));

@@ -1,0 +1,161 @@
+using Actors.Infrastructure;
+using Actors.Log.KeyValues;
+using Actors.Log.Locks;
+using Actors.Log.Machines;
+using Actors.Protocol.Log;
+using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Actors.Log.Tests;
+
+/// <summary>When the machines of this library take new rules, and what becomes of a process that cannot follow.</summary>
+public sealed class OwnRulesTests
+{
+    private static readonly StateMachineOptions Options = new();
+
+    private readonly Cluster _cluster = new();
+    private readonly FakeTimeProvider _time = new();
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    /// <summary>No process objects here: the one that does not know the rules is down.</summary>
+    [Fact(Timeout = 600_000)]
+    public async Task New_rules_wait_for_their_format_and_earlier_ones_do_not()
+    {
+        await using var machine = Counter(isPatient: false, 3, 4);
+        await PassUntilAsync(async () => (await machine.QueryAsync(Token)).Version > 1);
+        await PassMinutesAsync();
+        await Assert.ThrowsAsync<VersionPendingException>(() => machine.RequireRulesAsync(3, Token));
+        Assert.Equal([(VersionStepKind.Ask, 2), (VersionStepKind.Take, 2)], Steps("counter").Distinct());
+
+        _cluster.Format = 4;
+
+        await PassUntilAsync(async () => (await machine.QueryAsync(Token)).Version == 3);
+        Assert.Equal(4, await machine.ExecuteAsync(1, Token));
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_call_that_was_refused_for_the_format_asks_for_nothing_when_the_format_begins()
+    {
+        await using var machine = Counter(isPatient: true, 4);
+        await Assert.ThrowsAsync<VersionPendingException>(() => machine.RequireRulesAsync(2, Token));
+
+        _cluster.Format = 4;
+
+        await PassMinutesAsync();
+        Assert.Empty(Steps("counter"));
+        await PassAsync(machine.RequireRulesAsync(2, Token));
+    }
+
+    [Theory(Timeout = 600_000)]
+    [InlineData("expiry")]
+    [InlineData("transaction")]
+    [InlineData("watch")]
+    public async Task A_call_that_an_earlier_process_has_refused_does_not_move_the_map_when_that_process_is_gone(string kind)
+    {
+        await using var map = new KeyValueMap(_cluster, time: _time);
+        var refused = CallAsync();
+        await Eventually.IsAsync("it asks", () => Task.FromResult(Steps("kv").Any()));
+        await using (var earlier = Maps.Earlier(_cluster))
+        {
+            await earlier.QueryAsync(Token);
+            await Eventually.IsAsync("it objects", () => Task.FromResult(Steps("kv").Contains((VersionStepKind.Object, 1))));
+        }
+        await map.GetAsync("a", Token);
+        await Assert.ThrowsAsync<VersionPendingException>(() => PassAsync(refused));
+
+        await PassMinutesAsync();
+
+        Assert.Equal([(VersionStepKind.Ask, 2)], Steps("kv").Where(step => step is not (VersionStepKind.Object, _)));
+        await PassAsync(CallAsync());
+
+        Task CallAsync() =>
+            kind switch
+            {
+                "expiry" => map.SetAsync("a", [1], TimeSpan.FromDays(1), cancellationToken: Token),
+                "transaction" => map.TransactAsync(t => t.Set("a", [1]), cancellationToken: Token),
+                _ => map.BeginWatchAsync("", after: 0, Token),
+            };
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task Only_our_own_machines_that_a_process_uses_count_for_its_health()
+    {
+        await using var later = Counter(isPatient: true, 3, 3);
+        await PassAsync(later.RequireRulesAsync(3, Token));
+        await using var ofApplication = new ReplicatedStateMachine<long, long, long>(_cluster, "counter", 0, (sum, add) => (sum, add));
+        await Assert.ThrowsAsync<VersionUnknownException>(() => ofApplication.QueryAsync(Token));
+        await using var shown = new LockService(_cluster, "counter", LockOptions.OnlyShown);
+        await Assert.ThrowsAsync<VersionUnknownException>(() => shown.Leases.FindAsync("a", Token));
+        Assert.Null(_cluster.Stopped.Problem);
+
+        await using (var locks = new LockService(_cluster, "counter"))
+        {
+            var refused = await Assert.ThrowsAsync<VersionUnknownException>(() => locks.Leases.FindAsync("a", Token));
+            Assert.Equal(refused.Message, _cluster.Stopped.Problem);
+        }
+
+        Assert.Null(_cluster.Stopped.Problem);
+    }
+
+    /// <summary>Each version adds what its format is.</summary>
+    private ReplicatedStateMachine<long, long, long> Counter(bool isPatient, params int[] formats) =>
+        new(_cluster, "counter", 0, (sum, add) => (sum + add, sum + add), Options, _time)
+        {
+            OwnRules = [.. formats.Select(format => (format, Adding(format)))],
+            IsPatient = isPatient,
+        };
+
+    private static Func<long, long, (long, long)> Adding(int format) => (sum, _) => (sum + format, sum + format);
+
+    private Task PassUntilAsync(Func<Task<bool>> condition) => Eventually.IsAsync("time has passed", () =>
+        {
+            _time.Advance(TimeSpan.FromSeconds(5));
+            return condition();
+        });
+
+    private async Task PassAsync(Task call)
+    {
+        await PassUntilAsync(() => Task.FromResult(call.IsCompleted));
+        await call;
+    }
+
+    private async Task PassMinutesAsync()
+    {
+        for (var step = 0; step < 20; step++)
+        {
+            _time.Advance(TimeSpan.FromSeconds(10));
+            await Task.Delay(1, Token);
+        }
+    }
+
+    private IEnumerable<(VersionStepKind, int)> Steps(string machine) =>
+        from slot in _cluster.Registers.Decided.OrderBy(slot => slot.Key)
+        where SlotKey.TryParse(slot.Key, out var place) && place.Log == machine
+        from entry in SlotBatch.Decode(slot.Value.Value).Entries
+        let step = VersionStep.Decode(entry.Payload.Span)
+        where step is not null
+        select (step.Value.Kind, step.Value.Version);
+
+    private sealed class Cluster : ILogRegisters
+    {
+        public MemoryRegisters Registers { get; } = new();
+
+        public int Format { get; set; } = 3;
+
+        public StoppedMachines Stopped { get; } = new();
+
+        public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
+            Registers.ProposeAsync(key, proposal, cancellationToken);
+
+        public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
+            Registers.ProposeSystemAsync(key, proposal, cancellationToken);
+
+        public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) => Registers.ReadAsync(key, cancellationToken);
+
+        public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) =>
+            Registers.WaitAsync(key, cancellationToken);
+
+        public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken) => Registers.TrimAsync(below, cancellationToken);
+    }
+}
