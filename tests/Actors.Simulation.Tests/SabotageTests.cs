@@ -7,50 +7,55 @@ public class SabotageTests
 {
     /// <summary>The mistakes that few worlds catch, with one that does. After a change of the rules it may be another: then all worlds are
     /// searched.</summary>
-    private static readonly Dictionary<string, long> Rare = new()
+    private static readonly Dictionary<(string Name, int Acceptors), long> Rare = new()
     {
-        ["accept-any-store"] = 204,
-        ["count-old-votes"] = 8061,
-        ["forget-floor"] = 55,
-        ["forget-stop"] = 1021,
-        ["forgotten-is-lost"] = 53,
-        ["inherit-any-fast-pair"] = 665,
-        ["inherit-from-minority"] = 244,
-        ["inherit-no-floors"] = 58,
-        ["inherit-past-gap"] = 53,
-        ["join-sent-reads"] = 1448,
-        ["keep-boot"] = 540,
-        ["keep-own-marks"] = 1342,
-        ["keep-stale-registers"] = 56,
-        ["leave-at-once"] = 380,
-        ["match-replies-by-round"] = 58,
-        ["one-ballot-for-two-attempts"] = 490,
-        ["one-name-for-all-clients"] = 100,
-        ["queue-is-no-quorum"] = 211,
-        ["raise-round-before-accept"] = 76,
-        ["recover-past-hole"] = 918,
-        ["reuse-incarnation"] = 2189,
-        ["revote-after-promise"] = 72,
-        ["take-lowest-ballot"] = 57,
-        ["unbounded-batches"] = 71,
-        ["vote-before-bound"] = 244,
+        [("accept-any-store", 3)] = 204,
+        [("accept-any-store", 5)] = 470,
+        [("count-old-votes", 3)] = 8061,
+        [("count-old-votes", 5)] = 966,
+        [("delete-before-floor", 5)] = 203,
+        [("forget-floor", 5)] = 55,
+        [("forget-stop", 3)] = 1021,
+        [("forget-stop", 5)] = 1252,
+        [("forgotten-is-lost", 3)] = 53,
+        [("inherit-from-minority", 5)] = 90,
+        [("inherit-no-floors", 3)] = 58,
+        [("inherit-past-gap", 3)] = 53,
+        [("join-sent-reads", 3)] = 1448,
+        [("join-sent-reads", 5)] = 426,
+        [("keep-boot", 3)] = 540,
+        [("keep-boot", 5)] = 1199,
+        [("keep-own-marks", 3)] = 1342,
+        [("keep-own-marks", 5)] = 333,
+        [("keep-stale-registers", 3)] = 56,
+        [("match-replies-by-round", 3)] = 58,
+        [("match-replies-by-round", 5)] = 373,
+        [("queue-is-no-quorum", 3)] = 211,
+        [("queue-is-no-quorum", 5)] = 211,
+        [("raise-round-before-accept", 3)] = 76,
+        [("recover-past-hole", 3)] = 918,
+        [("revote-after-promise", 3)] = 72,
+        [("revote-after-promise", 5)] = 152,
+        [("take-lowest-ballot", 3)] = 53,
+        [("vote-before-bound", 3)] = 244,
+        [("vote-before-bound", 5)] = 56,
     };
 
-    public static TheoryData<string> All => [.. Sabotage.All.Select(sabotage => sabotage.Name)];
+    public static MatrixTheoryData<string, int> All => new(Sabotage.All.Select(sabotage => sabotage.Name), [3, 5]);
 
-    /// <summary>With five acceptors it takes minutes: <c>sabotage all</c> runs both.</summary>
+    /// <summary>What <c>sabotage all</c> demands, without its search.</summary>
     [Theory]
     [MemberData(nameof(All))]
-    public void It_is_caught(string name)
+    public void It_is_caught(string name, int acceptors)
     {
         var sabotage = Sabotage.Find(name)!;
-        if (Rare.TryGetValue(name, out var known) && SabotageTrial.Run(sabotage, known, acceptors: 3) is not null)
+        if (Rare.TryGetValue((name, acceptors), out var known) && SabotageTrial.Run(sabotage, known, acceptors) is not null)
             return;
-        var caught = SabotageTrial.Run(sabotage, acceptors: 3, worldsMax: 10_000);
-        Assert.True(caught is not null, $"{name} was not caught.");
+        var caught = SabotageTrial.Run(sabotage, acceptors, worldsMax: 10_000);
+        Assert.True(caught is not null, $"{name} was not caught with {acceptors} acceptors.");
         if (caught.Value.Seed > 50)
             TestContext.Current.AddWarning(
-                $"World {caught.Value.Seed} is the first that catches {name}. Note it here, so that it is tried first."
+                $"World {caught.Value.Seed} is the first that catches {name} with {acceptors} acceptors. Note it here, to be tried first."
             );
     }
 

@@ -10,18 +10,28 @@ public class OtherCheckersTests
     public void Ballot_catches_a_ballot_that_carries_two_values()
     {
         var checker = new BallotChecker();
-        Assert.Null(checker.OnSent(Key, new Accept(One, Red)));
-        Assert.Null(checker.OnSent(Key, new Accept(One, Red)));
-        Assert.Null(checker.OnSent(Key, new Accept(Two, Blue)));
-        Assert.NotNull(checker.OnSent(Key, new Accept(One, Blue)));
+        Assert.Null(checker.OnSent(this, Key, new Accept(One, Red)));
+        Assert.Null(checker.OnSent(this, Key, new Accept(One, Red)));
+        Assert.Null(checker.OnSent(this, Key, new Accept(Two, Blue)));
+        Assert.NotNull(checker.OnSent(this, Key, new Accept(One, Blue)));
+    }
+
+    [Fact]
+    public void Ballot_catches_a_ballot_that_two_attempts_use()
+    {
+        var (checker, restarted) = (new BallotChecker(), new object());
+        Assert.Null(checker.OnSent(this, Key, new Prepare(One)));
+        Assert.Null(checker.OnSent(this, Key, new Prepare(One)));
+        Assert.Null(checker.OnSent(restarted, Key, new Prepare(Two)));
+        Assert.NotNull(checker.OnSent(restarted, Key, new Prepare(One)));
     }
 
     [Fact]
     public void Ballot_lets_the_fast_round_carry_many()
     {
         var checker = new BallotChecker();
-        Assert.Null(checker.OnSent(Key, new Accept(Ballot.Fast, Red)));
-        Assert.Null(checker.OnSent(Key, new Accept(Ballot.Fast, Blue)));
+        Assert.Null(checker.OnSent(this, Key, new Accept(Ballot.Fast, Red)));
+        Assert.Null(checker.OnSent(this, Key, new Accept(Ballot.Fast, Blue)));
     }
 
     [Fact]

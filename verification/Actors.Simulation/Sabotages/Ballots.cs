@@ -70,6 +70,8 @@ internal sealed class ReuseIncarnation : Boundary
         // Where nodes must first show that their stores are their own, fewer starts complete before the faults end.
         plan.Clustered = false;
         plan.SetProbability(Fault.CrashAfterWrite, 0.4);
+        // A second proposer in one start would get the same ballots too, and be caught in the place of a restart.
+        plan.SetProbability(Fault.SecondProposer, 0);
         // Two starts of a node must meet on one key. Clients never do, because their ballots are their own.
         (plan.Keys, plan.Clients, plan.ThroughClients) = (1, 0, 0);
     }

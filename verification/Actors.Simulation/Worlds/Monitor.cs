@@ -29,7 +29,7 @@ internal sealed class Monitor(
 
     public void OnProposed(RegisterKey key, Proposal proposal) => _validity.OnProposed(key, proposal);
 
-    public void OnSent(RegisterMessage message) => Note("Ballot", _ballot.OnSent(message.Key, message.Message));
+    public void OnSent(object? sender, RegisterMessage message) => Note("Ballot", _ballot.OnSent(sender, message.Key, message.Message));
 
     /// <summary>An acceptor sends a reply to a request of an epoch, while its disk holds <paramref name="durable"/>.</summary>
     public void OnReply(SimulatedNode node, long epoch, RegisterMessage message, AcceptorReply reply, AcceptorState durable)

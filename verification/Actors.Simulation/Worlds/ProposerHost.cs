@@ -168,9 +168,9 @@ internal sealed class ProposerHost
         if (_world.Plan.Encoded)
             request = BatchCodec.DecodeRequest(BatchCodec.Encode(request, _bound, confirmedFrom: 0), _bound);
         var rpc = new Rpc(this, batch, request, Known.Copy(), _world.FingerprintOf(_node));
-        foreach (var message in rpc.Messages)
+        foreach (var (message, envelope) in rpc.Messages.Zip(batch.Envelopes))
         {
-            _world.Monitor.OnSent(message);
+            _world.Monitor.OnSent(envelope.Operation, message);
             _world.Trace?.Add(_world.Now, _node.Index, $"{message.Key} → {batch.Node} {Name.Of(message.Message)}");
         }
         _world.Boundary.OnLeaving(batch);
