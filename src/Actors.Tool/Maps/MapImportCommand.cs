@@ -48,7 +48,10 @@ internal static class MapImportCommand
             await using var file = FileArguments.Open(terminal, path);
             using var bytes = new MemoryStream();
             await file.CopyToAsync(bytes, cancellationToken);
-            var items = JsonSerializer.Deserialize<Exported>(SavedText.Decode(bytes.GetBuffer().AsSpan(0, (int)bytes.Length)), Json)?.Items;
+            var text = SavedText.Decode(bytes.GetBuffer().AsSpan(0, (int)bytes.Length));
+            if (string.IsNullOrWhiteSpace(text))
+                throw new UsageException($"'{path}' is empty: its export may have failed. Nothing was set.");
+            var items = JsonSerializer.Deserialize<Exported>(text, Json)?.Items;
             return items is null
                 ? throw new UsageException($"'{path}' has no 'items': it must be as 'kv export' prints it.")
                 : Checked(items);

@@ -68,6 +68,7 @@ public sealed class MapCommandTests
             {
                 (Encoding.Latin1.GetBytes(Text), "is not UTF-8 in line 2"),
                 ([.. Encoding.UTF8.Preamble, .. Encoding.Latin1.GetBytes(Text)], "is not UTF-8 in line 2"),
+                ([], "is empty"),
                 (halfOfAPair, "is not UTF-16 in line 2"),
                 (ByPowerShell(437), "PowerShell"),
                 (ByPowerShell(1252), "PowerShell"),
