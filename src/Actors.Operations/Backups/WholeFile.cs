@@ -4,7 +4,6 @@ namespace Actors.Operations;
 
 /// <summary>A new file that only its owner reads, and that has its name only once it is whole and on the disk. Until then it is
 /// <c>NAME.part</c>.</summary>
-/// <param name="path">Its name.</param>
 internal sealed class WholeFile(string path)
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
