@@ -63,6 +63,16 @@ public sealed class ShellTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_file_on_the_standard_input_is_checked_before_its_restore_begins()
+    {
+        Assert.Equal(
+            (1, "backup: The backup ends in the middle: the backup is not whole.\n"),
+            await RunAsync("actors backup - 2> /dev/null | head -c -1 > cut; actors restore - < cut")
+        );
+        Assert.DoesNotContain(_node.Asked, call => call.Contains("restores", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task A_full_disk_is_told() =>
         Assert.Equal(
             (1, "unwritable: The standard output cannot be written: No space left on device.\n"),

@@ -29,7 +29,8 @@ internal static class ProcessStreams
     /// <summary>A file behind <c>&lt;</c> can be read twice, so that a backup is checked before its restore begins.</summary>
     private static Stream OpenInput() =>
         !OperatingSystem.IsWindows() && new FileStream(new SafeFileHandle(0, ownsHandle: false), FileAccess.Read) is { CanSeek: true } file
-            ? file
+            // A FileStream would be named "[Unknown]" in messages.
+            ? new BufferedStream(file)
             : Console.OpenStandardInput();
 
     private static bool IsHungUp()
