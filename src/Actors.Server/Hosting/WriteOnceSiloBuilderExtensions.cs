@@ -4,6 +4,7 @@ using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
+using Actors.Server.Backups;
 using Actors.Server.Diagnostics;
 using Actors.Server.Grains;
 using Actors.Server.GrainState;
@@ -85,6 +86,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton(services => services.GetRequiredService<SiloRegisters>().Inspector);
         builder.Services.AddGrainLogs();
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
+        builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();
         builder.Services.AddPlacementDirector<NodePlacement, NodePlacementDirector>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<TimeProvider>(RepeatedLines.LeaveOut);

@@ -7,6 +7,8 @@ public interface IListenerGrain : IGrainWithStringKey
 {
     Task SubscribeAsync(string provider);
 
+    Task UnsubscribeAsync();
+
     /// <summary>The events that it has taken, in their order.</summary>
     Task<Heard[]> HeardAsync();
 }
@@ -38,6 +40,12 @@ internal sealed class ListenerGrain([PersistentState("listener")] IPersistentSta
         listening.State.Provider = provider;
         await listening.WriteStateAsync();
         await Stream.SubscribeAsync(TakeAsync);
+    }
+
+    public async Task UnsubscribeAsync()
+    {
+        foreach (var subscription in await Stream.GetAllSubscriptionHandles())
+            await subscription.UnsubscribeAsync();
     }
 
     public Task<Heard[]> HeardAsync() => Task.FromResult(listening.State.Heard.ToArray());
