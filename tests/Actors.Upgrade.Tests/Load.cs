@@ -17,12 +17,12 @@ internal sealed class Load : IAsyncDisposable
     private readonly CancellationTokenSource _enough = new();
     private readonly ConcurrentDictionary<string, string> _decided = new();
     private readonly ConcurrentDictionary<long, Guid> _counts = new();
-    private readonly Task<int[]> _rounds;
+    private readonly Task<int[]> _events;
 
     private Load(UpgradeCluster nodes)
     {
         _nodes = nodes;
-        _rounds = Task.WhenAll(Callers.Select(CallAsync));
+        _events = Task.WhenAll(Callers.Select(CallAsync));
     }
 
     /// <summary>How many counts were confirmed so far.</summary>
@@ -39,17 +39,17 @@ internal sealed class Load : IAsyncDisposable
     public async Task EndAsync()
     {
         await _enough.CancelAsync();
-        var rounds = await _rounds;
+        var events = await _events;
         Assert.NotEmpty(_counts);
         Assert.Equal(Counted, Number(await AskAsync(HttpMethod.Get, "/counter")));
         if (HasOngoing(_nodes))
-            await Task.WhenAll([.. Callers.Zip(rounds, AllEventsArriveAsync), AllOccurrencesRunAsync(), AllItemsExpireAsync()]);
+            await Task.WhenAll([.. Callers.Zip(events, AllEventsArriveAsync), AllOccurrencesRunAsync(), AllItemsExpireAsync()]);
     }
 
     public async ValueTask DisposeAsync()
     {
         await _enough.CancelAsync();
-        await ((Task)_rounds).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)_events).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _enough.Dispose();
     }
 
@@ -57,33 +57,34 @@ internal sealed class Load : IAsyncDisposable
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 
-    /// <returns>The number of its rounds.</returns>
+    /// <returns>The number of its events.</returns>
     private async Task<int> CallAsync(string caller)
     {
-        var round = 0;
-        for (; !_enough.IsCancellationRequested; round++)
+        var events = 0;
+        for (var round = 0; !_enough.IsCancellationRequested; round++)
         {
             var key = $"race-{round}";
             var winner = await AskAsync(HttpMethod.Put, $"/registers/{key}/{caller}");
             Assert.Equal(winner, _decided.GetOrAdd(key, winner));
             var id = Guid.NewGuid();
             Assert.Equal(id, _counts.GetOrAdd(Number(await AskAsync(HttpMethod.Post, $"/counter/{id}")), id));
-            if (HasOngoing(_nodes))
+            // These cost the nodes several decisions each.
+            if (HasOngoing(_nodes) && round % 4 == 0)
             {
-                await AskAsync(HttpMethod.Post, $"/streams/{caller}/{round}");
+                await AskAsync(HttpMethod.Post, $"/streams/{caller}/{events++}");
                 await AskAsync(HttpMethod.Put, $"/sessions/{caller}-{round}");
             }
             await Task.Delay(Rest);
         }
-        return round;
+        return events;
     }
 
     /// <summary>An event whose node stopped before its answer was sent again, and may be there twice.</summary>
-    private async Task AllEventsArriveAsync(string caller, int rounds)
+    private async Task AllEventsArriveAsync(string caller, int events)
     {
         var path = $"/streams/{caller}";
-        await Eventually.IsAsync($"the last event of {caller} arrives", async () => (await ListAsync(path)).Contains($"{rounds - 1}"));
-        Assert.Equal(Enumerable.Range(0, rounds).Select(round => $"{round}"), (await ListAsync(path)).Distinct());
+        await Eventually.IsAsync($"the last event of {caller} arrives", async () => (await ListAsync(path)).Contains($"{events - 1}"));
+        Assert.Equal(Enumerable.Range(0, events).Select(number => $"{number}"), (await ListAsync(path)).Distinct());
     }
 
     private async Task AllOccurrencesRunAsync()

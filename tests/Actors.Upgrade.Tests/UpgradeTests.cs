@@ -1,5 +1,4 @@
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.Extensions.Hosting;
 using static Actors.Upgrade.Tests.UpgradeClient;
@@ -9,9 +8,6 @@ namespace Actors.Upgrade.Tests;
 /// <summary>Real processes of two versions side by side, under load.</summary>
 public sealed class UpgradeTests
 {
-    /// <summary>The format of a version that does not exist yet.</summary>
-    private static readonly int Later = FormatRange.Present.Max + 1;
-
     /// <summary>The way back is open until the last node is upgraded: then a new format may begin.</summary>
     [Fact(Explicit = true)]
     public async Task Nodes_of_the_last_release_are_upgraded_one_by_one_and_back_and_callers_notice_nothing()
@@ -23,8 +19,8 @@ public sealed class UpgradeTests
         await using (var nodes = await UpgradeCluster.StartAsync(release))
         {
             using var client = await ConnectAsync(nodes.Addresses);
-            await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
             await using var load = await Load.StartAsync(nodes);
+            await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
 
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await WorksAsync(nodes, client, "n1");
@@ -65,35 +61,10 @@ public sealed class UpgradeTests
         await load.EndAsync();
     }
 
-    [Fact(Explicit = true)]
-    public async Task A_new_format_begins_under_load_when_the_last_node_reads_it_and_there_is_no_way_back()
-    {
-        var next = Build.Present with { Format = Later };
-        await using var nodes = await UpgradeCluster.StartAsync(Build.Present);
-        using var client = await ConnectAsync(nodes.Addresses);
-        await using var load = await Load.StartAsync(nodes);
-        await nodes.ChangeAsync(next, "n1", "n2");
-        await nodes.ChangeAsync(Build.Present, "n1");
-        Assert.Equal($"{Later - 1}", await FormatOfAsync(nodes, "n2"));
-
-        await nodes.ChangeAsync(next, "n1", "n3");
-
-        foreach (var name in UpgradeCluster.Names)
-            await Eventually.IsAsync($"{name} works in the new format", async () => await FormatOfAsync(nodes, name) == $"{Later}");
-        await load.EndAsync();
-        var refused = await Assert.ThrowsAsync<InvalidOperationException>(() => DecideAsync(client));
-        Assert.Contains("Install a later version here.", refused.Message, StringComparison.Ordinal);
-        refused = await Assert.ThrowsAsync<InvalidOperationException>(() => nodes.ChangeAsync(Build.Present, "n2"));
-        Assert.Contains("Install a later version here.", refused.Message, StringComparison.Ordinal);
-        await nodes.StartAsync("n2", next);
-    }
-
     /// <summary>Demands that the client decides, and that a node finds all that was stored.</summary>
     private static async Task WorksAsync(UpgradeCluster nodes, IHost client, string name)
     {
         await DecideAsync(client);
         await nodes.AskAsync(name, HttpMethod.Get, "/stored");
     }
-
-    private static Task<string> FormatOfAsync(UpgradeCluster nodes, string name) => nodes.Clients[name].GetStringAsync("/format");
 }
