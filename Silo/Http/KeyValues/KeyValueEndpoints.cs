@@ -37,7 +37,7 @@ internal static class KeyValueEndpoints
                 "Linearizable. All items of a page are of one version of the map, in ordinal order of their keys; next is the address of "
                     + "the next page. With 'Accept: text/event-stream' the answer does not end: it has an event for each item that is "
                     + "present, and then one for each change. An event has an id where a watch can go on, that is, behind the last change "
-                    + "of a transaction. A comment follows every 15 s without an event."
+                    + "of a transaction. A comment with the present id follows every 15 s without an event."
             )
             .WithHeader(MapReads.LastEventId, "For events: go on behind this one. If that is no longer possible: too-old (410).", "57")
             .Produces<MapList>()

@@ -1,10 +1,12 @@
 using Actors.Protocol.Register;
+using Actors.Server.Operator;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Actors.Silo.Http.Problems;
 
-/// <summary>Writes every problem as RFC 9457 JSON, even if the caller does not accept it: the alternative is an empty answer.</summary>
+/// <summary>Writes every problem as RFC 9457 JSON, even if the caller does not accept it: the alternative is an empty answer. Only the
+/// watch of a browser is put off instead, if the problem can pass.</summary>
 internal sealed class ProblemWriter : IProblemDetailsWriter
 {
     private const string RetryAfterSeconds = "1";
@@ -19,6 +21,11 @@ internal sealed class ProblemWriter : IProblemDetailsWriter
         if (problem.Type?.Contains(':', StringComparison.Ordinal) ?? true)
             problem.Type = ProblemTypes.Of(status);
         problem.Title ??= ReasonPhrases.GetReasonPhrase(status);
+        if (status is StatusCodes.Status429TooManyRequests or >= 500 && MapReads.IsEventSource(http.Request))
+        {
+            await MapReads.PutOffAsync(http, $"{status} {problem.Type}");
+            return;
+        }
         problem.Detail ??= Advice(status, http.Request);
         problem.Instance ??= http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget.Split('?')[0];
         http.Response.StatusCode = status;

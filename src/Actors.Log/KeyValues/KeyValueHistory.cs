@@ -128,6 +128,14 @@ internal sealed class KeyValueHistory(string name, long bytesMax = 16L << 20) : 
             return _signals.Join(prefix, _end - 1);
     }
 
+    /// <summary>The present version if a watcher has had all its changes up to there, and a watch can go on at it; otherwise
+    /// null.</summary>
+    public long? VersionIfWaiting(PrefixWatcher watcher)
+    {
+        lock (_lock)
+            return watcher.Signal.IsWaiting(watcher) && _state.Since is not null ? _state.Version : null;
+    }
+
     /// <summary>Ends a watch.</summary>
     public void Leave(PrefixWatcher watcher)
     {

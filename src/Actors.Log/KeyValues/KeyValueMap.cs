@@ -151,7 +151,7 @@ public sealed class KeyValueMap : IAsyncDisposable
 
     /// <summary>Begins a watch, or throws what refuses it. The changes end with the same token.</summary>
     /// <inheritdoc cref="WatchAsync"/>
-    internal async Task<IAsyncEnumerable<KeyValueChange>> BeginWatchAsync(string prefix, long? after, CancellationToken cancellationToken)
+    internal async Task<KeyValueWatch> BeginWatchAsync(string prefix, long? after, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(prefix);
         ArgumentOutOfRangeException.ThrowIfNegative(after ?? 0, nameof(after));
@@ -364,7 +364,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     }
 
     /// <summary>Waits until the map follows the rules that the call needs. The first version would misread its command.</summary>
-    private Task RequireRulesAsync(CancellationToken cancellationToken) =>
+    internal Task RequireRulesAsync(CancellationToken cancellationToken) =>
         _machine.RequireRulesAsync(KeyValueMachine.Rules, cancellationToken);
 
     private static byte[] Checked(byte[] value)

@@ -3,6 +3,29 @@ using Actors.Log.Machines;
 
 namespace Actors.Log.KeyValues;
 
+/// <summary>A watch of a map that has begun.</summary>
+internal sealed class KeyValueWatch : IAsyncEnumerable<KeyValueChange>
+{
+    private readonly KeyValueHistory _history;
+    private readonly IAsyncEnumerable<KeyValueChange> _changes;
+
+    public KeyValueWatch(KeyValueHistory history, Func<KeyValueWatch, IAsyncEnumerable<KeyValueChange>> changes) =>
+        (_history, _changes) = (history, changes(this));
+
+    /// <summary>Whether it begins with items that are present.</summary>
+    public bool HasPresent { get; init; }
+
+    /// <summary>Null until it has shown the items that are present, and the changes that were read from the log.</summary>
+    public PrefixWatcher? Watcher { get; set; }
+
+    /// <summary>While its caller waits for a change: the present version of the map, at which another watch can go on. Otherwise
+    /// null.</summary>
+    public long? Reached => Watcher is { } watcher ? _history.VersionIfWaiting(watcher) : null;
+
+    public IAsyncEnumerator<KeyValueChange> GetAsyncEnumerator(CancellationToken cancellationToken = default) =>
+        _changes.GetAsyncEnumerator(cancellationToken);
+}
+
 /// <summary>The watches of a map.</summary>
 /// <param name="rules">Makes the machine that reads older changes from the log.</param>
 /// <param name="history">The latest changes.</param>
@@ -20,35 +43,24 @@ internal sealed class KeyValueWatches(
     private long _floor;
 
     /// <summary>Begins with the items that are present, and goes on with all changes.</summary>
-    public async Task<IAsyncEnumerable<KeyValueChange>> BeginAsync(string prefix, CancellationToken cancellationToken)
+    public async Task<KeyValueWatch> BeginAsync(string prefix, CancellationToken cancellationToken)
     {
         await query(cancellationToken).ConfigureAwait(false);
-        return FromNowAsync(prefix, cancellationToken);
+        var (state, place) = history.Join();
+        return new(history, watch => FollowAsync(watch, prefix, new(Present(state, prefix)), place, long.MinValue, cancellationToken))
+        {
+            HasPresent = state.List(prefix).Any(),
+        };
     }
 
     /// <summary>Begins with the first change after a version.</summary>
-    public async Task<IAsyncEnumerable<KeyValueChange>> ResumeAsync(string prefix, long after, CancellationToken cancellationToken)
+    public async Task<KeyValueWatch> ResumeAsync(string prefix, long after, CancellationToken cancellationToken)
     {
         await RequireAsync(after, cancellationToken).ConfigureAwait(false);
-        return history.Find(after) is { } place
-            ? FollowAsync(prefix, place, after, cancellationToken)
+        var (older, place) = history.Find(after) is { } found
+            ? ([], found)
             : await ReadBackAsync(prefix, after, cancellationToken).ConfigureAwait(false);
-    }
-
-    private async IAsyncEnumerable<KeyValueChange> FromNowAsync(string prefix, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        long place;
-        foreach (var change in Begin(prefix, out place))
-            yield return change;
-        await foreach (var change in FollowAsync(prefix, place, long.MinValue, cancellationToken).ConfigureAwait(false))
-            yield return change;
-    }
-
-    /// <summary>The items that are present, and the place of the first change after them.</summary>
-    private IEnumerable<KeyValueChange> Begin(string prefix, out long place)
-    {
-        (var state, place) = history.Join();
-        return Present(state, prefix);
+        return new(history, watch => FollowAsync(watch, prefix, new(Drain(older)), place, after, cancellationToken));
     }
 
     private static IEnumerable<KeyValueChange> Present(KeyValueState state, string prefix)
@@ -64,15 +76,33 @@ internal sealed class KeyValueWatches(
             yield return new KeyValueChange(KeyValueChangeKind.Present, last.Key, last.Item, state.Version, HasMore: false);
     }
 
-    /// <summary>Shows all changes from a place on, except those up to a version.</summary>
+    /// <summary>Forgets the changes as they are shown.</summary>
+    private static IEnumerable<KeyValueChange> Drain(Queue<KeyValueChange> changes)
+    {
+        while (changes.TryDequeue(out var change))
+            yield return change;
+    }
+
+    /// <summary>Shows some first changes, and then all from a place on, except those up to a version.</summary>
     private async IAsyncEnumerable<KeyValueChange> FollowAsync(
+        KeyValueWatch watch,
         string prefix,
+        StrongBox<IEnumerable<KeyValueChange>> first,
         long place,
         long after,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var watcher = history.Watch(prefix);
+        foreach (var change in first.Value!)
+        {
+            yield return change;
+            // By the first version of the rules, a later removal has the same version as what is present.
+            if (change.Kind != KeyValueChangeKind.Present)
+                after = change.Version;
+        }
+        // A watch lasts long, and must not keep an old state of the map.
+        first.Value = [];
+        var watcher = watch.Watcher = history.Watch(prefix);
         // Once for all waits.
         await using var stop = cancellationToken.UnsafeRegister(static watcher => ((PrefixWatcher)watcher!).Stop(), watcher);
         try
@@ -93,24 +123,6 @@ internal sealed class KeyValueWatches(
         }
     }
 
-    /// <summary>Shows changes that were read from the log, which are forgotten as they are shown, and then those that follow.</summary>
-    private async IAsyncEnumerable<KeyValueChange> FollowAsync(
-        string prefix,
-        Queue<KeyValueChange> older,
-        long place,
-        long after,
-        [EnumeratorCancellation] CancellationToken cancellationToken
-    )
-    {
-        while (older.TryDequeue(out var change))
-        {
-            yield return change;
-            after = change.Version;
-        }
-        await foreach (var change in FollowAsync(prefix, place, after, cancellationToken).ConfigureAwait(false))
-            yield return change;
-    }
-
     private async Task RequireAsync(long after, CancellationToken cancellationToken)
     {
         var state = (await query(cancellationToken).ConfigureAwait(false)).State;
@@ -120,8 +132,12 @@ internal sealed class KeyValueWatches(
             throw KeyValueHistoryException.TooOld(rules.Name, after);
     }
 
-    /// <summary>Reads the changes after a version from the log.</summary>
-    private async Task<IAsyncEnumerable<KeyValueChange>> ReadBackAsync(string prefix, long after, CancellationToken cancellationToken)
+    /// <summary>Reads the changes after a version from the log, and finds the place of those that follow.</summary>
+    private async Task<(Queue<KeyValueChange> Older, long Place)> ReadBackAsync(
+        string prefix,
+        long after,
+        CancellationToken cancellationToken
+    )
     {
         if (after < Volatile.Read(ref _floor))
             throw KeyValueHistoryException.TooOld(rules.Name, after);
@@ -129,7 +145,7 @@ internal sealed class KeyValueWatches(
         try
         {
             if (history.Find(after) is { } found)
-                return FollowAsync(prefix, found, after, cancellationToken);
+                return ([], found);
             var place = history.Join().Place;
             var replay = new KeyValueReplay();
             await using (var machine = rules.New(isReplay: true, replay))
@@ -138,7 +154,7 @@ internal sealed class KeyValueWatches(
             if (after < _floor)
                 throw KeyValueHistoryException.TooOld(rules.Name, after);
             history.Prepend(replay);
-            return FollowAsync(prefix, new Queue<KeyValueChange>(replay.After(prefix, after)), place, after, cancellationToken);
+            return (new Queue<KeyValueChange>(replay.After(prefix, after)), place);
         }
         catch (LogTrimmedException)
         {

@@ -86,9 +86,11 @@ internal sealed class PrefixSignal(string prefix, long latest)
         _waiting.Add(watcher);
     }
 
+    public bool IsWaiting(PrefixWatcher watcher) => watcher.Index < _waiting.Count && _waiting[watcher.Index] == watcher;
+
     public void Remove(PrefixWatcher watcher)
     {
-        if (watcher.Index >= _waiting.Count || _waiting[watcher.Index] != watcher)
+        if (!IsWaiting(watcher))
             return;
         var last = _waiting[^1];
         (_waiting[watcher.Index], last.Index) = (last, watcher.Index);

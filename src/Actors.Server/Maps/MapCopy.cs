@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Actors.Log.KeyValues;
-using Actors.Log.Machines;
 
 namespace Actors.Server.Maps;
 
@@ -14,7 +13,7 @@ internal sealed class MapCopy(KeyValueMap map, string prefix)
 
     private readonly SortedDictionary<string, KeyValueItem> _items = new(StringComparer.Ordinal);
 
-    /// <summary>The items, in ordinal order of their keys. They change while <see cref="FollowAsync(CancellationToken)"/> runs, and not
+    /// <summary>The items, in ordinal order of their keys. They change while <see cref="FollowAsync"/> runs, and not
     /// while its caller has the turn.</summary>
     public IReadOnlyDictionary<string, KeyValueItem> Items => _items;
 
@@ -22,42 +21,36 @@ internal sealed class MapCopy(KeyValueMap map, string prefix)
     /// last one, and never for a part of a transaction. A turn without changes is for all items: the first one, and one after this copy
     /// fell behind.</summary>
     /// <exception cref="RegisterException">The map does not answer. Begin again.</exception>
-    /// <exception cref="VersionPendingException">The items were read, but cannot be followed yet. Begin again.</exception>
     public async IAsyncEnumerable<IReadOnlyList<KeyValueChange>> FollowAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         while (true)
-        {
-            var page = await map.ListPageAsync(prefix, limit: int.MaxValue, cancellationToken: cancellationToken);
-            _items.Clear();
-            foreach (var (key, item) in page.Items)
-                _items[key] = item;
-            yield return [];
-            await foreach (var changes in FollowAsync(page.Version, cancellationToken))
+            await foreach (var changes in WatchAsync(cancellationToken))
                 yield return changes;
-        }
     }
 
     /// <summary>Ends if this copy fell behind.</summary>
-    private async IAsyncEnumerable<IReadOnlyList<KeyValueChange>> FollowAsync(
-        long version,
-        [EnumeratorCancellation] CancellationToken cancellationToken
-    )
+    private async IAsyncEnumerable<IReadOnlyList<KeyValueChange>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var changes = map.WatchAsync(prefix, version, over.Token).GetAsyncEnumerator(over.Token);
+        var watch = await map.BeginWatchAsync(prefix, after: null, over.Token);
+        _items.Clear();
+        if (!watch.HasPresent)
+            yield return [];
+        await using var changes = watch.GetAsyncEnumerator(over.Token);
         var next = MoveAsync();
         try
         {
             for (var together = new List<KeyValueChange>(); await next; )
             {
                 var change = changes.Current;
-                together.Add(change);
+                if (change.Kind != KeyValueChangeKind.Present)
+                    together.Add(change);
                 if (change.Item is { } item)
                     _items[change.Key] = item;
                 else
                     _items.Remove(change.Key);
                 next = MoveAsync();
-                if (change.HasMore || (next.IsCompleted && together.Count < TogetherMax))
+                if (change.HasMore || (next.IsCompleted && together.Count is > 0 and < TogetherMax))
                     continue;
                 yield return together;
                 together = [];

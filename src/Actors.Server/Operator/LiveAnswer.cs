@@ -12,7 +12,7 @@ internal static class LiveAnswer
     /// <param name="context">The request. Its answer has a content type, and nothing else yet.</param>
     /// <param name="begin">What happens. It ends with <paramref name="end"/>. The answer begins with it, so a refusal has a status of its
     /// own.</param>
-    /// <param name="format">What to write for an event.</param>
+    /// <param name="format">What to write for an event; nothing if it is written with a later one.</param>
     /// <param name="sign">What to write at the beginning, and after every 15 s without an event.</param>
     /// <param name="time">The clock.</param>
     /// <param name="end">Ends the answer, so that its caller asks another node.</param>
@@ -20,7 +20,7 @@ internal static class LiveAnswer
         this HttpContext context,
         Func<CancellationToken, Task<IAsyncEnumerable<T>>> begin,
         Func<T, byte[]> format,
-        byte[] sign,
+        Func<byte[]> sign,
         TimeProvider time,
         CancellationToken end
     )
@@ -32,13 +32,14 @@ internal static class LiveAnswer
         {
             each = (await begin(over.Token)).GetAsyncEnumerator(over.Token);
             next = each.MoveNextAsync().AsTask();
-            await WriteAsync(sign);
+            await WriteAsync(sign());
             while (true)
                 if (!await IsSoonAsync(next, SignInterval))
-                    await WriteAsync(sign);
+                    await WriteAsync(sign());
                 else if (await next)
                 {
-                    await WriteAsync(format(each.Current));
+                    if (format(each.Current) is { Length: > 0 } bytes)
+                        await WriteAsync(bytes);
                     next = each.MoveNextAsync().AsTask();
                 }
                 else

@@ -23,11 +23,25 @@ internal static class MapReads
         new JsonSerializerOptions(JsonSerializerDefaults.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping }
     );
 
-    /// <summary>A comment, which callers ignore, and after how many milliseconds a browser asks again if the answer ends.</summary>
-    private static readonly byte[] Sign = ":\nretry: 1000\n\n"u8.ToArray();
-
     /// <summary>Whether the caller wants events.</summary>
     public static bool IsWatch(HttpRequest request) => request.GetTypedHeaders().Accept.Any(type => type.MediaType == Events);
+
+    /// <summary>Whether the caller is the <c>EventSource</c> of a browser, which ends permanently at any status but 200. Unlike
+    /// <c>fetch</c>, it always forbids caches.</summary>
+    public static bool IsEventSource(HttpRequest request) =>
+        IsWatch(request)
+        && request.GetTypedHeaders().CacheControl is { NoCache: true }
+        && request.Headers.UserAgent.ToString().StartsWith("Mozilla/", StringComparison.Ordinal);
+
+    /// <summary>Answers a watch without events, so that a browser asks again in a second.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="reason">One line, for a person who looks at the answer.</param>
+    public static async Task PutOffAsync(HttpContext context, string reason)
+    {
+        context.Response.StatusCode = StatusCodes.Status200OK;
+        BeginEvents(context.Response);
+        await context.Response.Body.WriteAsync(Sign(LastOf(context.Request), $" {reason}"));
+    }
 
     /// <summary>Answers with a page of items.</summary>
     /// <param name="context">The request.</param>
@@ -57,36 +71,78 @@ internal static class MapReads
     /// <exception cref="OperatorException">The header is malformed.</exception>
     public static async Task WatchAsync(HttpContext context, KeyValueMap map, string prefix, TimeProvider time, CancellationToken stopping)
     {
-        var last = context.Request.Headers[LastEventId].ToString();
-        long? after =
-            last.Length == 0 ? null
-            : long.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var version) ? version
-            : throw OperatorException.Malformed($"The header {LastEventId} is the id of an event, a number; it is '{last}'.");
+        var (last, after) = (context.Request.Headers[LastEventId].ToString(), LastOf(context.Request));
+        if (last.Length > 0 && after is null)
+            throw OperatorException.Malformed($"The header {LastEventId} is the id of an event, a number; it is '{last}'.");
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
-        context.Response.ContentType = Events;
-        context.Response.Headers.CacheControl = "no-store";
-        // Otherwise nginx keeps events back until it has some kilobytes of them.
-        context.Response.Headers["X-Accel-Buffering"] = "no";
+        BeginEvents(context.Response);
+        KeyValueWatch? watch = null;
+        var transaction = new List<byte>();
         try
         {
-            await context.WriteAsync(over => map.BeginWatchAsync(prefix, after, over), Format, Sign, time, end.Token);
+            await context.WriteAsync(BeginAsync, Together, () => Sign(watch!.Reached), time, end.Token);
         }
         catch (Exception exception)
             when (context.Response.HasStarted && exception is KeyValueHistoryException or VersionPendingException or RegisterException)
         {
             // The caller asks again behind its last event, and that answer can say what is wrong.
         }
+
+        async Task<IAsyncEnumerable<KeyValueChange>> BeginAsync(CancellationToken over)
+        {
+            if (after is null && IsEventSource(context.Request))
+                await AwaitRulesAsync(map, over);
+            return watch = await map.BeginWatchAsync(prefix, after, over);
+        }
+
+        // A caller that has got half of a transaction gets that half again.
+        byte[] Together(KeyValueChange change)
+        {
+            transaction.AddRange(Format(change));
+            if (change.HasMore && change.Kind != KeyValueChangeKind.Present)
+                return [];
+            var all = transaction.ToArray();
+            transaction = [];
+            return all;
+        }
     }
 
-    /// <summary>Only where a watch can go on has an event an id: behind a whole transaction, and behind all present items.</summary>
-    private static byte[] Format(KeyValueChange change)
+    /// <summary>No watch can go on at an id from before the second version of the map's rules, and a browser would end at the
+    /// refusal.</summary>
+    private static async Task AwaitRulesAsync(KeyValueMap map, CancellationToken cancellationToken)
     {
-        var id = change.HasMore ? "" : string.Create(CultureInfo.InvariantCulture, $"id: {change.Version}\n");
-        return
+        try
+        {
+            await map.RequireRulesAsync(cancellationToken);
+        }
+        catch (VersionPendingException)
+        {
+            // The watch works for as long as its connection does.
+        }
+    }
+
+    private static long? LastOf(HttpRequest request) =>
+        long.TryParse(request.Headers[LastEventId].ToString(), NumberStyles.None, CultureInfo.InvariantCulture, out var id) ? id : null;
+
+    private static void BeginEvents(HttpResponse response)
+    {
+        response.ContentType = Events;
+        response.Headers.CacheControl = "no-store";
+        // Otherwise nginx keeps events back until it has some kilobytes of them.
+        response.Headers["X-Accel-Buffering"] = "no";
+    }
+
+    /// <summary>A comment, which callers ignore; after how many milliseconds a browser asks again if the answer ends; and where it goes on
+    /// then. Without that id, a watch of keys that rarely change would fall behind the log.</summary>
+    private static byte[] Sign(long? id, string comment = "") => Encoding.UTF8.GetBytes($":{comment}\nretry: 1000\n{IdOf(id)}\n");
+
+    private static string IdOf(long? version) => version is null ? "" : string.Create(CultureInfo.InvariantCulture, $"id: {version}\n");
+
+    /// <summary>Only where a watch can go on has an event an id: behind a whole transaction, and behind all present items.</summary>
+    private static byte[] Format(KeyValueChange change) =>
         [
-            .. Encoding.ASCII.GetBytes($"{id}data: "),
+            .. Encoding.ASCII.GetBytes($"{IdOf(change.HasMore ? null : change.Version)}data: "),
             .. JsonSerializer.SerializeToUtf8Bytes(MapChange.Of(change), Json.MapChange),
             .. "\n\n"u8,
         ];
-    }
 }

@@ -14,7 +14,7 @@ public sealed class LiveAnswerTests
         using var body = new MemoryStream();
         context.Response.Body = body;
         var refusal = new TaskCompletionSource<IAsyncEnumerable<int>>();
-        var answer = context.WriteAsync(_ => refusal.Task, _ => [], [1], time, TestContext.Current.CancellationToken);
+        var answer = context.WriteAsync(_ => refusal.Task, _ => [], () => [1], time, TestContext.Current.CancellationToken);
         time.Advance(TimeSpan.FromMinutes(1));
         refusal.SetException(new TimeoutException());
         await Assert.ThrowsAsync<TimeoutException>(() => answer);

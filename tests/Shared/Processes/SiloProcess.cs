@@ -59,6 +59,10 @@ internal sealed class SiloProcess : IAsyncDisposable
     public static Task<SiloProcess> StartAsync(string data, string? cluster = null, params string[] more) =>
         StartWithAsync([], data, cluster ?? FreePorts.Cluster(3), more);
 
+    /// <summary>The same at an address that callers know already.</summary>
+    public static Task<SiloProcess> StartAtAsync(string url, string data, string cluster, params string[] more) =>
+        ReadyAsync(Start(url, ["--data", data, "--urls", url, "--cluster", cluster, .. more]));
+
     /// <summary>The same with the nodes of another build.</summary>
     public static Task<SiloProcess> StartBuildAsync(string program, string data, string cluster)
     {
