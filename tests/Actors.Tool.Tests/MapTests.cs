@@ -76,6 +76,28 @@ public sealed class MapTests : IAsyncLifetime
         Assert.StartsWith("unknown-outcome: No answer in time.", _tool.Error, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(null, """{"Host":"smtp" "Port":26}""", "line 1, column 16")]
+    [InlineData("""{\"Host\":\"smtp\"}""", "{Host:smtp}", "line 1, column 2")]
+    [InlineData("""{\"Host\":\"smtp\"}""", "// the mail\n{ \"Port\": 26, }", null)]
+    [InlineData("hello", "{name}, hello", null)]
+    public async Task A_section_that_does_not_parse_is_set_with_a_warning(string? present, string value, string? place)
+    {
+        var items = present is null ? "" : $$"""{"key":"Mail","value":"{{present}}","version":1}""";
+        _node.Answers["GET kv"] = context => context.Response.WriteAsync($$"""{"items":[{{items}}],"version":1}""");
+        _node.Answers["PUT kv/Mail"] = context =>
+        {
+            context.Response.Headers.ETag = "\"2\"";
+            return Task.CompletedTask;
+        };
+        Assert.Equal(0, await _tool.RunAsync("kv", "set", "Mail", value));
+        Assert.Equal("set: it has version 2\n", _tool.Output);
+        if (place is null)
+            Assert.Empty(_tool.Error);
+        else
+            Assert.StartsWith($"warning: The value of 'Mail' is no valid JSON: {place}: ", _tool.Error, StringComparison.Ordinal);
+    }
+
     /// <summary>The longest time is that of the map.</summary>
     [Fact]
     public async Task An_item_can_stay_for_ten_years()

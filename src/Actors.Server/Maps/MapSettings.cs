@@ -1,68 +1,123 @@
-using System.Text;
-using System.Text.Json;
-using System.Text.Unicode;
 using Actors.Log.KeyValues;
+using Actors.Operations;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Configuration.Json;
 
 namespace Actors.Server.Maps;
 
+/// <summary>The members of an item that is a JSON object or array.</summary>
+/// <param name="Version">The version of the item that had them.</param>
+/// <param name="Members">By names below that of the item.</param>
+internal sealed record SettingsSection(long Version, IReadOnlyDictionary<string, string?> Members);
+
 /// <summary>The settings that items of a map stand for.</summary>
-/// <param name="Values">By name, as in <c>Mail:Sender</c>.</param>
-/// <param name="Refused">Names of settings that cannot come from a map, because Orleans reads them before there is one.</param>
-internal sealed record MapSettings(IReadOnlyDictionary<string, string?> Values, IReadOnlyList<string> Refused)
+/// <param name="prefix">What all keys begin with.</param>
+internal sealed class MapSettings(string prefix)
 {
     private const string Orleans = "Orleans";
 
-    /// <param name="prefix">What all keys begin with.</param>
-    /// <param name="items">The items by their keys. If two have the same setting, the later change counts.</param>
-    public static MapSettings Of(string prefix, IReadOnlyDictionary<string, KeyValueItem> items)
+    private readonly Dictionary<string, Item> _items = [];
+
+    /// <summary>The last good members of the items, by key.</summary>
+    public Dictionary<string, SettingsSection> Sections =>
+        _items.Where(item => item.Value.Section is not null).ToDictionary(item => item.Key, item => item.Value.Section!);
+
+    /// <summary>By name, as in <c>Mail:Sender</c>. If two items have the same setting, the later change counts.</summary>
+    public Dictionary<string, string?> Values
     {
-        var values = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
-        var refused = new List<string>();
-        foreach (var (key, item) in items.OrderBy(entry => entry.Value.Version))
+        get
         {
-            var name = key[prefix.Length..].Replace("/", ConfigurationPath.KeyDelimiter, StringComparison.Ordinal);
-            foreach (var (member, value) in Read(item.Value))
-            {
-                var setting =
-                    member.Length == 0 ? name
-                    : name.Length == 0 ? member
-                    : ConfigurationPath.Combine(name, member);
-                if (setting.Split(ConfigurationPath.KeyDelimiter)[0].Equals(Orleans, StringComparison.OrdinalIgnoreCase))
-                    refused.Add(setting);
-                else
-                    values[setting] = value;
-            }
+            var values = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
+            foreach (var (name, value) in All().Where(setting => !IsOfOrleans(setting.Name)))
+                values[name] = value;
+            return values;
         }
-        return new MapSettings(values, refused);
     }
 
-    /// <summary>The members of a JSON object, by their names; otherwise the text, without a name. Bytes that are no text have
-    /// none.</summary>
-    private static IEnumerable<KeyValuePair<string, string?>> Read(byte[] value)
+    /// <summary>Names of settings that cannot come from a map, because Orleans reads them before there is one.</summary>
+    public IEnumerable<string> Refused => All().Select(setting => setting.Name).Where(IsOfOrleans);
+
+    /// <summary>The items that were sections or are meant as such, and do not parse.</summary>
+    public IEnumerable<(string Key, long Version, string Problem, bool HasMembers)> Broken =>
+        from item in _items
+        let hasMembers = item.Value.Section is not null
+        where item.Value.Value.Problem is not null && (hasMembers || item.Value.Value.IsBrokenJson)
+        select (item.Key, item.Value.Version, item.Value.Value.Problem!, hasMembers);
+
+    /// <summary>The keys in which the prefix ends within a word, as <c>shop</c> does in <c>shopping/Url</c>.</summary>
+    public IEnumerable<string> Strays =>
+        prefix is [.., var last] && char.IsLetterOrDigit(last)
+            ? _items.Keys.Where(key => key[prefix.Length..] is [not ('/' or ':'), ..])
+            : [];
+
+    /// <summary>The settings of these items.</summary>
+    /// <param name="prefix">What all keys begin with.</param>
+    /// <param name="items">By key.</param>
+    /// <param name="earlier">What the process knew before. An item that does not parse gets its members from there.</param>
+    public static MapSettings Of(string prefix, IReadOnlyDictionary<string, KeyValueItem> items, KeptSettings? earlier = null)
     {
-        if (!Utf8.IsValid(value))
-            return [];
-        var text = Encoding.UTF8.GetString(value).TrimStart('\uFEFF');
-        if (text.AsSpan().TrimStart().StartsWith('{'))
-            try
-            {
-                var json = new JsonObject(value);
-                json.Load();
-                return json.Members;
-            }
-            catch (Exception exception) when (exception is FormatException or JsonException or InvalidOperationException)
-            {
-                // A text may begin with a brace, and JSON may have half a character.
-            }
-        return [new("", text)];
+        var settings = new MapSettings(prefix);
+        foreach (var (key, item) in items)
+            settings.Set(key, item, value => earlier?.Sections is { } sections ? sections.GetValueOrDefault(key)
+                : earlier is not null && value.IsBrokenJson ? SectionIn(earlier.Settings, settings.NameOf(key))
+                : null);
+        return settings;
     }
 
-    /// <summary>Reads an object as appsettings.json is read.</summary>
-    private sealed class JsonObject(byte[] json)
-        : JsonStreamConfigurationProvider(new JsonStreamConfigurationSource { Stream = new MemoryStream(json) })
+    public void Apply(KeyValueChange change)
     {
-        public IEnumerable<KeyValuePair<string, string?>> Members => Data;
+        if (change.Item is { } item)
+            Set(change.Key, item, _ => _items.GetValueOrDefault(change.Key)?.Section);
+        else
+            _items.Remove(change.Key);
     }
+
+    /// <summary>The name of the setting or section of a key.</summary>
+    public string NameOf(string key)
+    {
+        var name = key[prefix.Length..].Replace('/', ':');
+        return name.StartsWith(':') ? name[1..] : name;
+    }
+
+    private void Set(string key, KeyValueItem item, Func<SettingValue, SettingsSection?> lastGood)
+    {
+        var value = SettingValue.Of(item.Value);
+        var section =
+            value.Members is { Count: > 0 } members ? new SettingsSection(item.Version, members)
+            : value.Problem is null ? null
+            : lastGood(value);
+        _items[key] = new Item(NameOf(key), item.Version, value, section);
+    }
+
+    /// <summary>In the order of their changes.</summary>
+    private IEnumerable<(string Name, string? Value)> All()
+    {
+        var all = new List<(long Version, string Name, string? Value)>();
+        foreach (var (name, version, value, section) in _items.Values)
+        {
+            if (value.Text is { } text)
+                all.Add((version, name, text));
+            if (section is not null)
+                all.AddRange(section.Members.Select(member => (section.Version, Combine(name, member.Key), member.Value)));
+        }
+        return all.OrderBy(setting => setting.Version).Select(setting => (setting.Name, setting.Value));
+    }
+
+    /// <summary>A copy of 0.4 has only names and values. Any other item counts more than what is found there.</summary>
+    private static SettingsSection? SectionIn(IReadOnlyDictionary<string, string?> settings, string name)
+    {
+        var below = name.Length == 0 ? "" : $"{name}:";
+        var members = settings
+            .Where(setting => setting.Key.StartsWith(below, StringComparison.OrdinalIgnoreCase))
+            .ToDictionary(setting => setting.Key[below.Length..], setting => setting.Value);
+        return members.Count > 0 ? new SettingsSection(0, members) : null;
+    }
+
+    private static string Combine(string name, string member) =>
+        member.Length == 0 ? name
+        : name.Length == 0 ? member
+        : ConfigurationPath.Combine(name, member);
+
+    private static bool IsOfOrleans(string name) => name.Split(':')[0].Equals(Orleans, StringComparison.OrdinalIgnoreCase);
+
+    private sealed record Item(string Name, long Version, SettingValue Value, SettingsSection? Section);
 }

@@ -11,11 +11,16 @@ internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed
     : BackgroundService,
         IHostedLifecycleService
 {
-    private readonly MapSettingsFollower[] _followers =
+    private readonly (MapSettingsFollower Follower, HostStart Start)[] _parts =
     [
         .. MapSettingsProvider
             .In(configuration)
-            .Select(provider => ActivatorUtilities.CreateInstance<MapSettingsFollower>(services, provider, cluster)),
+            .Select(provider =>
+                (
+                    ActivatorUtilities.CreateInstance<MapSettingsFollower>(services, provider, cluster),
+                    ActivatorUtilities.CreateInstance<HostStart>(services, provider.Start)
+                )
+            ),
     ];
 
     /// <summary>Adds it to a silo or a client. Without settings in a map, it does nothing.</summary>
@@ -30,21 +35,33 @@ internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed
 
     public override Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task StartedAsync(CancellationToken cancellationToken) => base.StartAsync(cancellationToken);
-
-    public Task StoppingAsync(CancellationToken cancellationToken) => base.StopAsync(cancellationToken);
-
     public Task StartingAsync(CancellationToken cancellationToken)
     {
-        foreach (var follower in _followers)
-            follower.Begin();
+        foreach (var (follower, start) in _parts)
+            start.OnStarting(hasCopy: follower.Begin());
         return Task.CompletedTask;
     }
 
+    public Task StartedAsync(CancellationToken cancellationToken)
+    {
+        foreach (var (_, start) in _parts)
+            start.OnStarted();
+        return base.StartAsync(cancellationToken);
+    }
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => base.StopAsync(cancellationToken);
+
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
+    public override void Dispose()
+    {
+        foreach (var (_, start) in _parts)
+            start.Dispose();
+        base.Dispose();
+    }
+
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(_followers.Select(follower => follower.RunAsync(stoppingToken)));
+        Task.WhenAll(_parts.Select(part => part.Follower.RunAsync(stoppingToken)));
 
     /// <summary>The cluster of this process.</summary>
     /// <param name="Nodes">The addresses of its nodes.</param>

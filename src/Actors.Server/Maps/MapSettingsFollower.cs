@@ -17,22 +17,31 @@ internal sealed partial class MapSettingsFollower(
     /// <summary>An attempt that lasts longer has worked, so its end is news.</summary>
     private static readonly TimeSpan Worked = TimeSpan.FromMinutes(1);
 
-    private string? _refused;
+    private readonly SettingsCopy _copy = provider.Start.Copy;
+    private readonly SettingsWarnings _warnings = new(provider.Start.Copy.Prefix, logger);
+
+    // The last settings that this process has seen, also if it cannot use them.
+    private KeptSettings _known = provider.Start.Newest;
     private bool _hasNoCopy,
         _isOfOthers;
 
     // Whether no part of the application has thrown since the settings last changed.
     private bool _areUsable = true;
 
+    private string Prefix => _copy.Prefix;
+
     /// <summary>Before any service starts: leaves the settings out that this process has read, if another cluster runs from the same
     /// directory and they are its own.</summary>
-    public void Begin()
+    /// <returns>Whether the copy is of this cluster.</returns>
+    public bool Begin()
     {
-        if (provider.Copy.OtherNodes(cluster.Nodes) is not { } others)
-            return;
-        _isOfOthers = true;
-        LogOthers(provider.Prefix, $"{provider.Copy}", string.Join(", ", others));
-        Show(MapSettings.Of(provider.Prefix, new Dictionary<string, KeyValueItem>()));
+        _isOfOthers = _known.AreOfOthers(cluster.Nodes);
+        if (_isOfOthers)
+        {
+            LogOthers(Prefix, $"{_copy}", string.Join(", ", _known.Nodes!));
+            Show(new MapSettings(Prefix));
+        }
+        return !_isOfOthers;
     }
 
     /// <summary>Follows the map until the process stops, whatever fails meanwhile.</summary>
@@ -54,7 +63,7 @@ internal sealed partial class MapSettingsFollower(
             {
                 // Whatever it is, the next attempt reads all settings again.
                 if (!isSaid || time.GetElapsedTime(began) > Worked)
-                    LogWaits(provider.Prefix, exception.Message);
+                    LogWaits(Prefix, exception.Message);
                 isSaid = true;
                 await Task.Delay(Pause, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
@@ -63,44 +72,48 @@ internal sealed partial class MapSettingsFollower(
 
     private async Task FollowAsync(KeyValueMap map, CancellationToken stopping)
     {
-        var copy = new MapCopy(map, provider.Prefix);
-        await foreach (var _ in copy.FollowAsync(stopping))
-            Show(MapSettings.Of(provider.Prefix, copy.Items));
+        var (copy, settings) = (new MapCopy(map, Prefix), new MapSettings(Prefix));
+        await foreach (var changes in copy.FollowAsync(stopping))
+        {
+            if (changes.Count == 0)
+                settings = MapSettings.Of(Prefix, copy.Items, _known);
+            foreach (var change in changes)
+                settings.Apply(change);
+            Show(settings);
+        }
     }
 
     private void Show(MapSettings settings)
     {
-        var refused = string.Join(", ", settings.Refused);
-        if (refused.Length > 0 && refused != _refused)
-            LogRefused(provider.Prefix, refused);
-        _refused = refused;
+        _warnings.Tell(settings);
+        _known = new KeptSettings(Prefix, settings.Values, cluster.Nodes, settings.Sections);
         try
         {
-            _areUsable |= provider.Set(settings.Values);
+            _areUsable |= provider.Set(_known.Settings);
         }
         catch (Exception exception)
         {
             // What watches the configuration has thrown.
-            LogUnusable(provider.Prefix, exception.GetBaseException().Message);
+            LogUnusable(Prefix, exception.GetBaseException().Message);
             _areUsable = false;
         }
         // The next start could fail with others, and would never learn that they were corrected.
         if (_areUsable && !_isOfOthers)
-            Keep(settings.Values);
+            Keep();
     }
 
-    private void Keep(IReadOnlyDictionary<string, string?> settings)
+    private void Keep()
     {
         try
         {
-            provider.Copy.Write(settings, cluster.Nodes);
+            _copy.Write(_known);
             _hasNoCopy = false;
         }
         catch (Exception exception)
         {
             // The settings are in use, whatever is wrong with the file.
             if (!_hasNoCopy)
-                LogNoCopy(provider.Prefix, $"{provider.Copy}", exception.Message);
+                LogNoCopy(Prefix, $"{_copy}", exception.Message);
             _hasNoCopy = true;
         }
     }
@@ -111,13 +124,6 @@ internal sealed partial class MapSettingsFollower(
             + "tries again every second."
     )]
     private partial void LogWaits(string prefix, string problem);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "These settings of '{Prefix}' in the map have no effect, because Orleans reads its own before it can ask the map: "
-            + "{Settings}. Put them into appsettings.json or the environment."
-    )]
-    private partial void LogRefused(string prefix, string settings);
 
     [LoggerMessage(
         Level = LogLevel.Error,

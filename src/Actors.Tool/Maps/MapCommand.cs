@@ -19,7 +19,7 @@ internal static class MapCommand
         new ToolCommand("kv", "A map whose values may change, each change on a condition if wanted.")
         {
             MapGetCommand.Create(handle),
-            MapSetCommand.Create(handle),
+            MapSetCommand.Create(runner, handle),
             MapDeleteCommand.Create(handle),
             MapListCommand.Create(handle),
             MapWatchCommand.Create(runner, handle),

@@ -6,7 +6,7 @@ namespace Actors.Tool;
 
 internal static class MapSetCommand
 {
-    public static Command Create(MapHandler handle)
+    public static Command Create(Runner runner, MapHandler handle)
     {
         var key = MapCommand.Key();
         var value = new Argument<string>("VALUE") { Description = "The value, at most 40 KiB." };
@@ -49,8 +49,36 @@ internal static class MapSetCommand
             if (!condition.CanHold)
                 throw new UsageException("No value has a version and is absent: use --if-version or --if-absent.");
             await using var map = await open();
-            return MapAnswer.Of(item.Key, await map.SetAsync(item, condition, cancellationToken), "set");
+            var warning = await FindWarningAsync(map, item, cancellationToken);
+            var result = await map.SetAsync(item, condition, cancellationToken);
+            if (result.Done && warning is not null)
+                runner.Terminal.Error.WriteLine($"warning: {warning}");
+            return MapAnswer.Of(item.Key, result, "set");
         });
         return command;
+    }
+
+    /// <summary>The map takes any value. But the item may be a setting, and only the applications know.</summary>
+    private static async Task<string?> FindWarningAsync(IMapAccess map, MapItem item, CancellationToken cancellationToken)
+    {
+        var value = SettingValue.Of(item.ToBytes());
+        return value.Problem is { } problem && (value.IsBrokenJson || await IsSectionAsync(map, item.Key, cancellationToken))
+            ? $"The value of '{item.Key}' is no valid JSON: {problem} If it is a section of settings, processes keep its last good "
+                + "members until you correct or delete it."
+            : null;
+    }
+
+    private static async Task<bool> IsSectionAsync(IMapAccess map, string key, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await map.FindAsync(key, cancellationToken) is { } present
+                && SettingValue.Of(present.ToBytes()) is { Members.Count: > 0 } or { IsBrokenJson: true };
+        }
+        catch (RefusedException)
+        {
+            // The change tells whether it is refused too.
+            return false;
+        }
     }
 }
