@@ -1,6 +1,7 @@
 using Actors.Pages.Seats;
 using Actors.Pages.Tracing;
 using Actors.Server.Diagnostics;
+using Actors.Server.Maps;
 using Actors.Server.Operator;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
@@ -15,6 +16,7 @@ internal static class NodesServiceCollectionExtensions
         services.AddSingleton(settings);
         services.AddSingleton(TimeProvider.System);
         services.AddSingleton<NodeCuts>();
+        services.AddSingleton<HostedMaps>();
         services.AddSingleton<LocalNodes>();
         services.AddSingleton<OwnMachine>();
         services.AddSingleton<NodeSwitches>();

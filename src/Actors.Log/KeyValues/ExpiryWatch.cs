@@ -31,6 +31,16 @@ internal sealed class ExpiryWatch(TimeProvider time, double drift = ExpiryWatch.
     /// <summary>Called when there is something to expire.</summary>
     public Action? Begins { get; set; }
 
+    /// <summary>Whether the map has an item that expires.</summary>
+    public bool HasItems
+    {
+        get
+        {
+            lock (_lock)
+                return _ends.Count > 0;
+        }
+    }
+
     /// <summary>How many looks are planned.</summary>
     public int Looks => _looks.Count;
 

@@ -33,6 +33,10 @@ internal sealed record KeyValueCommand(
     /// <summary>The action: change several items together.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public KeyValueChoice? Choice { get; init; }
+
+    /// <summary>Whether it may set an item that expires.</summary>
+    public bool SetsExpiry() =>
+        ExpiresAfter is not null || (Choice is { } choice && choice.Then.Concat(choice.Else).Any(set => set.ExpiresAfter is not null));
 }
 
 /// <summary>Conditions, and what to change if all of them hold, or if one does not.</summary>

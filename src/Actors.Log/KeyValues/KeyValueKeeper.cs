@@ -13,20 +13,28 @@ internal sealed class KeyValueKeeper : IAsyncDisposable
         Spread = TimeSpan.FromMilliseconds(500);
 
     private readonly ReplicatedStateMachine<KeyValueState, KeyValueCommand, KeyValueResult> _machine;
-    private readonly KeyValueHistory _history;
+    private readonly Action<Exception> _ended;
+    private readonly Func<CancellationToken, Task>? _list;
     private readonly ExpiryWatch _expiry;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Lazy<Task> _running;
 
+    /// <param name="machine">The map.</param>
+    /// <param name="expiry">Observes it.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="ended">Is told why this process can never follow the map again.</param>
+    /// <param name="list">Tells the nodes that the map has items that expire, which 0.4 did not when it set them. Null if they
+    /// know.</param>
     public KeyValueKeeper(
         ReplicatedStateMachine<KeyValueState, KeyValueCommand, KeyValueResult> machine,
-        KeyValueHistory history,
         ExpiryWatch expiry,
-        TimeProvider time
+        TimeProvider time,
+        Action<Exception> ended,
+        Func<CancellationToken, Task>? list = null
     )
     {
-        (_machine, _history, _expiry, _time) = (machine, history, expiry, time);
+        (_machine, _expiry, _time, _ended, _list) = (machine, expiry, time, ended, list);
         _running = new(() => Task.Run(() => RunAsync(_stopping.Token)));
         expiry.Begins = Begin;
     }
@@ -45,6 +53,8 @@ internal sealed class KeyValueKeeper : IAsyncDisposable
     {
         while (!cancellationToken.IsCancellationRequested)
         {
+            if (_list is not null && _expiry.HasItems)
+                await _list(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await Task.Delay(Pause(), _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             try
             {
@@ -55,7 +65,7 @@ internal sealed class KeyValueKeeper : IAsyncDisposable
             }
             catch (Exception exception) when (exception is VersionUnknownException or StateDivergedException)
             {
-                _history.End(exception);
+                _ended(exception);
                 return;
             }
             catch (Exception)

@@ -26,7 +26,7 @@ internal sealed record KeyValueMachine(
     public const int Rules = 2;
 
     public ReplicatedStateMachine<KeyValueState, KeyValueCommand, KeyValueResult> New(
-        bool isReplay = false,
+        MachineRole role,
         params IKeyValueObserver[] observers
     )
     {
@@ -36,7 +36,7 @@ internal sealed record KeyValueMachine(
             Upgraded = (state, _) => Observed(state, state.Upgraded()),
             Restored = (state, least) => Observed(state, state.Restored(least)),
             Loaded = state => Array.ForEach(observers, observer => observer.OnLoaded(state)),
-            IsReplay = isReplay,
+            Role = role,
             IsPatient = true,
         };
 

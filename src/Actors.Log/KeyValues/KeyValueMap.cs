@@ -17,9 +17,9 @@ namespace Actors.Log.KeyValues;
 /// </summary>
 /// <remarks>
 /// <inheritdoc cref="ReplicatedStateMachine{TState, TCommand, TResult}" path="/remarks"/>
-/// <para>An item can expire. Each process that uses the map measures the time with its own clock, from when it has learned of the item. The
-/// item is there until its end is decided: usually about a second after its time, later if processes start anew, and never early. Setting
-/// the item again begins its time anew.</para>
+/// <para>An item can expire. Some nodes, and each process that uses the map, measure the time with their own clocks, from when they have
+/// learned of the item. The item is there until its end is decided: usually about a second after its time, later if all of them start anew,
+/// and never early. Setting the item again begins its time anew.</para>
 /// <para>Expiry, transactions and watches that begin at a version need the second version of the map's rules. The first of these calls
 /// brings it, which takes some seconds, once for each map. While a process of an earlier release uses the map, they throw
 /// <see cref="VersionPendingException"/>.</para>
@@ -46,6 +46,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     private readonly KeyValueHistory _history;
     private readonly KeyValueWatches _watches;
     private readonly ReplicatedStateMachine<KeyValueState, KeyValueCommand, KeyValueResult> _machine;
+    private readonly ExpiryListing _listing;
     private readonly KeyValueKeeper _keeper;
 
     /// <param name="registers">The cluster.</param>
@@ -69,10 +70,14 @@ public sealed class KeyValueMap : IAsyncDisposable
         var rules = new KeyValueMachine(registers, name, options, time, loggers);
         var expiry = new ExpiryWatch(time);
         _history = new KeyValueHistory(name);
-        _machine = rules.New(isReplay: false, _history, expiry);
+        _machine = rules.New(MachineRole.Member, _history, expiry);
         _watches = new KeyValueWatches(rules, _history, _machine.QueryAsync);
-        _keeper = new KeyValueKeeper(_machine, _history, expiry, time);
+        _listing = new ExpiryListing(rules);
+        _keeper = new KeyValueKeeper(_machine, expiry, time, _history.End, _listing.RequireAsync);
     }
+
+    /// <summary>The name of the map and of its log.</summary>
+    internal string Name => _name;
 
     /// <summary>The item of a key, null if there is none. Linearizable.</summary>
     /// <exception cref="ArgumentException">The key is not valid: see <see cref="ProblemOfKey"/>.</exception>
@@ -165,6 +170,9 @@ public sealed class KeyValueMap : IAsyncDisposable
         await RequireRulesAsync(cancellationToken).ConfigureAwait(false);
         return await _watches.ResumeAsync(prefix, version, cancellationToken).ConfigureAwait(false);
     }
+
+    /// <summary>Follows the map from now on, and ends the items whose time has passed, as if it were used.</summary>
+    internal void Keep() => _keeper.Begin();
 
     /// <summary>All keys, in ordinal order. Linearizable.</summary>
     internal async Task<IEnumerable<string>> KeysAsync(CancellationToken cancellationToken) =>
@@ -350,6 +358,9 @@ public sealed class KeyValueMap : IAsyncDisposable
 
     private async Task<KeyValueResult> ExecuteAsync(KeyValueCommand command, EntryId? id, CancellationToken cancellationToken)
     {
+        // First, so that no item expires in a map that the nodes do not know.
+        if (command.SetsExpiry())
+            await _listing.RequireAsync(cancellationToken).ConfigureAwait(false);
         var result = await _machine
             .ExecuteAsync(
                 command with

@@ -148,7 +148,7 @@ internal sealed class KeyValueWatches(
                 return ([], found);
             var place = history.Join().Place;
             var replay = new KeyValueReplay();
-            await using (var machine = rules.New(isReplay: true, replay))
+            await using (var machine = rules.New(MachineRole.Replay, replay))
                 await machine.QueryAsync(cancellationToken).ConfigureAwait(false);
             Volatile.Write(ref _floor, Math.Max(_floor, replay.Floor));
             if (after < _floor)

@@ -5,19 +5,32 @@ using Actors.Protocol.Log;
 
 namespace Actors.Log.Machines;
 
+/// <summary>What a machine in this process takes part in.</summary>
+internal enum MachineRole
+{
+    /// <summary>Everything.</summary>
+    Member,
+
+    /// <summary>Commands, but no snapshots and no changes of the rules. So it need not know the options of the members.</summary>
+    Onlooker,
+
+    /// <summary>As an onlooker, but it begins where the log does, to read what that still has.</summary>
+    Replay,
+}
+
 /// <summary>What a machine does, beside the commands of its log.</summary>
 /// <param name="Initial">The state before the first command.</param>
 /// <param name="Apply">Makes the next state and a result from a state, the bytes of a command and the version of the rules.</param>
 /// <param name="Upgrade">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.Upgraded"/>.</param>
 /// <param name="Loaded">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.Loaded"/>.</param>
-/// <param name="IsReplay">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.IsReplay"/>.</param>
+/// <param name="Role">What it takes part in.</param>
 /// <param name="IsPatient">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.IsPatient"/>.</param>
 internal sealed record MachineRules<TState, TResult>(
     TState Initial,
     Func<TState, ReadOnlyMemory<byte>, int, (TState State, TResult Result)> Apply,
     Func<TState, int, TState> Upgrade,
     Action<TState> Loaded,
-    bool IsReplay,
+    MachineRole Role,
     bool IsPatient
 )
 {
@@ -114,7 +127,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
                 rules.Loaded(run._machine.State);
                 run.RequireVersion();
                 await run.Driver.StartAsync(cancellationToken).ConfigureAwait(false);
-                if (rules.IsReplay)
+                if (rules.Role != MachineRole.Member)
                     return run;
                 run._objecting = run._change.ObjectAsync();
                 if (!rules.IsPatient)
@@ -161,7 +174,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     )
     {
         // The log begins with the second newest snapshot, or with its first slot if there is none.
-        var skipped = rules.IsReplay ? SnapshotStore.Kept - 1 : 0;
+        var skipped = rules.Role == MachineRole.Replay ? SnapshotStore.Kept - 1 : 0;
         await foreach (var manifest in host.Registers.Snapshots.ReadBackAsync(cancellationToken).ConfigureAwait(false))
         {
             if (skipped-- > 0)
@@ -225,7 +238,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             _machine.Apply(slot);
             _schedule.OnApplied(slot);
             // One at a time: a node that is slower than the log takes fewer snapshots.
-            isDue = _schedule.IsDue && _snapshot.IsCompleted && !_rules.IsReplay;
+            isDue = _schedule.IsDue && _snapshot.IsCompleted && _rules.Role == MachineRole.Member;
             if (isDue)
                 _schedule.Begin();
         }
@@ -245,7 +258,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     private void OnVersion()
     {
         RequireVersion();
-        _objecting = Task.WhenAll(_objecting, _change.ObjectAsync());
+        if (_rules.Role == MachineRole.Member)
+            _objecting = Task.WhenAll(_objecting, _change.ObjectAsync());
     }
 
     /// <summary>Stops the machine if it follows rules that this process does not know.</summary>

@@ -68,7 +68,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
                     _time,
                     logger
                 ),
-                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, IsReplay, IsPatient),
+                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, IsPatient),
                 token
             )
         );
@@ -112,9 +112,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// fallen behind the log. Default: nothing.</summary>
     internal Action<TState> Loaded { get; init; } = static _ => { };
 
-    /// <summary>Whether the machine only reads what the log still has: it begins where the log does, and takes no part in snapshots and
-    /// changes of the rules. Default: false.</summary>
-    internal bool IsReplay { get; init; }
+    /// <summary>What the machine takes part in. Default: everything.</summary>
+    internal MachineRole Role { get; init; }
 
     /// <summary>Whether later rules wait for <see cref="BringRulesAsync"/> or <see cref="RequireRulesAsync"/>. Default: false.</summary>
     internal bool IsPatient { get; init; }

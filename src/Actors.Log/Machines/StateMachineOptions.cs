@@ -34,8 +34,8 @@ public sealed record StateMachineOptions
     /// <summary>How long the other processes have to object to a version of the rules.</summary>
     internal TimeSpan ObjectionTime { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Whether the process only shows the machine to an operator. Then its health does not depend on it: the name may be that of
-    /// any log.</summary>
+    /// <summary>Whether the process only shows the machine to an operator, or watches it for others. Then its health does not depend on
+    /// it: the name may be that of any log.</summary>
     internal bool IsOnlyShown { get; init; }
 
     internal void Validate()

@@ -10,6 +10,7 @@ using Actors.Server.Grains;
 using Actors.Server.GrainState;
 using Actors.Server.Health;
 using Actors.Server.Hosting;
+using Actors.Server.Maps;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
@@ -85,6 +86,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<IRegisters>(services => services.GetRequiredService<SiloRegisters>().Registers);
         builder.Services.AddSingleton(services => services.GetRequiredService<SiloRegisters>().Inspector);
         builder.Services.AddGrainLogs();
+        MapExpiry.Add(builder.Services);
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();
