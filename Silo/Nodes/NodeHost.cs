@@ -24,7 +24,14 @@ internal static class NodeHost
     /// <param name="maps">The map that this process serves.</param>
     /// <param name="loggers">Shared by all nodes of the process.</param>
     /// <param name="restart">Called with the reason when the silo cannot go on.</param>
-    public static IHost Build(NodeEntry address, SiloSettings settings, NodeCuts cuts, HostedMaps maps, ILoggerFactory loggers, Action<string> restart)
+    public static IHost Build(
+        NodeEntry address,
+        SiloSettings settings,
+        NodeCuts cuts,
+        HostedMaps maps,
+        ILoggerFactory loggers,
+        Action<string> restart
+    )
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         builder.Services.AddSingleton(loggers).AddSingleton(maps);

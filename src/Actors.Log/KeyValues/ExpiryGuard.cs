@@ -5,7 +5,6 @@ namespace Actors.Log.KeyValues;
 
 /// <summary>Ends the items of a map whose time has passed, whether or not a process uses it. It has the map in memory only while that has
 /// such items, and asks for no later rules.</summary>
-/// <param name="machine">The map.</param>
 internal sealed class ExpiryGuard(KeyValueMachine machine)
 {
     /// <summary>How often to look whether items are left. To open a map costs as much as to read all of it.</summary>

@@ -29,7 +29,7 @@ public sealed class ExpiryGuardTests
             woken = guard.RunOnceAsync(stop.Token);
             await map.SetAsync("stays", [2], cancellationToken: Token);
             Assert.Equal((false, 2), (woken.IsCompleted, _registers.Decided.Count));
-            await map.TransactAsync(t => t.Set("goes", [1], Second), cancellationToken: Token);
+            await map.TransactAsync(t => t.Set("goes", [1], expiresAfter: Second), cancellationToken: Token);
         }
         await woken;
         var again = guard.RunOnceAsync(stop.Token);
