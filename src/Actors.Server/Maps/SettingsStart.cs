@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
+using Actors.Protocol.Node;
 using Actors.Server.Clustering;
 
 namespace Actors.Server.Maps;
@@ -122,9 +124,11 @@ internal sealed class SettingsStart
         }
     }
 
-    /// <summary>Whether the cluster did not answer, or the start was stopped. Settings of the cluster never come from the map.</summary>
+    /// <summary>Whether the cluster did not answer, another process has the store or a port, or the start was stopped. Settings of the
+    /// cluster never come from the map.</summary>
     private static bool IsOfCluster(Exception? exception) =>
-        exception is RegisterException or ClusteringException or OperationCanceledException
+        exception is RegisterException or ClusteringException or StoreException or OperationCanceledException
+        || exception is SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }
         || (exception is not null && IsOfCluster(exception.InnerException));
 
     /// <summary>The process runs whatever is wrong with the files. The log tells when the copy cannot be written.</summary>

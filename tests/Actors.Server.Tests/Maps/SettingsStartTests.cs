@@ -1,3 +1,4 @@
+using Actors.Protocol.Node;
 using Actors.Server.Maps;
 
 namespace Actors.Server.Tests.Maps;
@@ -43,11 +44,13 @@ public sealed class SettingsStartTests : IDisposable
     }
 
     [Fact]
-    public void One_start_that_is_killed_or_finds_no_majority_blames_no_setting()
+    public void One_start_that_is_killed_or_finds_no_majority_or_store_blames_no_setting()
     {
         Assert.Equal([New, New], Starts(IsKilled, Succeeds));
         Write("8");
         Assert.Equal(["8", "8"], Starts(start => start.Fail(new AggregateException(new NoQuorumException("No majority."))), Succeeds));
+        Write("9");
+        Assert.Equal(["9", "9"], Starts(start => start.Fail(new StoreException("It is in use.", new IOException())), Succeeds));
     }
 
     [Fact]
