@@ -32,7 +32,12 @@ internal sealed record ExpiringMap(
         );
 
     public StateMachineOptions ToOptions() =>
-        new() { Json = IsPascalCase ? JsonSerializerOptions.Default : JsonSerializerOptions.Web, SnapshotBytesMax = SnapshotBytesMax, IsOnlyShown = true };
+        new()
+        {
+            Json = IsPascalCase ? JsonSerializerOptions.Default : JsonSerializerOptions.Web,
+            SnapshotBytesMax = SnapshotBytesMax,
+            IsOnlyShown = true,
+        };
 }
 
 /// <summary>The list of all maps that ever had an item that expires: a log with one in each slot. Earlier releases do not read
