@@ -1,3 +1,4 @@
+using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -29,6 +30,8 @@ internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed
     public static void Add(IServiceCollection services, Func<IServiceProvider, IEnumerable<string>> nodes)
     {
         ApplicationMap.Add(services);
+        SettingWarnings.Add(services);
+        services.AddSingleton<IConfigurationValidator, CopyPathCheck>();
         services.AddSingleton(provider => new Cluster([.. nodes(provider)]));
         services.AddHostedService<MapSettingsFeed>();
     }

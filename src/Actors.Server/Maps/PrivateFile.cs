@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Storage.RocksDb;
 
 namespace Actors.Server.Maps;
 
@@ -58,8 +59,9 @@ internal static class PrivateFile
         try
         {
             using (var file = Create(unfinished, content))
-                file.Flush(flushToDisk: true);
+                DiskSync.Content(file);
             File.Move(unfinished, path, overwrite: true);
+            DiskSync.Names(Path.GetDirectoryName(Path.GetFullPath(path))!);
         }
         catch when (File.Exists(unfinished))
         {

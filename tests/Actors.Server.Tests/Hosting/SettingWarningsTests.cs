@@ -1,6 +1,8 @@
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Hosting;
+using Actors.Server.Maps;
 using Actors.Settings;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -123,6 +125,18 @@ public sealed class SettingWarningsTests
         using var client = Build(new(Providers[0], ("Orleans:Clustering:Tls:KeyFile", "~/web.key")), builder => builder.UseOrleansClient());
         Read<WriteOnceGatewayOptions>(client);
         Assert.Equal(["DataDirectory", "Tls:CaFile", "Tls:CertificateFile", "Tls:KeyFile"], Warnings.Select(line => line.Split(' ')[0]));
+    }
+
+    [Fact]
+    public void So_is_the_path_of_a_copy_of_the_settings()
+    {
+        using var client = Build(new(Providers[0]), builder =>
+        {
+            builder.Configuration.AddWriteOnceMap("config/", "~/settings.json").AddWriteOnceMap("été/");
+            builder.UseOrleansClient();
+        });
+        Assert.Single(client.Services.GetServices<IConfigurationValidator>().OfType<CopyPathCheck>()).ValidateConfiguration();
+        Assert.Contains(Path.GetFullPath("~/settings.json"), Assert.Single(Warnings));
     }
 
     private static T Read<T>(IHost host)
