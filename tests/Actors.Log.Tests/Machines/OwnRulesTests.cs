@@ -11,7 +11,8 @@ namespace Actors.Log.Tests;
 /// <summary>When the machines of this library take new rules, and what becomes of a process that cannot follow.</summary>
 public sealed class OwnRulesTests
 {
-    private static readonly StateMachineOptions Options = new();
+    /// <summary>No append times out, however fast the tests let time pass.</summary>
+    private static readonly StateMachineOptions Options = new() { Log = new() { Timeout = TimeSpan.FromDays(1) } };
 
     private readonly Cluster _cluster = new();
     private readonly FakeTimeProvider _time = new();
@@ -53,7 +54,7 @@ public sealed class OwnRulesTests
     [InlineData("watch")]
     public async Task A_call_that_an_earlier_process_has_refused_does_not_move_the_map_when_that_process_is_gone(string kind)
     {
-        await using var map = new KeyValueMap(_cluster, time: _time);
+        await using var map = new KeyValueMap(_cluster, options: Options, time: _time);
         var refused = CallAsync();
         await Eventually.IsAsync("it asks", () => Task.FromResult(Steps("kv").Any()));
         await using (var earlier = Maps.Earlier(_cluster))
