@@ -20,7 +20,7 @@ internal sealed class WriteOnceStreamsProvider : IProviderBuilder<ISiloBuilder>,
         {
             options.Queues = section.Number(nameof(options.Queues)) ?? options.Queues;
             options.Retention = section.Time(nameof(options.Retention)) ?? options.Retention;
-            options.RetentionBytes = section.Number(nameof(options.RetentionBytes)) ?? options.RetentionBytes;
+            options.RetentionBytes = section.Number<long>(nameof(options.RetentionBytes)) ?? options.RetentionBytes;
             options.FailuresMax = section.Number(nameof(options.FailuresMax)) ?? options.FailuresMax;
             options.CacheBytes = section.Number(nameof(options.CacheBytes)) ?? options.CacheBytes;
         });

@@ -27,4 +27,16 @@ public sealed class StreamSettingsTests
         host.Services.GetRequiredService<SettingWarnings>().ValidateConfiguration();
         Assert.EndsWith("Did you mean Orleans:Streaming:events:Retention?", Assert.Single(log.All).Text);
     }
+
+    [Fact]
+    public void The_retention_may_have_more_than_two_gibibytes()
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Configuration.AddInMemoryCollection([
+            new("Orleans:Streaming:events:ProviderType", "WriteOnce"),
+            new("Orleans:Streaming:events:RetentionBytes", "10000000000"),
+        ]);
+        using var host = builder.UseOrleans().Build();
+        Assert.Equal(10_000_000_000, host.Services.GetOptionsByName<WriteOnceStreamOptions>("events").RetentionBytes);
+    }
 }

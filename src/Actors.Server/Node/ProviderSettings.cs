@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using Microsoft.Extensions.Configuration;
 
 namespace Actors.Server.Node;
@@ -12,10 +13,13 @@ internal static class ProviderSettings
         : bool.TryParse(text, out var value) ? value
         : throw section.NotA("boolean (true or false)", key);
 
-    public static int? Number(this IConfigurationSection section, string key) =>
+    public static int? Number(this IConfigurationSection section, string key) => section.Number<int>(key);
+
+    public static T? Number<T>(this IConfigurationSection section, string key)
+        where T : struct, IBinaryInteger<T>, IMinMaxValue<T> =>
         section[key] is not { } text ? null
-        : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value
-        : throw section.NotA("number", key);
+        : T.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) ? value
+        : throw section.NotA(text.Length > 0 && text.All(char.IsAsciiDigit) ? $"number up to {T.MaxValue}" : "number", key);
 
     public static TimeSpan? Time(this IConfigurationSection section, string key) =>
         section[key] is not { } text ? null
