@@ -55,14 +55,18 @@ internal sealed class EventBatch : IBatchContainer
     /// <summary>What the batch takes in memory.</summary>
     public int Bytes => OverheadBytes + Context.Length + Events.Length;
 
-    public IEnumerable<Tuple<T, StreamSequenceToken>> GetEvents<T>()
+    /// <summary>The events of a type. Each has the same token for subscribers of all types.</summary>
+    public IEnumerable<Tuple<T, StreamSequenceToken>> GetEvents<T>() =>
+        ReadEvents().Where(static each => Is<T>(each.Event)).Select(static each => Tuple.Create((T)each.Event, each.Token));
+
+    /// <summary>Reads them anew for each subscriber, because subscribers may change what they get.</summary>
+    public IEnumerable<(object Event, StreamSequenceToken Token)> ReadEvents()
     {
         if (Count == 0)
             yield break;
-        // Read anew for each subscriber, because subscribers may change what they get.
         var events = _serializer.Deserialize<List<object>>(Events)!;
         for (var place = First; place < First + Count; place++)
-            yield return Tuple.Create<T, StreamSequenceToken>((T)events[place], EventPosition.Token(Position, place));
+            yield return (events[place], EventPosition.Token(Position, place));
     }
 
     public bool ImportRequestContext()
@@ -161,6 +165,12 @@ internal sealed class EventBatch : IBatchContainer
             Events = entry[^input.Left..],
         };
     }
+
+    /// <summary>Whether a cast succeeds. It also does for null, and between an enum and its number.</summary>
+    private static bool Is<T>(object? value) =>
+        value is T || (value is null ? default(T) is null : Unboxed(value.GetType()) == Unboxed(typeof(T)));
+
+    private static Type Unboxed(Type type) => type.IsEnum ? type.GetEnumUnderlyingType() : type;
 
     private EventBatch Part(int place, int first, int count) =>
         new(_serializer)

@@ -4,22 +4,29 @@ namespace Actors.Streaming;
 
 /// <summary>
 /// Where a subscription is in its stream. It returns the events that are in memory. If it needs earlier ones, it returns nothing until they
-/// were read from the log; then the queue wakes the subscription.
+/// were read from the log; then the queue wakes the subscription. This part is what Orleans calls; the other one places the cursor.
 /// </summary>
 /// <param name="cache">Its lock guards all cursors.</param>
 /// <param name="stream">The events of the stream.</param>
 /// <param name="streamId">The stream.</param>
 /// <param name="groupSize">How many batches Orleans takes, at most, before it delivers them together.</param>
-internal sealed class EventCursor(EventCache cache, StreamEvents stream, StreamId streamId, int groupSize) : IQueueCacheCursor
+internal sealed partial class EventCursor(EventCache cache, StreamEvents stream, StreamId streamId, int groupSize) : IQueueCacheCursor
 {
+    private readonly Queue<(long Position, EventBatch Events)> _underWay = new();
     private IReadOnlyList<EventBatch> _ahead = [];
     private int _taken;
-    private long _behindAhead;
-    private readonly Queue<(long Position, EventBatch Events)> _underWay = new();
     private EventBatch? _current;
-    private bool _isAtEnd;
+    private QueueCacheMissException? _gap;
+    private bool _isAtEnd,
+        _isWaiting,
+        _isOutOfTurn,
+        _hasFailed,
+        _isRecovering;
 
     public StreamId StreamId => streamId;
+
+    /// <summary>Empty until it is known.</summary>
+    public Guid Subscription { get; private set; }
 
     /// <summary>The position from which it goes on after what it has ahead.</summary>
     public long Next { get; private set; }
@@ -27,17 +34,7 @@ internal sealed class EventCursor(EventCache cache, StreamEvents stream, StreamI
     /// <summary>Whether events from <see cref="Next"/> on may be in the log only.</summary>
     public bool NeedsLog { get; set; }
 
-    /// <summary>Whether it waits for events from the log.</summary>
-    public bool IsWaiting { get; set; }
-
-    /// <summary>What the subscription asked for, until it was read from the log.</summary>
-    public StreamSequenceToken? Asked { get; private set; }
-
     public bool IsDisposed { get; private set; }
-
-    /// <summary>The position from which the subscription lacks events although Orleans has disposed the cursor; null if it has
-    /// all.</summary>
-    public long? LacksFrom { get; private set; }
 
     /// <summary>When it last moved.</summary>
     public long MovedAt { get; private set; }
@@ -49,30 +46,21 @@ internal sealed class EventCursor(EventCache cache, StreamEvents stream, StreamI
         : NeedsLog ? Next
         : stream.FirstFrom(Next)?.Position ?? long.MaxValue;
 
-    /// <summary>Sets what it returns first, and from where it then goes on.</summary>
-    public void GoTo(IReadOnlyList<EventBatch> ahead, long next, bool needsLog, StreamSequenceToken? asked = null) =>
-        (_ahead, _taken, Next, _behindAhead, NeedsLog, Asked, MovedAt) = (ahead, 0, next, next, needsLog, asked, cache.Now);
+    public Lag Lag => new(streamId, Subscription, Undelivered);
 
-    /// <summary>Begins with the events of a token that another cursor still has, though memory has them no more.</summary>
-    public bool TryBeginWithin(EventCursor other, StreamSequenceToken token, long start)
-    {
-        for (var i = 0; i < other._taken; i++)
-            if (other._ahead[i].SequenceToken.Equals(token))
-            {
-                GoTo([.. other._ahead.Skip(i)], other._behindAhead, other._behindAhead < start);
-                return true;
-            }
-        if (other._current is not { } current || !current.SequenceToken.Equals(token))
-            return false;
-        GoTo([current], current.Position + 1, other.NeedsLog || current.Position + 1 < start);
-        return true;
-    }
+    /// <summary>Orleans' own version of this method hides a gap from the subscriber.</summary>
+    /// <inheritdoc cref="MoveNext" path="/exception"/>
+    public QueueCacheCursorMoveResult MoveNextWithResult() =>
+        MoveNext() ? QueueCacheCursorMoveResult.Success : QueueCacheCursorMoveResult.NoData;
 
+    /// <exception cref="QueueCacheMissException">Events are gone. Orleans passes it to the subscriber's <c>OnErrorAsync</c>.</exception>
     public bool MoveNext()
     {
         lock (cache.Lock)
         {
             MovedAt = cache.Now;
+            if (_hasFailed)
+                TakeBack();
             // Orleans asks for more once it has delivered a batch, or has recorded its failure. It delivers a group when it is full, or
             // when there is no more. A batch that the subscriber has already does not count for the group.
             if (groupSize == 1 || _isAtEnd)
@@ -80,16 +68,15 @@ internal sealed class EventCursor(EventCache cache, StreamEvents stream, StreamI
             else if (_underWay.Count == 2 * groupSize)
                 _underWay.Dequeue();
             _current = Take();
-            _isAtEnd = _current is null;
             if (_current is not null)
                 _underWay.Enqueue((PositionOf(_current), _current));
+            // If the group before was full, Orleans does not ask again by itself, and it would stay under way.
+            else if (groupSize > 1 && !_isAtEnd)
+                cache.Subscriptions.Wake(streamId);
+            _isAtEnd = _current is null;
             return !_isAtEnd;
         }
     }
-
-    /// <summary>The events that Orleans delivers under a token, if it got them from here.</summary>
-    public IEnumerable<EventBatch> UnderWay(StreamSequenceToken token) =>
-        _underWay.Select(each => each.Events).SkipWhile(events => !events.SequenceToken.Equals(token)).Where(events => events.Count > 0);
 
     public IBatchContainer? GetCurrent(out Exception? exception)
     {
@@ -100,49 +87,77 @@ internal sealed class EventCursor(EventCache cache, StreamEvents stream, StreamI
     /// <summary>New events of the stream are found without a hint.</summary>
     public void Refresh(StreamSequenceToken token) { }
 
-    /// <summary>The handler of failures records the event before the cursor moves on.</summary>
-    public void RecordDeliveryFailure() { }
+    /// <summary>The events come again, unless the handler of failures takes them. Orleans does not call it if it finds no route to a
+    /// client, and goes on with the next event if it then fails to remove the subscription.</summary>
+    public void RecordDeliveryFailure() => _hasFailed = true;
+
+    /// <summary>The events that Orleans has failed to deliver under a token.</summary>
+    public IReadOnlyList<EventBatch> TakeFailed(StreamSequenceToken token)
+    {
+        _hasFailed = false;
+        return [.. UnderWay.SkipWhile(events => !events.SequenceToken.Equals(token)).Where(static events => events.Count > 0)];
+    }
+
+    /// <summary>Whether it has just reported a gap. Orleans then disposes of it and asks for another cursor in the same turn, with the
+    /// token from before the gap. It gets this one, which does not report the gap again.</summary>
+    public bool TryRecover() => Interlocked.Exchange(ref _isRecovering, false);
 
     public void Dispose()
     {
         lock (cache.Lock)
         {
-            if (IsDisposed)
+            if (IsDisposed || _isRecovering)
                 return;
             IsDisposed = true;
-            // Orleans takes a subscription that waits for the log for one that has all events. If its stream has no new ones, Orleans
-            // forgets it.
-            if (_isAtEnd && Undelivered is < long.MaxValue and var first)
-            {
-                LacksFrom = first;
-                cache.ReadLogFor(this);
-            }
-            else
-                Leave();
+            cache.Subscriptions.OnDisposed(Lag);
+            cache.OnLeft(this, stream);
         }
     }
 
-    /// <summary>The subscription needs no events through this cursor.</summary>
-    public void Leave()
-    {
-        lock (cache.Lock)
-            cache.OnLeft(this, stream);
-    }
+    private IEnumerable<EventBatch> UnderWay => _underWay.Select(static each => each.Events);
 
     private EventBatch? Take()
     {
         if (_taken < _ahead.Count)
             return _ahead[_taken++];
+        if (_gap is { } gap)
+        {
+            (_gap, _isRecovering) = (null, true);
+            throw gap;
+        }
         if (NeedsLog)
         {
-            if (!IsWaiting)
+            if (!_isWaiting)
                 cache.ReadLogFor(this);
-            IsWaiting = true;
+            _isWaiting = true;
             return null;
         }
         var next = stream.FirstFrom(Next);
         Next = next?.Position + 1 ?? cache.End;
-        return next;
+        return next is not null ? Marked(next)
+            : _isOutOfTurn ? EndReplay()
+            : null;
+    }
+
+    /// <summary>Gives the subscriber a token that says that it has all events. With its last one, a later agent would read the log from
+    /// there on, or find it trimmed.</summary>
+    private EventBatch? EndReplay()
+    {
+        // A group has the token of its first batch.
+        if (groupSize > 1 && !_isAtEnd)
+            return null;
+        _isOutOfTurn = false;
+        return EventBatch.StandIn(streamId, EventPosition.Token(cache.End - 1, EventPosition.InTurn));
+    }
+
+    /// <summary>Another cursor skips all delivered events behind a token that is in its turn.</summary>
+    private EventBatch Marked(EventBatch events) => events.Position < cache.Delivered ? events.At(EventPosition.Again) : events;
+
+    private void TakeBack()
+    {
+        (_ahead, _taken, _hasFailed) = ([.. UnderWay.Where(static events => events.Count > 0), .. _ahead.Skip(_taken)], 0, false);
+        _behindAhead = Next;
+        _underWay.Clear();
     }
 
     /// <summary>A batch that only stands for its token may name events that were forgotten.</summary>

@@ -14,7 +14,8 @@ internal sealed partial class FailureHandler(FailureLog failures, Func<StreamQue
     /// <summary>The subscription goes on with the next event.</summary>
     public bool ShouldFaultSubsriptionOnError => false;
 
-    /// <summary>Tries until the events are durable. If the agent ends before, the next agent delivers them.</summary>
+    /// <summary>Tries until the events are durable. If the agent ends before, the next agent delivers them. Without a token,
+    /// no delivery has failed: the cursor has reported a gap.</summary>
     public async Task OnDeliveryFailure(
         GuidId subscriptionId,
         string streamProviderName,
@@ -22,8 +23,13 @@ internal sealed partial class FailureHandler(FailureLog failures, Func<StreamQue
         StreamSequenceToken? sequenceToken
     )
     {
+        if (sequenceToken is null)
+        {
+            LogGap(streamProviderName, streamIdentity, subscriptionId.Guid);
+            return;
+        }
         LogFailure(streamProviderName, streamIdentity, subscriptionId.Guid);
-        foreach (var events in queue().Cache.FindUnderWay(streamIdentity, sequenceToken))
+        foreach (var events in queue().Cache.Subscriptions.TakeFailed(streamIdentity, subscriptionId.Guid, sequenceToken))
             await RegisterRetry
                 .UntilKnownAsync(
                     async _ =>
@@ -54,4 +60,11 @@ internal sealed partial class FailureHandler(FailureLog failures, Func<StreamQue
             + "Correct the subscriber, and send the event again: 'actors stream failures' and IStreamFailures have it."
     )]
     private partial void LogFailure(string provider, StreamId stream, Guid subscription);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Stream {Provider}/{Stream}: subscription {Subscription} asks for events that are no longer kept. It is told by "
+            + "OnErrorAsync, and goes on with the oldest one that is kept. To keep events longer, raise Retention or RetentionBytes."
+    )]
+    private partial void LogGap(string provider, StreamId stream, Guid subscription);
 }

@@ -1,7 +1,5 @@
-using System.Threading.Channels;
 using Actors.Log;
 using Orleans.Serialization;
-using Orleans.Streams;
 
 namespace Actors.Streaming;
 
@@ -12,36 +10,11 @@ internal sealed class HistoryReader(QueueLog log, EventCache cache, Serializer s
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    private readonly Channel<EventCursor> _ready = Channel.CreateUnbounded<EventCursor>();
     private readonly CancellationTokenSource _stopping = new();
-    private readonly List<EventCursor> _forgotten = [];
     private Task _running = Task.CompletedTask;
     private LogReader? _reader;
 
     public void Start() => _running = Task.Run(RunAsync);
-
-    /// <summary>Completes when a subscription can go on.</summary>
-    public Task WaitAsync(CancellationToken cancellationToken) => _ready.Reader.WaitToReadAsync(cancellationToken).AsTask();
-
-    /// <summary>Batches without events, one for each stream with a subscription that can go on. Orleans wakes the subscriptions of the
-    /// stream, or asks for them again if it has forgotten them.</summary>
-    public IList<IBatchContainer> TakeReady()
-    {
-        // By now, Orleans has other cursors for their streams.
-        _forgotten.ForEach(static cursor => cursor.Leave());
-        _forgotten.Clear();
-        var streams = new Dictionary<StreamId, long>();
-        while (_ready.Reader.TryRead(out var cursor))
-        {
-            if (cursor.LacksFrom is not null)
-                _forgotten.Add(cursor);
-            else if (cursor.IsDisposed)
-                continue;
-            var from = cursor.LacksFrom ?? cache.End;
-            streams[cursor.StreamId] = Math.Min(from, streams.GetValueOrDefault(cursor.StreamId, from));
-        }
-        return [.. streams.Select(stream => EventBatch.StandIn(stream.Key, EventPosition.Token(stream.Value, EventPosition.InTurn)))];
-    }
 
     public async ValueTask DisposeAsync()
     {
@@ -56,7 +29,7 @@ internal sealed class HistoryReader(QueueLog log, EventCache cache, Serializer s
         {
             while (cache.LogReads.TryRead(out var cursor))
                 waiting.Add(cursor);
-            waiting.RemoveAll(cursor => cursor.IsDisposed && _ready.Writer.TryWrite(cursor));
+            waiting.RemoveAll(static cursor => cursor.IsDisposed);
             if (waiting.Count > 0)
                 await ReadForAsync(waiting).ConfigureAwait(false);
             if (waiting.Count == 0)
@@ -72,13 +45,11 @@ internal sealed class HistoryReader(QueueLog log, EventCache cache, Serializer s
         {
             var from = log.Positions.SlotOf(waiting.Min(static cursor => cursor.Next));
             var reader = _reader?.Next == from ? _reader : log.ReadFrom(from);
-            var (slots, next) = await log.ReadAsync(reader, from, log.Positions.EndOf(cache.Start), _stopping.Token).ConfigureAwait(false);
+            var read = await log.ReadAsync(reader, from, log.Positions.EndOf(cache.Start), _stopping.Token).ConfigureAwait(false);
             // It may have jumped over trimmed slots.
-            _reader = next == reader.Next ? reader : null;
-            var read = log.EventsIn(slots, serializer).ToLookup(static events => events.StreamId);
-            waiting.RemoveAll(cursor =>
-                cache.Supply(cursor, read[cursor.StreamId], log.Positions.Of(next)) && _ready.Writer.TryWrite(cursor)
-            );
+            _reader = read.Next == reader.Next ? reader : null;
+            var events = log.EventsIn(read.Slots, serializer).ToLookup(static events => events.StreamId);
+            waiting.RemoveAll(cursor => cursor.Supply(events[cursor.StreamId], log.Positions.Of(read.Next), read.AreTrimmed));
         }
         catch (Exception) when (!_stopping.IsCancellationRequested)
         {

@@ -48,7 +48,7 @@ public sealed class StreamFailure
     /// <typeparam name="T">The type of the stream's events.</typeparam>
     /// <exception cref="InvalidCastException">An event has another type.</exception>
     public IEnumerable<(T Event, StreamSequenceToken Token)> GetEvents<T>() =>
-        _events.GetEvents<T>().Select(static each => (each.Item1, each.Item2));
+        _events.ReadEvents().Select(static each => ((T)each.Event, each.Token));
 
     internal long Id { get; }
 

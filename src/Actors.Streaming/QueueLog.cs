@@ -80,18 +80,17 @@ internal sealed class QueueLog : IAsyncDisposable
     /// <summary>Reads slots that are decided, in order.</summary>
     /// <param name="from">The first slot to read.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
-    /// <returns>The slots with entries, and the first slot that was not read.</returns>
-    public async Task<(IReadOnlyList<AppliedSlot> Slots, long Next)> ReadAsync(long from, CancellationToken cancellationToken)
+    public async Task<SlotsRead> ReadAsync(long from, CancellationToken cancellationToken)
     {
         // Looked up first: a slot that comes between these lines is among the latest at the next call, and need not be read from the log.
         var end = (await DriverAsync(cancellationToken).ConfigureAwait(false)).Next;
         if (TakeLatest(from) is { Count: > 0 } latest)
         {
             _reader = null;
-            return (latest, latest[^1].Slot + 1);
+            return new(latest, latest[^1].Slot + 1);
         }
         if (from >= end)
-            return ([], from);
+            return new([], from);
         if (_reader?.Next != from)
             _reader = ReadFrom(from);
         return await ReadAsync(_reader, from, end, cancellationToken).ConfigureAwait(false);
@@ -103,12 +102,7 @@ internal sealed class QueueLog : IAsyncDisposable
     /// <param name="from">The first slot that counts.</param>
     /// <param name="end">The slot to stop at. All slots before it are decided.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
-    public async Task<(IReadOnlyList<AppliedSlot> Slots, long Next)> ReadAsync(
-        LogReader reader,
-        long from,
-        long end,
-        CancellationToken cancellationToken
-    )
+    public async Task<SlotsRead> ReadAsync(LogReader reader, long from, long end, CancellationToken cancellationToken)
     {
         try
         {
@@ -116,13 +110,13 @@ internal sealed class QueueLog : IAsyncDisposable
             // First come the slots that it needs to recognise repeated entries.
             while (reader.Next <= from && reader.Next < end)
                 slots = await reader.ReadAsync(end, cancellationToken).ConfigureAwait(false);
-            return (slots, Math.Max(from, reader.Next));
+            return new(slots, Math.Max(from, reader.Next));
         }
         catch (LogTrimmedException)
         {
             // Only what all subscriptions have is trimmed. Another agent has delivered it.
             var kept = await _slots.FindKeptAsync(Math.Max(0, from - Window), end, cancellationToken).ConfigureAwait(false);
-            return ([], Math.Clamp(kept + Window, from + 1, end));
+            return new([], Math.Clamp(kept + Window, from + 1, end)) { AreTrimmed = true };
         }
     }
 
@@ -234,4 +228,13 @@ internal sealed class QueueLog : IAsyncDisposable
     }
 
     private static long SizeOf(AppliedSlot slot) => slot.Entries.Sum(applied => SlotBatch.SizeOf(applied.Entry));
+}
+
+/// <summary>What a read of a log has found.</summary>
+/// <param name="Slots">The slots with entries.</param>
+/// <param name="Next">The first slot that was not read.</param>
+internal readonly record struct SlotsRead(IReadOnlyList<AppliedSlot> Slots, long Next)
+{
+    /// <summary>Whether the read has jumped to <see cref="Next"/>, because the slots before are gone.</summary>
+    public bool AreTrimmed { get; init; }
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Actors.Streaming;
 
 /// <summary>How far a queue was delivered. Stored as JSON.</summary>
@@ -10,6 +12,11 @@ internal sealed record QueueProgress(Guid Agent, long Delivered, long Kept, IRea
     private const int MarksMax = 32;
 
     public static readonly QueueProgress None = new(Guid.Empty, 0, 0, []);
+
+    /// <summary>The subscriptions that read events before <see cref="Delivered"/>, as <see cref="Lag.Encode"/> writes them. An agent of 0.4
+    /// ignores and drops them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public byte[]? Replays { get; init; }
 
     /// <summary>The progress in a queue that ends at a position. A backup may know more of the progress than of the events. The events that
     /// follow were delivered to no subscription.</summary>

@@ -8,14 +8,18 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using Orleans.Providers;
 using Orleans.Serialization;
 using Orleans.Streams;
 
 namespace Actors.Streaming;
 
 /// <summary>The queues of a stream provider, as a silo uses them: each is a log in the registers of the silos.</summary>
-internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter, IQueueAdapterCache, IAsyncDisposable
+internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter, IQueueAdapterCache, IControllable, IAsyncDisposable
 {
+    /// <summary>Has the agents ask for the subscriptions of some streams. Orleans passes commands from 20,000 on to a factory.</summary>
+    public const int WakeCommand = 20_000;
+
     private readonly IServiceProvider _services;
     private readonly WriteOnceStreamOptions _options;
     private readonly TimeProvider _time;
@@ -34,9 +38,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         _time = services.GetRequiredService<TimeProvider>();
         _serializer = services.GetRequiredService<Serializer>();
         _mapper = new HashRingBasedStreamQueueMapper(new HashRingStreamQueueMapperOptions { TotalQueueCount = _options.Queues }, name);
-        _subscriptions = new SubscriptionWatch(name, services.GetRequiredService<ILocalSiloDetails>().SiloAddress, stream =>
-            _delivered.GetValueOrDefault(_mapper.GetQueueForStream(stream))?.Cache
-        );
+        _subscriptions = new SubscriptionWatch(name, services.GetRequiredService<ILocalSiloDetails>().SiloAddress, SubscriptionsOf);
         _failures = new(() => new FailureLog(Name, LogOf("failures"), _options.FailuresMax, _serializer, _time, SendAgainAsync));
     }
 
@@ -87,6 +89,15 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             new FailureHandler(_failures.Value, () => _delivered[queueId], _time, _services.GetRequiredService<ILogger<FailureHandler>>())
         );
 
+    public Task<object?> ExecuteCommand(int command, object? arg)
+    {
+        if (command != WakeCommand || arg is not StreamId[] streams)
+            throw new NotSupportedException($"Stream provider '{Name}' has no command {command}.");
+        foreach (var stream in streams)
+            SubscriptionsOf(stream)?.Wake(stream);
+        return Task.FromResult<object?>(null);
+    }
+
     /// <summary>The events get their tokens from the log: that of the producer does not count.</summary>
     public Task QueueMessageBatchAsync<T>(
         StreamId streamId,
@@ -116,6 +127,9 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         await log.AppendAsync(new EntryId(id, await log.NextAsync().ConfigureAwait(false)), entry).ConfigureAwait(false);
     }
 
+    private QueueSubscriptions? SubscriptionsOf(StreamId stream) =>
+        _delivered.GetValueOrDefault(_mapper.GetQueueForStream(stream))?.Cache.Subscriptions;
+
     private QueueLog LogOf(QueueId queue) => LogOf($"{queue.GetNumericId()}");
 
     /// <summary>Orleans calls it before <see cref="CreateReceiver"/>, each time that an agent begins.</summary>
@@ -123,18 +137,18 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     {
         var log = LogOf(queueId);
         var agents = _services.GetRequiredService<IOptionsMonitor<StreamPullingAgentOptions>>().Get(Name);
-        var queue = new StreamQueue(
+        var cache = new EventCache(_options.CacheBytes, agents.BatchContainerBatchSize, _time);
+        var recorder = new ProgressRecorder(
             log,
             new ProgressLog(new LogSlots(Registers, $"{log.Name}/progress")),
-            new EventCache(_options.CacheBytes, agents.BatchContainerBatchSize, _time),
+            new LastEventsLog(new LogSlots(Registers, $"{log.Name}/last"), log, _serializer),
+            cache,
             _options,
-            JoinsWithin(agents.MaxEventDeliveryTime),
-            _serializer,
             _time,
             _services.GetRequiredService<ILogger<StreamQueue>>()
         );
-        _delivered[queueId] = queue;
-        return queue.Cache;
+        _delivered[queueId] = new StreamQueue(log, recorder, cache, JoinsWithin(agents.MaxEventDeliveryTime), _serializer, _time);
+        return cache;
     }
 
     public IQueueAdapterReceiver CreateReceiver(QueueId queueId) => _delivered[queueId];

@@ -4,13 +4,13 @@ using Orleans.Streaming.Diagnostics;
 namespace Actors.Streaming;
 
 /// <summary>
-/// Learns from Orleans' diagnostics which subscriptions the agents of this silo are adding. An agent asks a new subscriber where to begin.
-/// Until it has the answer, no cursor shows that the subscriber needs the events that come meanwhile.
+/// Learns from Orleans' diagnostics which subscriptions the agents of this silo add and remove. Orleans asks a cache for cursors without
+/// naming their subscriptions.
 /// </summary>
 /// <param name="provider">The stream provider.</param>
 /// <param name="silo">This silo: a process may have several.</param>
-/// <param name="cacheOf">The cache of a stream's queue; null if this silo does not deliver it.</param>
-internal sealed class SubscriptionWatch(string provider, SiloAddress silo, Func<StreamId, EventCache?> cacheOf)
+/// <param name="queueOf">The subscriptions of a stream's queue; null if this silo does not deliver it.</param>
+internal sealed class SubscriptionWatch(string provider, SiloAddress silo, Func<StreamId, QueueSubscriptions?> queueOf)
     : IObserver<DiagnosticListener>,
         IObserver<KeyValuePair<string, object?>>,
         IDisposable
@@ -44,13 +44,13 @@ internal sealed class SubscriptionWatch(string provider, SiloAddress silo, Func<
         switch (happened)
         {
             case StreamingEvents.SubscriptionAdded added:
-                cacheOf(added.StreamId)?.OnJoining(added.SubscriptionId);
+                queueOf(added.StreamId)?.OnJoining(added.StreamId, added.SubscriptionId);
                 break;
             case StreamingEvents.SubscriptionAttached attached:
-                cacheOf(attached.StreamId)?.OnJoined(attached.SubscriptionId);
+                queueOf(attached.StreamId)?.OnJoined(attached.StreamId, attached.SubscriptionId);
                 break;
             case StreamingEvents.SubscriptionDetached detached:
-                cacheOf(detached.StreamId)?.OnJoined(detached.SubscriptionId);
+                queueOf(detached.StreamId)?.OnRemoved(detached.StreamId, detached.SubscriptionId);
                 break;
         }
     }

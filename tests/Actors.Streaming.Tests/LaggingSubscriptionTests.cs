@@ -1,4 +1,3 @@
-using Orleans.Streams;
 using static Actors.Streaming.Tests.QueueAgent;
 
 namespace Actors.Streaming.Tests;
@@ -53,17 +52,14 @@ public sealed class LaggingSubscriptionTests
             await SendAsync(queue, A, slot, slot + 1);
             await queue.ReadAsync(1);
         }
-        var cursor = queue.Cache.GetCacheCursor(A, EventPosition.Token(EventPosition.Of(1), 0));
+        var subscription = Guid.NewGuid();
+        var cursor = Attach(queue.Cache, A, subscription, EventPosition.Token(EventPosition.Of(1), 0));
         Assert.Empty(Take(cursor, 1));
         cursor.Dispose();
-        IList<IBatchContainer> named = [];
-        while (named.Count == 0)
-        {
-            // Until Orleans asks for the subscriptions of the stream again, the log keeps what this one lacks.
-            Assert.Equal(EventPosition.Of(1), queue.Cache.FindDelivered());
-            named = await queue.NextAsync();
-        }
-        Assert.Equal((A, Token(1)), (Assert.Single(named).StreamId, named[0].SequenceToken));
+        var named = Assert.Single(await queue.NextAsync());
+        // Until Orleans has asked for the subscriptions of the stream again, the log keeps what this one lacks.
+        Assert.Equal((A, EventPosition.Of(1)), (named.StreamId, queue.Cache.FindDelivery().Position));
+        Assert.Equal([1, 2, 3, 4], await queue.TakeAsync(Attach(queue.Cache, A, subscription, named.SequenceToken), 4));
     }
 
     private static StreamId StreamOf(int number) => StreamId.Create("tests", $"{number}");

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans.Configuration;
 using Orleans.Serialization;
+using Orleans.Streams;
 using static Actors.Streaming.Tests.QueueAgent;
 
 namespace Actors.Streaming.Tests;
@@ -15,6 +16,7 @@ public sealed class LostEventTests
 {
     private readonly MemoryRegisters _registers = new();
     private readonly WriteOnceStreamOptions _options = new();
+    private readonly Guid _subscription = Guid.NewGuid();
 
     [Fact(Timeout = 600_000)]
     public async Task A_backup_may_know_more_of_the_progress_than_of_the_events()
@@ -34,12 +36,15 @@ public sealed class LostEventTests
     }
 
     [Fact]
-    public void A_subscription_that_asks_for_forgotten_events_gets_all_that_are_left()
+    public void A_subscription_that_asks_for_forgotten_events_is_told_and_gets_all_that_are_left()
     {
         var cache = Filled(5);
-        Assert.Equal(cache.End, cache.FindDelivered());
+        Assert.Equal(cache.End, cache.FindDelivery().Position);
         cache.OnTrimmed(EventPosition.Of(2));
-        Assert.Equal([2, 3, 4], Take(cache.GetCacheCursor(A, EventPosition.Token(EventPosition.Of(0), 0)), 9));
+        var (first, cursor) = (EventPosition.Token(0, 0), cache.GetCacheCursor(A, EventPosition.Token(0, 0)));
+        Assert.Throws<QueueCacheMissException>(() => Take(cursor, 9));
+        cursor.Dispose();
+        Assert.Equal([2, 3, 4], Take(cache.GetCacheCursor(A, first), 9));
         // This one has had them all.
         Assert.Empty(Take(cache.GetCacheCursor(A, Token(0)), 9));
     }
@@ -48,17 +53,31 @@ public sealed class LostEventTests
     public void A_group_that_failed_is_recorded_whole_though_another_subscription_got_less_at_a_time()
     {
         var cache = Filled(1, groupSize: 3);
-        Assert.Equal([0], Take(cache.GetCacheCursor(A, Token(0)), 9));
+        Assert.Equal([0], Take(Attach(cache, A, Guid.NewGuid(), Token(0)), 9));
         Fill(cache, 1, 3);
-        Assert.Equal([0, 1, 2], Take(cache.GetCacheCursor(A, Token(0)), 3));
-        Assert.Equal(3, cache.FindUnderWay(A, Token(0)).Count);
+        Assert.Equal([0, 1, 2], Take(Attach(cache, A, _subscription, Token(0)), 3));
+        Assert.Equal(3, cache.Subscriptions.TakeFailed(A, _subscription, Token(0)).Count);
+    }
+
+    /// <summary>Orleans found no route to a client, and then could not remove its subscription.</summary>
+    [Fact]
+    public void An_event_whose_failure_was_not_recorded_comes_again()
+    {
+        var cache = Filled(3);
+        var cursor = Attach(cache, A, _subscription, Token(0));
+        Assert.Equal([0, 1], Take(cursor, 2));
+        cursor.RecordDeliveryFailure();
+        Assert.Equal([1], Take(cursor, 1));
+        cursor.RecordDeliveryFailure();
+        Assert.Single(cache.Subscriptions.TakeFailed(A, _subscription, Token(1)));
+        Assert.Equal([2], Take(cursor, 9));
     }
 
     [Fact(Timeout = 600_000)]
     public async Task A_failure_is_recorded_though_the_node_is_not_there_at_first()
     {
         await using var agent = new QueueAgent(_registers, _options);
-        var cursor = agent.Cache.GetCacheCursor(A, null);
+        var cursor = Attach(agent.Cache, A, _subscription, null);
         await SendAsync(agent, A, 0, 1);
         await agent.ReadAsync(1);
         Assert.Equal([0], Take(cursor, 1));
@@ -67,7 +86,7 @@ public sealed class LostEventTests
         await using var log = new QueueLog(node, "failures", TimeSpan.FromSeconds(10), TimeProvider.System);
         var failures = new FailureLog("events", log, 100, QueueAgent.Serializer, TimeProvider.System, (_, _, _) => Task.CompletedTask);
         await new FailureHandler(failures, () => agent.Queue, TimeProvider.System, NullLogger.Instance).OnDeliveryFailure(
-            GuidId.GetNewGuidId(),
+            GuidId.GetGuidId(_subscription),
             "events",
             A,
             Token(0)
@@ -153,7 +172,7 @@ public sealed class LostEventTests
     private static EventCache Filled(int count, int groupSize = 1)
     {
         var cache = new EventCache(1 << 20, groupSize, TimeProvider.System);
-        cache.Begin(0, 0);
+        cache.Begin(QueueProgress.None, new(0));
         Fill(cache, 0, count);
         return cache;
     }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Actors.Log;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -14,23 +15,25 @@ internal sealed class QueueAgent : IAsyncDisposable
         .BuildServiceProvider()
         .GetRequiredService<Serializer>();
 
-    private const string Name = "streams/queue";
+    public const string Name = "streams/queue";
 
     private readonly CancellationTokenSource _timer = new();
 
-    public QueueAgent(IRegisters registers, WriteOnceStreamOptions options)
+    public QueueAgent(IRegisters registers, WriteOnceStreamOptions options, TimeProvider? recordsBy = null)
     {
         Log = new QueueLog(registers, Name, TimeSpan.FromSeconds(10), TimeProvider.System);
-        Queue = new StreamQueue(
+        var cache = new EventCache(options.CacheBytes, 1, TimeProvider.System);
+        var lastEvents = new LastEventsLog(new LogSlots(registers, $"{Name}/last"), Log, Serializer);
+        var recorder = new ProgressRecorder(
             Log,
             ProgressOf(registers),
-            new EventCache(options.CacheBytes, 1, TimeProvider.System),
+            lastEvents,
+            cache,
             options,
-            TimeSpan.FromMinutes(2),
-            Serializer,
-            TimeProvider.System,
+            recordsBy ?? TimeProvider.System,
             NullLogger.Instance
         );
+        Queue = new StreamQueue(Log, recorder, cache, TimeSpan.FromMinutes(2), Serializer, TimeProvider.System);
     }
 
     public static StreamId A { get; } = StreamId.Create("tests", "a");
@@ -45,6 +48,11 @@ internal sealed class QueueAgent : IAsyncDisposable
 
     public static ProgressLog ProgressOf(IRegisters registers) => new(new LogSlots(registers, $"{Name}/progress"));
 
+    public static async Task<QueueProgress> StoredProgressAsync(IRegisters registers, string queue) =>
+        (await new LogSlots(registers, $"{queue}/progress").FindLastAsync(0, 16, default)).Last is { } last
+            ? JsonSerializer.Deserialize<QueueProgress>(last.Value.Bytes.Span)!
+            : QueueProgress.None;
+
     /// <summary>Each event gets a slot of its own.</summary>
     public static async Task SendAsync(QueueAgent agent, StreamId stream, int from, int to)
     {
@@ -54,12 +62,33 @@ internal sealed class QueueAgent : IAsyncDisposable
 
     public static StreamSequenceToken Token(long slot) => EventPosition.Token(EventPosition.Of(slot), EventPosition.InTurn);
 
+    /// <summary>Attaches a subscription as Orleans does, without the skip that follows a subscriber's own token.</summary>
+    public static IQueueCacheCursor Attach(EventCache cache, StreamId stream, Guid subscription, StreamSequenceToken? token)
+    {
+        cache.Subscriptions.OnJoining(stream, subscription);
+        var cursor = cache.GetCacheCursor(stream, token);
+        cache.Subscriptions.OnJoined(stream, subscription);
+        return cursor;
+    }
+
     /// <summary>The next events of a cursor, the last of which is under way.</summary>
     public static List<int> Take(IQueueCacheCursor cursor, int count)
     {
         var events = new List<int>();
         while (events.Count < count && ((EventCursor)cursor).MoveNext())
             events.AddRange(cursor.GetCurrent(out _)!.GetEvents<int>().Select(each => each.Item1));
+        return events;
+    }
+
+    /// <summary>The next events of a cursor that may have to wait for the log.</summary>
+    public async Task<List<int>> TakeAsync(IQueueCacheCursor cursor, int count)
+    {
+        var events = Take(cursor, count);
+        while (events.Count < count)
+        {
+            await WakeAsync();
+            events.AddRange(Take(cursor, count - events.Count));
+        }
         return events;
     }
 

@@ -45,14 +45,14 @@ public sealed class QueueTests
         await SendAsync(one, A, 0, 1);
         await one.ReadAsync(1);
         var subscription = Guid.NewGuid();
-        one.Cache.OnJoining(subscription);
+        one.Cache.Subscriptions.OnJoining(A, subscription);
         await SendAsync(one, A, 1, 3);
         await one.ReadAsync(2);
-        Assert.InRange(one.Cache.FindDelivered(), 0, Token(1).SequenceNumber);
+        Assert.InRange(one.Cache.FindDelivery().Position, 0, Token(1).SequenceNumber);
         var cursor = one.Cache.GetCacheCursor(A, Token(1));
-        one.Cache.OnJoined(subscription);
+        one.Cache.Subscriptions.OnJoined(A, subscription);
         Assert.Equal([1, 2], Take(cursor, 9));
-        Assert.Equal(one.Cache.End, one.Cache.FindDelivered());
+        Assert.Equal(one.Cache.End, one.Cache.FindDelivery().Position);
     }
 
     [Fact(Timeout = 600_000)]
@@ -69,30 +69,18 @@ public sealed class QueueTests
         Assert.True(queue.Cache.Start > Token(10).SequenceNumber);
         // The place in the token is that of an event, as subscribers get them.
         var cursor = queue.Cache.GetCacheCursor(A, EventPosition.Token(EventPosition.Of(4), 0));
-        Assert.Equal([4, 6, 8, 10, 12, 14, 16, 18], await TakeAsync(8));
+        Assert.Equal([4, 6, 8, 10, 12, 14, 16, 18], await queue.TakeAsync(cursor, 8));
         await SendAsync(queue, A, 20, 21);
         await queue.ReadAsync(1);
         // Memory may have forgotten it already.
-        Assert.Equal([20], await TakeAsync(1));
-
-        async Task<List<int>> TakeAsync(int count)
-        {
-            var heard = new List<int>();
-            while (heard.Count < count)
-            {
-                heard.AddRange(Take(cursor, 20));
-                if (heard.Count < count)
-                    await queue.WakeAsync();
-            }
-            return heard;
-        }
+        Assert.Equal([20], await queue.TakeAsync(cursor, 1));
     }
 
     [Fact]
     public void Orleans_may_skip_the_event_of_a_token_but_no_later_one()
     {
         var cache = new EventCache(1 << 20, 1, TimeProvider.System);
-        cache.Begin(0, 0);
+        cache.Begin(QueueProgress.None, new(0));
         var three = EventBatch.Decode(Serializer, EventBatch.Encode(Serializer, A, [0, 1, 2], null), 0)!;
         cache.AddToCache([three]);
         foreach (var (place, rest) in new[] { (0, new[] { 1, 2 }), (1, [2]), (2, []) })
@@ -103,7 +91,7 @@ public sealed class QueueTests
         }
         // The batch has all that the subscriber asks to go on behind.
         cache.OnRead(1000);
-        cache.FindDelivered();
+        cache.FindDelivery();
         var late = cache.GetCacheCursor(B, EventPosition.Token(500, EventPosition.InTurn));
         Assert.True(((EventCursor)late).MoveNext());
         Assert.Empty(late.GetCurrent(out _)!.GetEvents<int>());

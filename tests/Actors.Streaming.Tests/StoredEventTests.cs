@@ -48,6 +48,20 @@ public sealed class StoredEventTests
     }
 
     [Fact]
+    public void Replays_and_last_events_are_written_as_ever()
+    {
+        const string Replays = "057370616365036B65791033221100554477668899AABBCCDDEEFF05",
+            Last = "010209ACBFDAF0070401";
+        var stream = StreamId.Create("space", "key");
+        List<Lag> lags = [new(stream, new Guid("00112233-4455-6677-8899-aabbccddeeff"), 5)];
+        Assert.Equal(Replays, Convert.ToHexString(Lag.Encode(lags, out _)!));
+        var last = new LastEvents(2);
+        last.Add(EventBatch.Decode(Serializer, Convert.FromBase64String(Entry), 5)!);
+        last.AdvanceTo(9);
+        Assert.Equal(Last, Convert.ToHexString(last.Encode()));
+    }
+
+    [Fact]
     public void Progress_is_written_as_ever()
     {
         var progress = new QueueProgress(Guid.Empty, 1, 2, [new ProgressMark(DateTimeOffset.UnixEpoch, 3, 4)]);

@@ -98,14 +98,16 @@ public sealed partial class DocumentationTests
         Assert.Empty(compilation.GetDiagnostics().Where(found => found.Severity == DiagnosticSeverity.Error));
     }
 
-    /// <summary>A durable grain that compiles need not run.</summary>
-    [Fact]
-    public void The_durable_grain_of_the_page_on_journals_is_the_one_that_a_test_runs()
+    /// <summary>A grain that compiles need not work.</summary>
+    [Theory]
+    [InlineData("src/Actors.Journaling/README.md", "tests/Actors.Server.Tests/GrainState/Basket.cs", "public interface")]
+    [InlineData("docs/orleans.md", "tests/Actors.Streaming.Tests/Total.cs", "[ImplicitStreamSubscription")]
+    public void The_grain_of_a_page_is_the_one_that_a_test_runs(string page, string file, string from)
     {
-        var tested = File.ReadAllText(Path.Combine(Repository.Root, "tests/Actors.Server.Tests/GrainState/Basket.cs"));
+        var tested = File.ReadAllText(Path.Combine(Repository.Root, file));
         Assert.Contains(
-            tested[tested.IndexOf("public interface", StringComparison.Ordinal)..],
-            File.ReadAllText(Path.Combine(Repository.Root, "src/Actors.Journaling/README.md")),
+            tested[tested.IndexOf(from, StringComparison.Ordinal)..],
+            File.ReadAllText(Path.Combine(Repository.Root, page)),
             StringComparison.Ordinal
         );
     }
