@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Orleans10;
 using Actors.Server.Node;
 using Actors.Server.Streaming;
 using Actors.Streaming;
@@ -52,7 +53,8 @@ public static class WriteOnceStreamsExtensions
         return builder.AddPersistentStreams(name, static (services, name) => new StreamAdapterFactory(services, name), static _ => { });
     }
 
-    /// <summary>Adds a stream provider of the silos to an Orleans client, under the same name.</summary>
+    /// <summary>Adds a stream provider of the silos to an Orleans client, under the same name. The client stays connected to all
+    /// gateways. If the silos remove its subscriptions while they cannot reach it, it subscribes again.</summary>
     /// <param name="builder">The client.</param>
     /// <param name="name">The name of the provider.</param>
     /// <returns>The same builder.</returns>
@@ -61,6 +63,12 @@ public static class WriteOnceStreamsExtensions
         ArgumentException.ThrowIfNullOrEmpty(name);
         if (builder.Services.HasKeyed<IQueueAdapterFactory>(name))
             return builder;
+        builder.StayConnected();
+        builder.Services.AddSingleton<ILifecycleParticipant<IClusterClientLifecycle>>(services =>
+            services.GetRequiredKeyedService<Resubscriber>(name)
+        );
+        builder.Services.AddSingleton<IClusterConnectionStatusObserver>(services => services.GetRequiredKeyedService<Resubscriber>(name));
+        builder.Services.AddKeyedSingleton(name, static (services, name) => new Resubscriber((string)name!, services));
         return builder.AddPersistentStreams(
             name,
             static (services, name) =>

@@ -77,6 +77,38 @@ public sealed class SetupTests
     }
 
     [Fact]
+    public void A_client_asks_for_gateways_often_unless_its_application_sets_the_period()
+    {
+        var (often, own) = (TimeSpan.FromSeconds(2), new GatewayOptions().GatewayListRefreshPeriod);
+        (string, string)[] configured =
+        [
+            ("Orleans:Clustering:ProviderType", "WriteOnce"),
+            ("Orleans:Clustering:Nodes:n1", "10.0.0.1:7100"),
+        ];
+        Assert.Equal(often, PeriodOf(client => Use(client)));
+        Assert.Equal(often, PeriodOf(client => client.UseWriteOnceClustering(o => o.Nodes.Add("10.0.0.1:7102"))));
+        Assert.Equal(often, PeriodOf(_ => { }, configured));
+        Assert.Equal(own, PeriodOf(client => Set(Use(client))));
+        Assert.Equal(own, PeriodOf(client => Use(Set(client))));
+        Assert.Equal(own, PeriodOf(_ => { }, [.. configured, ("Orleans:Gateway:GatewayListRefreshPeriod", $"{own}")]));
+
+        IClientBuilder Set(IClientBuilder client) => client.Configure<GatewayOptions>(o => o.GatewayListRefreshPeriod = own);
+
+        static IClientBuilder Use(IClientBuilder client) => client.UseWriteOnce(o => o.Nodes["n1"] = "10.0.0.1:7100");
+
+        static TimeSpan PeriodOf(Action<IClientBuilder> client, params (string Key, string Value)[] settings)
+        {
+            using var host = NodeSet.Build(builder =>
+            {
+                foreach (var (key, value) in settings)
+                    builder.Configuration[key] = value;
+                builder.UseOrleansClient(client);
+            });
+            return host.Services.GetRequiredService<IOptions<GatewayOptions>>().Value.GatewayListRefreshPeriod;
+        }
+    }
+
+    [Fact]
     public void Checks_of_the_application_under_the_same_names_are_its_own()
     {
         using var data = new TempDirectory();
