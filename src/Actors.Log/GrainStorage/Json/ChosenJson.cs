@@ -36,7 +36,11 @@ internal sealed class ChosenJson(JsonSerializerSettings settings) : IGrainStorag
     /// <inheritdoc/>
     public BinaryData Serialize<T>(T? input)
     {
-        var state = new BinaryData(JsonConvert.SerializeObject(input, typeof(T), settings));
+        using var text = new StateText();
+        var json = JsonSerializer.CreateDefault(settings);
+        json.MaxDepth = settings.MaxDepth;
+        text.Serialize(json, input, typeof(T));
+        var state = new BinaryData(text.ToUtf8());
         Deserialize<T>(state);
         return state;
     }

@@ -34,19 +34,39 @@ internal static class ClassMembers
         return members;
     }
 
-    /// <summary>The fields that can have data: not those of events and locks.</summary>
+    /// <summary>All fields but those of events.</summary>
     public static IEnumerable<FieldInfo> FieldsOf(Type type) =>
         ClassesOf(type)
-            .SelectMany(each => each.GetFields(Member.Declared))
-            .Where(field => !typeof(Delegate).IsAssignableFrom(field.FieldType) && !IsOfThreads(field.FieldType));
+            .SelectMany(each => each.GetFields(Member.Declared).Where(field => each.GetEvent(field.Name, Member.Declared) is null));
 
-    /// <summary>Whether an attribute says that a field, or its property, is not to be stored.</summary>
-    public static bool IsIgnored(MemberInfo info) => HasIgnore(info) || (PropertyOf(info) is { } property && HasIgnore(property));
+    /// <summary>Whether a field is no more than a means of its object: code, a lock, or a value that computes itself.</summary>
+    public static bool IsTool(FieldInfo field) =>
+        field.FieldType is var type && (type.IsAssignableTo(typeof(Delegate)) || IsOfThreads(type) || type.Name == typeof(Lazy<>).Name);
+
+    /// <summary>Whether the application would miss what a field has. It may have marked the field as ignored, or the property that shows
+    /// it.</summary>
+    public static bool MayHaveData(FieldInfo field) =>
+        !IsTool(field)
+        && !IsIgnored(field)
+        && !field.DeclaringType!.GetProperties(Member.Declared).Any(property => HasIgnore(property) && IsBehind(field.Name, property.Name));
+
+    /// <summary>Whether a field is named after a property, as <c>_lines</c> after <c>Lines</c>.</summary>
+    public static bool IsBehind(string field, string property) =>
+        AreAlike(field.StartsWith("m_", StringComparison.Ordinal) ? field[2..] : field.TrimStart('_'), property);
+
+    /// <summary>Json.NET ignores the case of names.</summary>
+    public static bool AreAlike(string? name, string? other) => string.Equals(name, other, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether a field, or its property, is public.</summary>
     public static bool IsPublic(FieldInfo field) => field.IsPublic || PropertyOf(field)?.GetMethod?.IsPublic is true;
 
     public static bool IsOfThreads(Type type) => type.Namespace?.StartsWith("System.Threading") is true;
+
+    /// <summary>The class and its bases. The base comes first, so that its members keep their names whatever derives from it.</summary>
+    public static IEnumerable<Type> ClassesOf(Type? type) => type is null ? [] : ClassesOf(type.BaseType).Append(type);
+
+    /// <summary>Whether an attribute says that a field, or its property, is not to be stored.</summary>
+    private static bool IsIgnored(MemberInfo info) => HasIgnore(info) || (PropertyOf(info) is { } property && HasIgnore(property));
 
     /// <summary>The property for which the compiler has made a field.</summary>
     private static PropertyInfo? PropertyOf(MemberInfo field) =>
@@ -62,7 +82,4 @@ internal static class ClassMembers
     private static bool AreSame(MemberInfo known, MemberInfo info) =>
         Member.NameOf(known) == Member.NameOf(info)
         && (known.DeclaringType == info.DeclaringType || (info as PropertyInfo)?.GetMethod is { IsVirtual: true });
-
-    /// <summary>The base class first, so that its members keep their names whatever derives from it.</summary>
-    private static IEnumerable<Type> ClassesOf(Type? type) => type is null ? [] : ClassesOf(type.BaseType).Append(type);
 }

@@ -7,6 +7,7 @@ internal sealed class CollectionFactory<T>
 {
     private readonly Type[] _containers;
     private readonly Way[] _ways;
+    private readonly ConstructorInfo? _empty;
 
     /// <param name="type">The class.</param>
     /// <param name="containers">The collections in which a parameter may want the items; the first is a list.</param>
@@ -25,12 +26,14 @@ internal sealed class CollectionFactory<T>
                 .OrderBy(way => way.Parameters.Length)
                 .ThenByDescending(way => way.Parameters.Any(parameter => parameter.IsAssignableFrom(containers[0]))),
         ];
+        _empty = _ways is [(ConstructorInfo empty, []), ..] ? empty : null;
+        TakesItems = _ways.Any(way => way.TakesItems);
     }
 
-    public bool TakesItems => _ways.Any(way => way.TakesItems);
+    public bool TakesItems { get; }
 
     /// <summary>An empty collection; null if the class has no constructor for that.</summary>
-    public object? CreateEmpty(object? comparer) => Create(null, comparer);
+    public object? CreateEmpty(object? comparer) => comparer is null && _empty is not null ? _empty.Invoke(null) : Create(null, comparer);
 
     /// <summary>A collection with a comparer, if the class takes one; null if there is no way.</summary>
     public object? Create(List<T>? items, object? comparer)

@@ -1,7 +1,6 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Reflection;
 using System.Runtime.CompilerServices;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
@@ -16,10 +15,11 @@ internal abstract class CollectionShape : Shape
     protected CollectionShape(JsonContainerContract contract, Type item)
         : base(contract.UnderlyingType)
     {
-        (Class, Item) = (ClassOf(contract, item), new(item, contract.ItemConverter));
-        Fields = [.. ClassMembers.FieldsOf(Type).Where(field => !IsOfFramework(field.DeclaringType!) && !ClassMembers.IsIgnored(field))];
-        for (var type = Class; type is not null; type = type.BaseType)
-            IsStack |= Stacks.Contains(type.IsGenericType ? type.GetGenericTypeDefinition() : type);
+        (Class, Item) = (ClassOf(contract, item), new(item, contract is JsonDictionaryContract ? null : contract.ItemConverter));
+        var classes = ClassMembers.ClassesOf(Class).ToList();
+        IsStack = classes.Any(type => Stacks.Contains(type.IsGenericType ? type.GetGenericTypeDefinition() : type));
+        IsPlain =
+            OwnFields is [] && !classes.Any(type => !IsOfFramework(type) && type.GetMethods(Member.Declared).Any(each => each.IsVirtual));
     }
 
     /// <summary>The class that a reader makes if nothing names another one.</summary>
@@ -27,11 +27,14 @@ internal abstract class CollectionShape : Shape
 
     public Place Item { get; }
 
-    /// <summary>The fields that a class of the application has beside the items. They are not stored.</summary>
-    public FieldInfo[] Fields { get; }
+    /// <summary>Whether the application has given it no fields, which are not stored, and no code that takes or lists items.</summary>
+    public bool IsPlain { get; }
 
     /// <summary>Whether the order of the items means nothing.</summary>
     public abstract bool IsUnordered { get; }
+
+    /// <summary>Whether it keeps its items in the order of a comparer.</summary>
+    public abstract bool IsSorted { get; }
 
     /// <summary>Whether a reader can make such a collection.</summary>
     public abstract bool CanCreate { get; }
@@ -97,131 +100,11 @@ internal abstract class CollectionShape : Shape
 /// <summary>A collection of keys and values.</summary>
 internal interface IDictionaryShape
 {
-    Type KeyType { get; }
+    KeyShape Key { get; }
 
     Place Value { get; }
 
     object Pair(object? key, object? value);
 
     (object Key, object? Value) Split(object? pair);
-}
-
-/// <summary>A list, set, queue, stack or array.</summary>
-internal class SequenceShape<T> : CollectionShape
-{
-    private readonly CollectionFactory<T> _factory;
-    private readonly PropertyInfo? _comparer;
-    private readonly MethodInfo? _clear,
-        _add;
-
-    public SequenceShape(JsonContainerContract contract)
-        : base(contract, typeof(T))
-    {
-        _factory = new(Class, Containers);
-        _comparer = Type.GetProperties().FirstOrDefault(property => property.Name is "Comparer" or "KeyComparer");
-        _clear = Type.GetMethods().FirstOrDefault(method => method.Name == "Clear" && method.GetParameters().Length == 0);
-        _add = Type.GetMethods()
-            .FirstOrDefault(method =>
-                method.Name is "Add" or "Enqueue" or "Push"
-                && method.ReturnType == typeof(void)
-                && method.GetParameters() is [var item]
-                && item.ParameterType == typeof(T)
-            );
-        IsMutable = !Class.IsValueType && _factory.CreateEmpty(null) is { } empty && CanFill(empty);
-    }
-
-    public override bool IsUnordered =>
-        Type.IsAssignableTo(typeof(ISet<T>)) || Type.IsAssignableTo(typeof(IReadOnlySet<T>)) || Type == typeof(ConcurrentBag<T>);
-
-    public override bool CanCreate => IsMutable || Type.IsArray || _factory.TakesItems;
-
-    public sealed override bool IsMutable { get; }
-
-    public override bool HasAdd => new[] { typeof(ICollection<T>), typeof(IList), typeof(IDictionary) }.Any(Type.IsAssignableTo);
-
-    /// <summary>The collections in which a constructor may want its items.</summary>
-    protected virtual Type[] Containers => [typeof(List<T>), typeof(T[]), typeof(HashSet<T>)];
-
-    public override object? ComparerOf(object collection) => _comparer?.GetValue(collection) is { } own && !IsDefault(own) ? own : null;
-
-    public override bool CanFill(object collection) =>
-        collection switch
-        {
-            ValueType or Array => false,
-            ICollection<T> items => !items.IsReadOnly,
-            IList items => items is { IsReadOnly: false, IsFixedSize: false },
-            IDictionary items => !items.IsReadOnly,
-            _ => collection.GetType() is var type && _add?.DeclaringType!.IsAssignableFrom(type) is true && _clear is not null,
-        };
-
-    public override void Fill(object collection, List<object?> items)
-    {
-        if (collection is ICollection<T> typed)
-            Replace(typed.Clear, typed.Add, items);
-        else if (collection is IList list)
-            Replace(list.Clear, item => list.Add(item), items);
-        else
-            Replace(() => _clear!.Invoke(collection, null), item => _add!.Invoke(collection, [item]), items);
-    }
-
-    public override object? CreateEmpty(object? comparer) => IsMutable ? _factory.CreateEmpty(comparer) : null;
-
-    public override object Create(List<object?> items, object? comparer) =>
-        Type.IsArray
-            ? InOrder(items).ToArray()
-            : _factory.Create([.. InOrder(items)], comparer)
-                ?? throw new JsonSerializationException(
-                    $"{Type} is a collection without a way to add its items. Use a collection of .NET, implement ICollection<T>, "
-                        + "or mark the class with [JsonObject]."
-                );
-
-    protected virtual bool IsDefault(object comparer) => IsDefaultOf<T>(comparer);
-
-    protected static bool IsDefaultOf<TKey>(object comparer) =>
-        comparer == EqualityComparer<TKey>.Default || comparer == Comparer<TKey>.Default;
-
-    protected void Replace(Action clear, Action<T> add, List<object?> items)
-    {
-        clear();
-        foreach (var item in InOrder(items))
-            add(item);
-    }
-
-    private IEnumerable<T> InOrder(List<object?> items) => (IsStack ? Enumerable.Reverse(items) : items).Select(item => (T)item!);
-}
-
-/// <summary>A dictionary.</summary>
-/// <param name="contract">What Json.NET knows of it.</param>
-internal sealed class DictionaryShape<TKey, TValue>(JsonContainerContract contract)
-    : SequenceShape<KeyValuePair<TKey, TValue>>(contract),
-        IDictionaryShape
-    where TKey : notnull
-{
-    public Type KeyType => typeof(TKey);
-
-    public Place Value => Item with { Type = typeof(TValue) };
-
-    public override bool IsUnordered => true;
-
-    protected override Type[] Containers => [typeof(List<KeyValuePair<TKey, TValue>>), typeof(Dictionary<TKey, TValue>)];
-
-    public object Pair(object? key, object? value) => KeyValuePair.Create((TKey)key!, (TValue)value!);
-
-    public (object Key, object? Value) Split(object? pair) =>
-        (KeyValuePair<TKey, TValue>)pair! is var (key, value) ? (key, value) : default;
-
-    public override IEnumerable<object?> ItemsOf(object collection) =>
-        collection is IEnumerable<KeyValuePair<TKey, TValue>> pairs
-            ? pairs.Select(pair => (object?)pair)
-            : ((IDictionary)collection).Keys.Cast<object>().Select(key => Pair(key, ((IDictionary)collection)[key]));
-
-    public override void Fill(object collection, List<object?> items)
-    {
-        if (collection is IDictionary<TKey, TValue> typed)
-            Replace(typed.Clear, pair => typed[pair.Key] = pair.Value, items);
-        else
-            Replace(((IDictionary)collection).Clear, pair => ((IDictionary)collection)[pair.Key] = pair.Value, items);
-    }
-
-    protected override bool IsDefault(object comparer) => IsDefaultOf<TKey>(comparer);
 }

@@ -1,47 +1,44 @@
+using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
+using JsonSerializer = Newtonsoft.Json.JsonSerializer;
 
 namespace Actors.Log.GrainStorage.Json;
 
-/// <summary>Texts, and parts of a stored state for Json.NET.</summary>
-internal static partial class JsonNodes
+/// <summary>The texts of a stored state, and its parts for Json.NET.</summary>
+internal static class JsonNodes
 {
-    private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+    /// <summary>The least limit for the levels of a token. Other values keep Json.NET's: its exceptions need 15 KB of stack for each
+    /// level.</summary>
+    private const int TokenLevels = 256;
 
-    /// <summary>JSON as UTF-8. Half a surrogate pair, as of a text that was cut inside an emoji, has no such form and is escaped.</summary>
-    public static byte[] Encode(string json)
-    {
-        try
-        {
-            return Strict.GetBytes(json);
-        }
-        catch (EncoderFallbackException)
-        {
-            return Strict.GetBytes(HalfPair().Replace(json, half => $"\\u{(int)half.Value[0]:x4}"));
-        }
-    }
+    /// <summary>The most levels that a token may have; null for any number.</summary>
+    public static int? TokenDepthMax(this JsonSerializer json) => json.MaxDepth < TokenLevels ? TokenLevels : json.MaxDepth;
 
     /// <summary>The value of a string, also with half a surrogate pair.</summary>
-    public static string Text(this JsonElement node) => Unescape(JsonMarshal.GetRawUtf8Value(node)[1..^1]);
+    public static string Text(this JsonElement node) => WithCodes(JsonMarshal.GetRawUtf8Value(node)[1..^1]) ?? node.GetString()!;
 
     /// <summary>The name of a property, also with half a surrogate pair.</summary>
-    public static string Key(this JsonProperty property) => Unescape(JsonMarshal.GetRawUtf8PropertyName(property));
+    public static string Key(this JsonProperty property) => WithCodes(JsonMarshal.GetRawUtf8PropertyName(property)) ?? property.Name;
+
+    /// <summary>Whether a property has a name, and that name needs no escapes and is ASCII.</summary>
+    public static bool Is(this JsonProperty property, string name) => Ascii.Equals(JsonMarshal.GetRawUtf8PropertyName(property), name);
 
     /// <summary>Whether a value tells more than a default.</summary>
     public static bool HasData(this JsonElement node) => node.GetRawText() is not ("null" or "false" or "0" or "0.0" or "[]" or "\"\"");
 
-    /// <summary>Json.NET reads by recursion, so it keeps a limit of depth.</summary>
-    public static JsonTextReader NewReader(this JsonElement node) => new(new StringReader(node.GetRawText())) { MaxDepth = 128 };
+    public static JsonTextReader NewReader(this JsonElement node, JsonSerializer json) =>
+        new(new StringReader(node.GetRawText())) { MaxDepth = json.MaxDepth, ArrayPool = Buffers.Shared };
 
     /// <summary>A token that has the same JSON: Json.NET alone would move a date to the local time zone, and round a decimal.</summary>
-    public static JToken ToToken(this JsonElement node)
+    public static JToken ToToken(this JsonElement node, JsonSerializer json)
     {
-        using var reader = node.NewReader();
-        reader.DateParseHandling = DateParseHandling.None;
+        using var reader = node.NewReader(json);
+        (reader.DateParseHandling, reader.MaxDepth) = (DateParseHandling.None, json.TokenDepthMax());
         return Refine(JToken.ReadFrom(reader), node);
     }
 
@@ -49,7 +46,7 @@ internal static partial class JsonNodes
     {
         if (token is JObject members)
             foreach (var property in node.EnumerateObject())
-                Refine(members[property.Name]!, property.Value);
+                Refine(members[property.Key()]!, property.Value);
         else if (token is JArray items)
             foreach (var (item, stored) in items.Zip(node.EnumerateArray()))
                 Refine(item, stored);
@@ -62,9 +59,16 @@ internal static partial class JsonNodes
 
     private static bool Shows(JValue value, JsonElement node) => value.ToString(Formatting.None) == node.GetRawText();
 
-    private static string Unescape(ReadOnlySpan<byte> raw) =>
-        raw.Contains((byte)'\\') ? Regex.Unescape(Encoding.UTF8.GetString(raw)) : Encoding.UTF8.GetString(raw);
+    /// <summary>A text that has characters as codes, of which System.Text.Json refuses some; null for any other.</summary>
+    private static string? WithCodes(ReadOnlySpan<byte> raw) =>
+        raw.IndexOf("\\u"u8) < 0 ? null : Regex.Unescape(Encoding.UTF8.GetString(raw));
 
-    [GeneratedRegex(@"[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]")]
-    private static partial Regex HalfPair();
+    private sealed class Buffers : IArrayPool<char>
+    {
+        public static readonly Buffers Shared = new();
+
+        public char[] Rent(int minimumLength) => ArrayPool<char>.Shared.Rent(minimumLength);
+
+        public void Return(char[]? array) => ArrayPool<char>.Shared.Return(array!);
+    }
 }

@@ -52,19 +52,28 @@ internal sealed class Member
     /// <summary>A member that only Orleans' <c>[Id]</c> marks.</summary>
     public Member(string name, MemberInfo info, Type type)
     {
-        (Name, Place, Access, Field) = (name, new(type), Access.Marked, FieldOf(info));
+        (Name, Owner, Place, Access) = (name, info.DeclaringType!, new(type), Access.Marked);
         Default = type.IsValueType && Nullable.GetUnderlyingType(type) is null ? RuntimeHelpers.GetUninitializedObject(type) : null;
-        var property = info as PropertyInfo;
-        IsPlain = Field is not null && property?.GetAccessors(nonPublic: true).All(IsGenerated) is not false;
-        _get = property is null ? Field!.GetValue : property.GetValue;
+        NeedsEscapes = !name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_');
+        var (property, field) = (info as PropertyInfo, FieldOf(info));
+        IsPlain = field is { IsStatic: false } && property?.GetAccessors(nonPublic: true).All(IsGenerated) is not false;
+        _get = property is null ? field!.GetValue : property.GetValue;
+        // A getter may make its field when it is first asked. If that is an object, it may be a view, and is filled.
         _set =
             property?.SetMethod is not null ? property.SetValue
-            : IsPlain ? Field!.SetValue
+            : IsPlain || (field is { IsStatic: false } && (type.IsValueType || type == typeof(string))) ? field!.SetValue
             : null;
+        Field = _set is null ? null : field;
     }
 
     /// <summary>Its name in JSON.</summary>
     public string Name { get; }
+
+    /// <summary>Whether its name has a character that JSON may escape.</summary>
+    public bool NeedsEscapes { get; }
+
+    /// <summary>The class that declares it.</summary>
+    public Type Owner { get; }
 
     public Place Place { get; }
 
@@ -73,7 +82,7 @@ internal sealed class Member
     /// <summary>What Json.NET's attributes say; null if the member is only marked.</summary>
     public JsonProperty? Contract { get; }
 
-    /// <summary>The field that it is, or that the compiler has made for it.</summary>
+    /// <summary>The field that a reader sets: the member itself, or the one that the compiler has made for it.</summary>
     public FieldInfo? Field { get; }
 
     /// <summary>Whether it is read and set without code of the application.</summary>
@@ -93,6 +102,9 @@ internal sealed class Member
 
     /// <summary>Whether a constructor takes it.</summary>
     public bool IsArgument { get; set; }
+
+    /// <summary>Whether neither a reader nor the constructor sets it.</summary>
+    public bool IsComputed => Access is Access.Computed && !IsArgument;
 
     public bool CanSet => _set is not null;
 
@@ -128,11 +140,11 @@ internal sealed class Member
             .DeclaringType!.GetMember(property.UnderlyingName!, MemberTypes.Field | MemberTypes.Property, Declared | BindingFlags.Static)
             .First(info => info is not PropertyInfo indexer || indexer.GetIndexParameters().Length == 0);
 
-    public static FieldInfo? FieldOf(MemberInfo info) =>
-        info as FieldInfo ?? info.DeclaringType!.GetField($"<{info.Name}>k__BackingField", Declared);
-
     /// <summary>The name in the source code: that of the property or parameter, if the compiler has made the field.</summary>
-    public static string NameOf(MemberInfo field) => field.Name.StartsWith('<') ? field.Name[1..field.Name.IndexOf('>')] : field.Name;
+    public static string NameOf(MemberInfo field) => field.Name.StartsWith('<') ? field.Name[1..field.Name.LastIndexOf('>')] : field.Name;
+
+    private static FieldInfo? FieldOf(MemberInfo info) =>
+        info as FieldInfo ?? info.DeclaringType!.GetField($"<{info.Name}>k__BackingField", Declared);
 
     private static bool IsGenerated(MethodInfo accessor) => accessor.IsDefined(typeof(CompilerGeneratedAttribute));
 }

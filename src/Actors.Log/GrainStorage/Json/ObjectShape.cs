@@ -10,7 +10,9 @@ internal sealed class ObjectShape : Shape
 {
     private readonly Dictionary<string, Member> _members;
     private readonly ConstructorInfo? _constructor;
-    private readonly Lazy<object?> _fresh;
+    private readonly FieldInfo[] _otherFields;
+    private readonly Lazy<Initial> _initial;
+    private readonly Lazy<object[]> _constants;
     private readonly bool _isPlain;
 
     public ObjectShape(JsonObjectContract contract)
@@ -18,10 +20,9 @@ internal sealed class ObjectShape : Shape
     {
         (Contract, Members) = (contract, [.. ClassMembers.StoredOf(contract)]);
         _members = Members.ToDictionary(member => member.Name);
-        var others = ClassMembers.FieldsOf(Type).Where(field => !Members.Any(member => member.Field == field)).ToList();
-        Unstored =
-            contract.MemberSerialization is MemberSerialization.OptIn ? [] : [.. others.Where(field => !ClassMembers.IsIgnored(field))];
-        HasPrivateData = others.Count > 0 || Members.Any(member => member.Access is Access.Marked);
+        _otherFields = [.. ClassMembers.FieldsOf(Type).Where(field => !Members.Any(member => member.Field == field))];
+        Unstored = contract.MemberSerialization is MemberSerialization.OptIn ? [] : [.. _otherFields.Where(ClassMembers.MayHaveData)];
+        HasPrivateData = !_otherFields.All(ClassMembers.IsTool) || Members.Any(member => member.Access is Access.Marked);
         // Without private data, a computed value is made of the other members. So a reader needs these first.
         if (!HasPrivateData)
             Members = [.. Members.OrderBy(member => member.Access is Access.Computed)];
@@ -29,12 +30,14 @@ internal sealed class ObjectShape : Shape
         _constructor = ConstructorOf(contract);
         Arguments = [.. _constructor?.GetParameters().Zip(contract.CreatorParameters, ArgumentOf) ?? []];
         IsChosenConstructor = _constructor?.IsDefined(typeof(JsonConstructorAttribute)) is true;
-        NeedsConstructor = others.Count > 0 || IsChosenConstructor;
-        _fresh = new(TryCreate);
+        NeedsConstructor = _otherFields.Length > 0 || IsChosenConstructor;
+        HasCallbacks = contract.OnDeserializingCallbacks.Count + contract.OnDeserializedCallbacks.Count > 0;
+        (_initial, _constants) = (new(() => new(Sample(), Sample())), new(FindConstants));
         _isPlain =
             Unstored.Length == 0
             && !HasSetterCode
             && !HasCallbacks
+            && !Members.Any(member => member.Name.StartsWith('$'))
             && (Arguments.Length == 0 || (!NeedsConstructor && Arguments.All(argument => argument.IsMember)));
     }
 
@@ -60,17 +63,22 @@ internal sealed class ObjectShape : Shape
     public bool NeedsConstructor { get; }
 
     /// <summary>Whether the application changes what is read, on purpose.</summary>
-    public bool HasCallbacks => Contract.OnDeserializingCallbacks.Count + Contract.OnDeserializedCallbacks.Count > 0;
+    public bool HasCallbacks { get; }
 
     /// <summary>Whether an object reads back if its members do: no code of the application can change or refuse it.</summary>
-    public bool IsPlain => _isPlain && (Arguments.Length > 0 || Fresh is not null);
+    public bool IsPlain => _isPlain && (Arguments.Length > 0 || Initial.Value is not null);
 
-    /// <summary>An object that nothing changes, and that shows the initializers; null if none can be made.</summary>
-    public object? Fresh => _fresh.Value;
+    public Initial Initial => _initial.Value;
 
     /// <summary>The member with a name, in any case.</summary>
-    public Member? Find(string name) =>
-        _members.GetValueOrDefault(name) ?? Array.Find(Members, member => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
+    public Member? Find(string name) => _members.GetValueOrDefault(name) ?? FindAlike(name);
+
+    /// <summary>Whether an object has a value in a field that is not stored.</summary>
+    public bool Holds(object owner, object value) => _otherFields.Any(field => field.GetValue(owner) == value);
+
+    /// <summary>The static instance with the same members, such as <c>Status.Paid</c>; null if there is none. The application compares
+    /// these by reference.</summary>
+    public object? ConstantLike(object read) => _constants.Value is [] ? null : OnlyConstantLike(read);
 
     /// <summary>A new object. If it has <see cref="Arguments"/>, <see cref="Construct"/> follows: they may refer to it.</summary>
     public object Create()
@@ -88,27 +96,55 @@ internal sealed class ObjectShape : Shape
 
     public void Construct(object made, object?[] arguments) => _constructor!.Invoke(made, arguments);
 
-    private object? TryCreate()
+    private Member? FindAlike(string name) => Array.Find(Members, member => ClassMembers.AreAlike(member.Name, name));
+
+    private object? OnlyConstantLike(object read) =>
+        Array.FindAll(_constants.Value, constant =>
+            Members.All(member => member.IsComputed || Equals(member.Peek(constant), member.Peek(read)))
+        )
+            is [var only]
+            ? only
+            : null;
+
+    /// <summary>States may share only what none of them can change.</summary>
+    private object[] FindConstants() =>
+        HasEquality(Type)
+        || _otherFields.Length > 0
+        || !ClassMembers.FieldsOf(Type).All(field => field.IsInitOnly && (field.FieldType.IsValueType || field.FieldType == typeof(string)))
+            ? []
+            :
+            [
+                .. Type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic)
+                    .Where(field => field.IsInitOnly && field.FieldType == Type)
+                    .Select(field => field.GetValue(null))
+                    .Where(constant => constant?.GetType() == Type)
+                    .Distinct()!,
+            ];
+
+    /// <summary>An object whose constructor refuses default arguments still shows the initializers.</summary>
+    private object? Sample()
     {
+        object? made = null;
         try
         {
-            var made = Create();
+            made = Create();
             if (Arguments.Length > 0)
                 Construct(made, [.. Arguments.Select(argument => argument.Default)]);
             return made;
         }
         catch (Exception)
         {
-            return null;
+            return made;
         }
     }
 
     private Argument ArgumentOf(ParameterInfo parameter, JsonProperty property)
     {
         var member = Find(property.PropertyName!)
-            ?? Array.Find(Members, each => parameter.Name!.Equals(each.Contract?.UnderlyingName, StringComparison.OrdinalIgnoreCase));
+            ?? Array.Find(Members, each => ClassMembers.AreAlike(parameter.Name, each.Contract?.UnderlyingName));
         member?.IsArgument = true;
-        var place = new Place(parameter.ParameterType, property.Converter ?? Contract.ItemConverter, member?.Place.ItemConverter);
+        var type = parameter.ParameterType.IsByRef ? parameter.ParameterType.GetElementType()! : parameter.ParameterType;
+        var place = new Place(type, property.Converter ?? Contract.ItemConverter, member?.Place.ItemConverter);
         var isPopulated = property.DefaultValueHandling?.HasFlag(DefaultValueHandling.Populate) is true;
         var fallback =
             isPopulated ? property.DefaultValue
@@ -142,5 +178,5 @@ internal sealed class ObjectShape : Shape
 internal sealed record Argument(string Name, Place Place, Member? Member, object? Default, bool IsPopulated)
 {
     /// <summary>Whether the argument can be given to its member as it is.</summary>
-    public bool IsMember => Member is { IsPlain: true } && Member.Place.Type == Place.Type;
+    public bool IsMember { get; } = Member is { IsPlain: true } && Member.Place.Type == Place.Type;
 }

@@ -10,7 +10,8 @@ namespace Actors.Log.GrainStorage.Json;
 /// <summary>A type that is stored as a number, a boolean or a string.</summary>
 /// <param name="type">The type.</param>
 /// <param name="isText">Whether Json.NET has no primitive for it, and converts it to a string.</param>
-internal sealed class ScalarShape(Type type, bool isText) : Shape(type)
+/// <param name="json">Converts the less common types. Scalars have no ids, so all states share it.</param>
+internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) : Shape(type)
 {
     private static readonly Type[] Exact =
     [
@@ -24,6 +25,7 @@ internal sealed class ScalarShape(Type type, bool isText) : Shape(type)
     ];
 
     private readonly TypeCode _code = Type.GetTypeCode(type);
+    private readonly bool _isEnum = type.IsEnum;
 
     public bool IsText => isText;
 
@@ -40,23 +42,32 @@ internal sealed class ScalarShape(Type type, bool isText) : Shape(type)
             _ => _code is >= TypeCode.SByte and <= TypeCode.UInt64 ? typeof(long) : typeof(string),
         };
 
-    public void Write(JsonWriter writer, object value, Func<JsonSerializer> json)
+    public void Write(JsonWriter writer, object value)
     {
+        // The overload for an object looks up its type.
+        if (value is string text)
+            writer.WriteValue(text);
+        else if (value is DateTime time)
+            writer.WriteValue(time);
+        else if (value is Guid id)
+            writer.WriteValue(id);
+        else if (_code is TypeCode.Int32)
+            writer.WriteValue((int)value);
+        else if (_code is TypeCode.Int64)
+            writer.WriteValue((long)value);
         // Json.NET would add a decimal place to a whole number.
-        if (value is decimal number)
+        else if (value is decimal number)
             writer.WriteRawValue(number.ToString(CultureInfo.InvariantCulture));
         else if (IsExact && !isText)
             writer.WriteValue(value);
         else
-            json().Serialize(writer, value);
+            json.Serialize(writer, value);
     }
 
-    public object? Read(JsonElement node, Func<JsonSerializer> json)
-    {
-        if (node.ValueKind is JsonValueKind.String)
-            return Type == typeof(string) ? node.Text() : json().Deserialize(new JValue(node.Text()).CreateReader(), Type);
-        return ReadCommon(node) ?? json().Deserialize(node.NewReader(), Type);
-    }
+    public object? Read(JsonElement node) =>
+        node.ValueKind is JsonValueKind.String
+            ? ReadCommonText(node) ?? json.Deserialize(new JValue(node.Text()).CreateReader(), Type)
+            : ReadCommon(node) ?? json.Deserialize(node.NewReader(json), Type);
 
     public bool AreSame(object one, object other) =>
         (one, other) switch
@@ -65,7 +76,7 @@ internal sealed class ScalarShape(Type type, bool isText) : Shape(type)
             (DateTimeOffset a, DateTimeOffset b) => a.EqualsExact(b),
             // A local time that the clocks skip comes back as the same instant.
             (DateTime a, DateTime b) => a.Kind == b.Kind && a.ToUniversalTime() == b.ToUniversalTime(),
-            _ => one.Equals(other) || (!IsExact && !HasEquality && one.ToString() == other.ToString()),
+            _ => one.Equals(other) || (!IsExact && !HasEquality(Type) && one.ToString() == other.ToString()),
         };
 
     /// <summary>Whether Json.NET reads a string as a date where the place does not tell its type.</summary>
@@ -73,9 +84,17 @@ internal sealed class ScalarShape(Type type, bool isText) : Shape(type)
         ((text.Length >= 19 && text[10] == 'T') || text.StartsWith("/Date(", StringComparison.Ordinal))
         && JToken.Parse(JsonConvert.ToString(text)).Type is JTokenType.Date;
 
-    private bool HasEquality => Type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);
+    /// <summary>Without a reader of Json.NET, which takes several times as long; null for other values.</summary>
+    private object? ReadCommonText(JsonElement node) =>
+        _code is TypeCode.String ? node.Text()
+        : _code is TypeCode.DateTime && node.TryGetDateTime(out var time) ? time
+        : Type == typeof(Guid) && node.TryGetGuid(out var id) ? id
+        : Type == typeof(DateTimeOffset) && node.TryGetDateTimeOffset(out var moment) ? moment
+        : Type == typeof(TimeSpan) && TimeSpan.TryParseExact(node.Text(), "c", CultureInfo.InvariantCulture, out var span) ? span
+        : Type == typeof(DateOnly) && DateOnly.TryParseExact(node.Text(), "O", out var day) ? day
+        : null;
 
-    /// <summary>Without a reader of Json.NET, which allocates 2 KB; null for other values.</summary>
+    /// <inheritdoc cref="ReadCommonText"/>
     private object? ReadCommon(JsonElement node) =>
         (node.ValueKind, _code) switch
         {
@@ -83,9 +102,17 @@ internal sealed class ScalarShape(Type type, bool isText) : Shape(type)
             (JsonValueKind.Number, TypeCode.Double) when node.TryGetDouble(out var number) => number,
             (JsonValueKind.Number, TypeCode.Single) when node.TryGetSingle(out var number) => number,
             (JsonValueKind.Number, TypeCode.Decimal) when node.TryGetDecimal(out var number) => number,
-            (JsonValueKind.Number, >= TypeCode.SByte and <= TypeCode.UInt64) when node.TryGetInt64(out var number) => Type.IsEnum
-                ? Enum.ToObject(Type, number)
-                : Convert.ChangeType(number, _code, CultureInfo.InvariantCulture),
+            (JsonValueKind.Number, _) when _isEnum && node.TryGetInt64(out var number) => Enum.ToObject(Type, number),
+            (JsonValueKind.Number, TypeCode.Int32) when node.TryGetInt32(out var number) => number,
+            (JsonValueKind.Number, >= TypeCode.SByte and <= TypeCode.UInt64) when node.TryGetInt64(out var number) => Convert.ChangeType(
+                number,
+                _code,
+                CultureInfo.InvariantCulture
+            ),
+            // Json.NET reads at most 380 digits.
+            (JsonValueKind.Number, _)
+                when Type == typeof(BigInteger) && BigInteger.TryParse(node.GetRawText(), CultureInfo.InvariantCulture, out var number) =>
+                number,
             _ => null,
         };
 }

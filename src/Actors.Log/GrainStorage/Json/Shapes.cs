@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Dynamic;
+using System.Reflection;
+using System.Text.Unicode;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Converters;
 using Newtonsoft.Json.Serialization;
@@ -12,7 +14,7 @@ internal sealed class Shapes(JsonSerializerSettings settings)
 {
     private readonly ConcurrentDictionary<Type, Shape> _shapes = new();
     private readonly DefaultContractResolver _contracts = new();
-    private readonly JsonConverterCollection _converters = JsonSerializer.CreateDefault(settings).Converters;
+    private readonly JsonSerializer _json = JsonSerializer.CreateDefault(settings);
 
     public Shape Of(Type type) => _shapes.TryGetValue(type, out var shape) ? shape : _shapes.GetOrAdd(type, Create(type));
 
@@ -31,18 +33,23 @@ internal sealed class Shapes(JsonSerializerSettings settings)
     /// queues.</summary>
     public bool IsFilledByJsonNet(object? value) => IsFillable(value) && Of(value!) is not CollectionShape { HasAdd: false };
 
+    /// <summary>Whether Json.NET leaves a member that can be set as the initializer has made it.</summary>
+    public bool IsSkippedByJsonNet(Member member, Initial owner) =>
+        member.Access is Access.Marked
+        || (member is { Access: Access.Private, IsArgument: false } && !IsFilledByJsonNet(owner.Of(member).Value));
+
     /// <summary>Json.NET for a part of a state, with the ids of the whole state.</summary>
     public JsonSerializer NewSerializer(IReferenceResolver ids)
     {
         var json = JsonSerializer.CreateDefault(settings);
-        json.ReferenceResolver = ids;
+        (json.ReferenceResolver, json.MaxDepth) = (ids, settings.MaxDepth);
         return json;
     }
 
     private Shape Create(Type type)
     {
         var contract = _contracts.ResolveContract(type);
-        if ((contract.Converter ?? _converters.FirstOrDefault(converter => converter.CanConvert(type))) is { } converter)
+        if ((contract.Converter ?? _json.Converters.FirstOrDefault(converter => converter.CanConvert(type))) is { } converter)
             return new ForeignShape(type, converter);
         if (Nullable.GetUnderlyingType(type) is { } value)
             return Of(value);
@@ -51,7 +58,7 @@ internal sealed class Shapes(JsonSerializerSettings settings)
         return contract switch
         {
             { OnErrorCallbacks.Count: > 0 } => null,
-            JsonPrimitiveContract or JsonStringContract => new ScalarShape(type, isText: contract is JsonStringContract),
+            JsonPrimitiveContract or JsonStringContract => new ScalarShape(type, isText: contract is JsonStringContract, _json),
             JsonObjectContract members => new ObjectShape(members),
             JsonContainerContract items => (Shape?)CollectionShape.Of(items),
             _ => null,
@@ -67,7 +74,17 @@ internal abstract class Shape(Type type)
     /// <summary>Whether the type is one of .NET, which an application cannot change.</summary>
     public bool IsFramework { get; } = IsOfFramework(type);
 
+    /// <summary>Whether it is a record, whose equality follows its members: around a cycle, until the stack overflows.</summary>
+    public bool IsRecord { get; } = type.GetMethod("<Clone>$", Member.Declared) is not null;
+
+    /// <summary>The fields that the application has declared, and has not marked as ignored.</summary>
+    public FieldInfo[] OwnFields => field ??= [.. ClassMembers.FieldsOf(type).Where(IsOwn)];
+
+    public static bool HasEquality(Type type) => type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType != typeof(object);
+
     protected static bool IsOfFramework(Type type) => type.Namespace is "System" || type.Namespace?.StartsWith("System.") is true;
+
+    private static bool IsOwn(FieldInfo field) => !IsOfFramework(field.DeclaringType!) && ClassMembers.MayHaveData(field);
 }
 
 /// <summary>A type that Json.NET writes and reads by itself: it has a converter, or is a <c>JToken</c> or <c>ISerializable</c>.</summary>
@@ -75,34 +92,15 @@ internal abstract class Shape(Type type)
 /// <param name="converter">Its converter; null for none.</param>
 internal sealed class ForeignShape(Type type, JsonConverter? converter) : Shape(type)
 {
+    private static readonly Assembly OfOrleans = typeof(Orleans.Serialization.GrainIdConverter).Assembly;
+
     public JsonConverter? Converter => converter;
 
     /// <summary>Whether a converter is known to read all that it writes.</summary>
-    public static bool IsExact(JsonConverter? converter) =>
-        converter is StringEnumConverter || converter?.GetType().Assembly == typeof(Orleans.Serialization.GrainIdConverter).Assembly;
-}
+    public static bool IsExact(JsonConverter? converter) => converter is StringEnumConverter || converter?.GetType().Assembly == OfOrleans;
 
-/// <summary>The place of a value in a state: a member, an item, or the state itself.</summary>
-/// <param name="Type">Its declared type.</param>
-/// <param name="Converter">The converter that an attribute gives it.</param>
-/// <param name="ItemConverter">The same for its items or members.</param>
-internal readonly record struct Place(Type Type, JsonConverter? Converter = null, JsonConverter? ItemConverter = null)
-{
-    /// <summary>A place inside the value at this one.</summary>
-    public Place Inside(Place inner) =>
-        inner.Converter is null && ItemConverter is not null ? inner with { Converter = ItemConverter } : inner;
-}
-
-/// <summary>The names that Json.NET reserves at the beginning of an object.</summary>
-internal static class Metadata
-{
-    public const string Id = "$id",
-        Ref = "$ref",
-        Type = "$type",
-        Value = "$value",
-        Values = "$values";
-
-    /// <summary>Stands before the name of a member that has its default, where Json.NET would fail on a null under the plain
-    /// name.</summary>
-    public const string DefaultPrefix = "$default:";
+    /// <summary>The same for one value. Orleans stores the key of a grain as text, and takes no empty one.</summary>
+    public static bool IsExact(JsonConverter? converter, object value) =>
+        IsExact(converter)
+        && (value is not GrainId id || Utf8.IsValid(id.Key.AsSpan()) && !id.Key.AsSpan().Trim((byte)' ').IsEmpty && !id.Type.IsDefault);
 }

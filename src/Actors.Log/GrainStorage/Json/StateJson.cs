@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
 using Newtonsoft.Json;
@@ -22,14 +22,18 @@ internal sealed class StateJson : IGrainStorageSerializer
         CommentHandling = JsonCommentHandling.Skip,
     };
 
+    private readonly JsonSerializerSettings _settings;
     private readonly JsonSerializer _json;
     private readonly Shapes _shapes;
     private readonly StateTypeNames _names;
     private readonly StateWarnings _warnings;
     private readonly int _bytesMax;
 
-    private StateJson(JsonSerializerSettings settings, StateTypeNames names, StateWarnings warnings, int bytesMax) =>
-        (_json, _shapes, _names, _warnings, _bytesMax) = (JsonSerializer.CreateDefault(settings), new(settings), names, warnings, bytesMax);
+    private StateJson(JsonSerializerSettings settings, StateTypeNames names, StateWarnings warnings, int bytesMax)
+    {
+        (_settings, _json, _shapes) = (settings, JsonSerializer.CreateDefault(settings), new(settings));
+        (_names, _warnings, _bytesMax) = (names, warnings, bytesMax);
+    }
 
     /// <summary>The serializer of a storage.</summary>
     /// <param name="storage">The name of the storage.</param>
@@ -59,29 +63,32 @@ internal sealed class StateJson : IGrainStorageSerializer
     /// <exception cref="JsonSerializationException">The state would not read back equal.</exception>
     public BinaryData Serialize<T>(T? input)
     {
-        var json = Write(input, isShort: false);
-        if (json.Length <= _bytesMax)
-            return new(json);
-        try
-        {
-            // Release 0.4 stored no defaults, and a state that fitted then still does.
-            return new(Write(input, isShort: true));
-        }
-        catch (JsonSerializationException)
-        {
-            return new(json);
-        }
+        var draft = Choose(input, Omitted.Nothing);
+        if (draft.Json.Length > _bytesMax && Choose(input, Omitted.Defaults) is { Refusal: null } shorter)
+            draft = shorter;
+        if (draft.Refusal is not null)
+            throw draft.Refusal;
+        if (draft.Losses is { Count: > 0 })
+            _warnings.Say(draft.Losses);
+        return new(draft.Json);
     }
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
-    public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory());
+    public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory(), out _);
 
-    private byte[] Write<T>(T? state, bool isShort)
+    private Draft Choose<T>(T? state, Omitted omitted)
     {
-        using var text = new StringWriter(CultureInfo.InvariantCulture);
-        using var json = new JsonTextWriter(text) { Formatting = _json.Formatting, StringEscapeHandling = _json.StringEscapeHandling };
-        var writer = new StateWriter(_shapes, _names, json, isShort);
+        var draft = Write(state, omitted, out var hasPrivateMembers);
+        return draft.IsChanged && hasPrivateMembers && Write(state, omitted | Omitted.PrivateMembers, out _) is { IsChanged: false } derived
+            ? derived
+            : draft;
+    }
+
+    private Draft Write<T>(T? state, Omitted omitted, out bool hasPrivateMembers)
+    {
+        using var text = new StateText { Formatting = _json.Formatting, StringEscapeHandling = _json.StringEscapeHandling };
+        var writer = new StateWriter(_shapes, _names, text, omitted);
         try
         {
             writer.Write(state, new(typeof(T)));
@@ -90,24 +97,56 @@ internal sealed class StateJson : IGrainStorageSerializer
         {
             throw Failure(writer.Path, "cannot be written", exception);
         }
-        var bytes = JsonNodes.Encode(text.ToString());
-        if (!writer.IsCertain && bytes.Length <= _bytesMax)
-            if (new StateDifference(_shapes, _warnings).Find(state, Read<T>(bytes), new(typeof(T))) is { } difference)
-                throw new JsonSerializationException(difference);
-        return bytes;
+        hasPrivateMembers = writer.HasPrivateMembers;
+        var json = text.ToUtf8();
+        return writer.IsCertain || json.Length > _bytesMax ? new(json) : Check(state, json, writer);
     }
 
-    private T? Read<T>(ReadOnlyMemory<byte> json)
+    private Draft Check<T>(T? state, byte[] json, StateWriter writer)
     {
-        using var document = JsonDocument.Parse(json, Parsing);
-        var reader = new StateReader(_shapes, _names, _warnings, document.RootElement);
         try
         {
-            return (T?)reader.Read(document.RootElement, new(typeof(T)));
+            var read = Read<T>(json, out var reader);
+            var comparer = new StateDifference(_shapes, Comparison.Refused, value =>
+                writer.IdOf(value) is { } id ? reader?.ObjectOf(id) : null
+            );
+            return comparer.Find(state, read, new(typeof(T))) is { } difference
+                ? new(json, new(difference))
+                : new(json, null, comparer.Losses);
+        }
+        catch (JsonSerializationException refusal)
+        {
+            return new(json, refusal);
+        }
+    }
+
+    private T? Read<T>(ReadOnlyMemory<byte> json, out StateReader? reader)
+    {
+        using var document = Parse(json);
+        reader = null;
+        // A converter may write what only Json.NET takes for JSON, such as "new Date(0)".
+        if (document is null)
+            return JsonConvert.DeserializeObject<T>(Encoding.UTF8.GetString(json.Span), _settings);
+        reader = new(_shapes, _names, _warnings, document.RootElement);
+        try
+        {
+            return (T?)reader.ReadState(document.RootElement, new(typeof(T)));
         }
         catch (Exception exception)
         {
             throw Failure(reader.Path, "cannot be read", exception);
+        }
+    }
+
+    private static JsonDocument? Parse(ReadOnlyMemory<byte> json)
+    {
+        try
+        {
+            return JsonDocument.Parse(json, Parsing);
+        }
+        catch (System.Text.Json.JsonException) when (!json.IsEmpty)
+        {
+            return null;
         }
     }
 
@@ -123,4 +162,10 @@ internal sealed class StateJson : IGrainStorageSerializer
                 ),
             exception
         );
+
+    /// <summary>The JSON of a state, and what reading it back has shown.</summary>
+    private readonly record struct Draft(byte[] Json, JsonSerializationException? Refusal = null, HashSet<Loss>? Losses = null)
+    {
+        public bool IsChanged => Refusal is not null || Losses?.Any(loss => loss.Kind is LossKind.Changed) is true;
+    }
 }

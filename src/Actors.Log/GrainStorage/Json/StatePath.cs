@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
+using System.Runtime.InteropServices;
 using Newtonsoft.Json;
 
 namespace Actors.Log.GrainStorage.Json;
@@ -11,27 +12,36 @@ internal sealed class StatePath
     public const int DepthMax = 10_000;
 
     private const int ShownAtEachEnd = 8;
+    private const int IsName = -1,
+        IsKey = -2;
 
-    private readonly List<(string? Member, object? Key, int Index)> _steps = [];
+    private readonly List<(object? Step, int Index)> _steps = [];
 
     public int Depth => _steps.Count;
 
     /// <summary>Whether this thread's stack is nearly used up. Its overflow would end the process.</summary>
     public bool NeedsStack => Depth > 8 && !RuntimeHelpers.TryEnsureSufficientExecutionStack();
 
-    public void Enter(string member) => Enter((member, null, 0));
+    /// <summary>The last member on the way; null if there is none.</summary>
+    public Member? Member => _steps.FindLast(each => each.Step is Member).Step as Member;
 
-    public void Enter(int index) => Enter((null, null, index));
+    public void Enter(Member member) => Enter(member, IsName);
 
-    public void EnterKey(object key) => Enter((null, key, 0));
+    public void Enter(string name) => Enter(name, IsName);
 
-    public void Leave() => _steps.RemoveAt(Depth - 1);
+    public void Enter(int index) => Enter(null, index);
 
-    public void ReturnTo(int depth) => _steps.RemoveRange(depth, Depth - depth);
+    public void EnterKey(object key) => Enter(key, IsKey);
+
+    public void Leave() => ReturnTo(Depth - 1);
+
+    public void ReturnTo(int depth) => CollectionsMarshal.SetCount(_steps, depth);
 
     public override string ToString()
     {
-        var steps = _steps.Select(step => step.Member is null ? $"[{step.Key ?? step.Index}]" : $".{step.Member}");
+        var steps = _steps.Select(each =>
+            each.Index is IsName ? $".{(each.Step as Member)?.Name ?? each.Step}" : $"[{each.Step ?? each.Index}]"
+        );
         return Depth == 0 ? "The state"
             : Depth <= 2 * ShownAtEachEnd ? $"Member '{string.Concat(steps).TrimStart('.')}'"
             : $"Member '{string.Concat(steps.Take(ShownAtEachEnd)).TrimStart('.')} … {string.Concat(steps.TakeLast(ShownAtEachEnd))}'";
@@ -61,13 +71,13 @@ internal sealed class StatePath
         return result.Value!;
     }
 
-    private void Enter((string?, object?, int) step)
+    private void Enter(object? step, int index)
     {
         if (Depth == DepthMax)
             throw new JsonSerializationException(
                 $"It is more than {DepthMax} levels deep. Keep a chain in a list, and mark a "
                     + "property that makes new objects with [JsonIgnore]."
             );
-        _steps.Add(step);
+        _steps.Add((step, index));
     }
 }

@@ -1,9 +1,17 @@
+using System.Dynamic;
 using System.Text.Json;
 
 namespace Actors.Log.GrainStorage.Json;
 
 internal sealed partial class StateReader
 {
+    /// <summary>The sets and dictionaries with keys that may have been incomplete when they were added: a state may have cycles.</summary>
+    private List<(CollectionShape Shape, object Collection, List<object?> Items)>? _unsettled;
+    private int _referencesFollowed;
+
+    /// <summary>Whether the reader is inside an <c>ExpandoObject</c>, which stands for each class that no silo allows.</summary>
+    private bool _isInExpando;
+
     /// <summary>The collection of an initializer keeps its class, comparer and event handlers, and loses its items.</summary>
     private object? ReadCollection(JsonElement node, Header header, CollectionShape shape, bool isNamed, Place place, Present present)
     {
@@ -22,13 +30,20 @@ internal sealed partial class StateReader
             return content.GetBytesFromBase64();
         if (shape.Type is { IsArray: true, IsSZArray: false })
             return ReadGrid(content, shape, place);
+        var followed = _referencesFollowed;
         var items =
             stored is IDictionaryShape dictionary && (content.ValueKind is not JsonValueKind.Array || header is { Id: not null })
                 ? ReadEntries(node, header, dictionary, place)
-                : ReadItems(content, stored, stored is IDictionaryShape ? new(stored.Item.Type) : place.Inside(stored.Item));
+                : ReadItems(content, stored, stored is IDictionaryShape ? stored.Item : place.Inside(stored.Item));
         if (empty is null)
             return Note(header.Id, made.Create(items, comparer));
         made.Fill(empty, items);
+        if (
+            _referencesFollowed > followed
+            && made.IsUnordered
+            && ((made as IDictionaryShape)?.Key.Place ?? made.Item).In(_shapes) is not ScalarShape
+        )
+            (_unsettled ??= []).Add((made, empty, items));
         return empty;
     }
 
@@ -46,14 +61,19 @@ internal sealed partial class StateReader
 
     private List<object?> ReadEntries(JsonElement node, Header header, IDictionaryShape shape, Place place)
     {
-        var items = new List<object?>();
-        foreach (var entry in node.ValueKind is JsonValueKind.Object ? header.BodyOf(node) : throw Mismatch(node, (Shape)shape))
+        var items = new List<object?>(
+            node.ValueKind is JsonValueKind.Object ? node.GetPropertyCount() : throw Mismatch(node, (Shape)shape)
+        );
+        var (inside, wasInExpando) = (place.Inside(shape.Value), _isInExpando);
+        _isInExpando |= ((Shape)shape).Type == typeof(ExpandoObject);
+        for (var body = header.BodyOf(node); body.MoveNext(); )
         {
-            var name = entry.Key();
+            var name = body.Current.Key();
             Path.EnterKey(name);
-            items.Add(shape.Pair(DictionaryKeys.Parse(name, shape.KeyType), Read(entry.Value, place.Inside(shape.Value))));
+            items.Add(shape.Pair(shape.Key.Parse(name), Read(body.Current.Value, inside)));
             Path.Leave();
         }
+        _isInExpando = wasInExpando;
         return items;
     }
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
+using Newtonsoft.Json.Linq;
 using Newtonsoft.Json.Serialization;
 
 namespace Actors.Log.GrainStorage.Json;
@@ -11,181 +12,98 @@ internal sealed partial class StateReader
     {
         if (node.ValueKind is not JsonValueKind.Object || header.Content is not null)
             throw Mismatch(header.Content ?? node, shape);
-        var isPresent =
-            present.IsFixed
-            || (present.IsOwn && present.Value!.GetType() == shape.Type && shape is { Arguments: [], Type.IsValueType: false });
-        var target = Note(header.Id, isPresent ? present.Value! : shape.Create());
-        var fresh = isPresent && present.Initial?.GetType() == target.GetType() ? present.Initial : shape.Fresh;
-        List<Stored> body = [.. header.BodyOf(node).Select(property => Stored.Of(property, shape))];
-        var last = new List<(Member Member, object? Value)>();
-        var rest = shape.Arguments.Length == 0 || isPresent ? body : Construct(target, shape, body, place, last);
-        Call(shape.Contract.OnDeserializingCallbacks, target);
-        // Without private data, a computed member is made of the others.
-        foreach (var stored in shape.HasPrivateData ? rest : rest.Where(IsSet).Concat(rest.Where(each => !IsSet(each))))
-            if (stored.Member is { } member && member.Contract?.ShouldDeserialize?.Invoke(target) is not false)
-                ReadMember(target, shape, member, stored.Node, place.Inside(member.Place), fresh, last);
-        foreach (var (member, value) in last)
-            if (!IsSame(member, member.Peek(target), value))
-                member.Set(target, value);
-        ReadMissing(target, shape, body);
-        ReadUnknown(target, shape, rest);
-        Call(shape.Contract.OnDeserializedCallbacks, target);
-        return target;
-
-        static bool IsSet(Stored stored) => stored.Member?.Access is not Access.Computed;
+        var isPresent = present.IsFixed || (present.IsOwn && present.Value!.GetType() == shape.Type && shape.Arguments is []);
+        var value = Note(header.Id, isPresent ? present.Value! : shape.Create());
+        var target = new Target(value, shape, place, isPresent ? present.Initial : null, StoredMember.AllOf(node, header, shape));
+        if (!isPresent && shape.Arguments is not [])
+            Construct(target);
+        Call(shape.Contract.OnDeserializingCallbacks, value);
+        var late = _objects.IsEarlier && shape.HasCallbacks ? TakeSkipped(target) : null;
+        ReadMembers(target);
+        ReadMissing(target);
+        ReadUnknown(target);
+        Call(shape.Contract.OnDeserializedCallbacks, value);
+        if (late is not null)
+            ReadSkipped(target, late);
+        return shape.ConstantLike(value) is { } constant ? Note(header.Id, constant) : value;
     }
 
-    /// <summary>Calls the constructor, and returns the members that it does not take.</summary>
-    private List<Stored> Construct(object target, ObjectShape shape, List<Stored> body, Place place, List<(Member, object?)> last)
+    /// <summary>Calls the constructor with the members that it takes.</summary>
+    private void Construct(Target target)
     {
-        var (rest, values) = (new List<Stored>(body), new object?[shape.Arguments.Length]);
-        foreach (var (index, argument) in shape.Arguments.Index())
+        var shape = target.Shape;
+        var values = new object?[shape.Arguments.Length];
+        for (var index = 0; index < values.Length; index++)
         {
-            var at = rest.FindIndex(stored =>
-                argument.Member is null
-                    ? stored.Name.Equals(argument.Name, StringComparison.OrdinalIgnoreCase)
-                    : stored.Member == argument.Member
-            );
-            if (at < 0)
+            var argument = shape.Arguments[index];
+            if (target.Find(argument) is not { } stored)
             {
                 values[index] = _objects.IsEarlier && !argument.IsPopulated ? null : argument.Default;
                 continue;
             }
             Path.Enter(argument.Name);
-            values[index] = Read(rest[at].Node, place.Inside(argument.Place));
+            values[index] = stored.IsDefault ? null : Read(stored.Node, target.Place.Inside(argument.Place));
             Path.Leave();
-            rest.RemoveAt(at);
+            stored.IsTaken = true;
             // The constructor may change what it gets.
             if (argument.IsMember && !shape.IsChosenConstructor)
-                last.Add((argument.Member!, values[index]));
+                stored.Keep(values[index] ?? argument.Member!.Default);
         }
         try
         {
-            shape.Construct(target, values);
+            shape.Construct(target.Value, values);
         }
         catch (TargetInvocationException)
             when (!shape.NeedsConstructor && shape.Arguments.All(each => each.IsMember || each.Member is null))
         {
             // It refuses values that the object has had, such as after "with". The members alone make the object.
         }
-        return rest;
     }
 
-    private void ReadMember(
-        object target,
-        ObjectShape shape,
-        Member member,
-        JsonElement node,
-        Place place,
-        object? fresh,
-        List<(Member, object?)> last
-    )
+    /// <summary>A callback may compute the members that the writer's release could not set, by adding to their initializers.</summary>
+    private List<(StoredMember Stored, object? Before)> TakeSkipped(Target target)
     {
-        var depth = Path.Depth;
-        Path.Enter(member.Name);
-        try
-        {
-            if (member.CanSet)
-                Set(target, shape, member, node, place, fresh, last);
-            else if (
-                ContentOf(target, shape, member, fresh) is { } present
-                && node.ValueKind is JsonValueKind.Object or JsonValueKind.Array
-            )
-                Read(node, place, present);
-        }
-        // Its writer has skipped this member when it read the state, so the state must open without it.
-        catch (Exception exception)
-            when (_objects.IsEarlier && member.Access is Access.Private && !_shapes.IsFilledByJsonNet(member.Peek(fresh)))
-        {
-            _warnings.Unreadable(shape.Type, member.Name, exception);
-        }
-        Path.ReturnTo(depth);
+        var skipped = target.Body.Where(stored => stored is { IsTaken: false, Member: { } member } && IsSkipped(target, member)).ToList();
+        skipped.ForEach(stored => stored.IsTaken = true);
+        return [.. skipped.Select(stored => (stored, stored.Member!.Peek(target.Value)))];
     }
 
-    private void Set(
-        object target,
-        ObjectShape shape,
-        Member member,
-        JsonElement node,
-        Place place,
-        object? fresh,
-        List<(Member, object?)> last
-    )
+    private void ReadSkipped(Target target, List<(StoredMember Stored, object? Before)> skipped)
     {
-        var isScalar = _shapes.Of(place.Type) is ScalarShape && place.Converter is null;
-        // The member was nullable when it was written.
-        if (node.ValueKind is JsonValueKind.Null && member.Default is IConvertible)
-            return;
-        var before = isScalar && member.IsPlain ? null : member.Peek(target);
-        var initial = before is null || isScalar ? null : member.Peek(fresh);
-        var isOwn = before is not null && fresh is not null && before != initial && !_filled.Contains(before);
-        // Json.NET makes a new object here, so a default that an earlier release has left out must not meet this one's values.
-        isOwn &= !member.IsReplaced && (shape.Arguments is [] || member.Access is not Access.Public);
-        var value = Read(node, place, new(before, initial, isOwn, IsFixed: false));
-        // A getter may return a copy, and a setter may refuse the default with which its member begins.
-        if (
-            !member.IsPlain
-            && (member.IsDefault(value) ? member.IsDefault(before) && member.IsWritten(target) : value == member.Peek(target))
-        )
-            return;
-        if (member.IsPlain && member.Access is not Access.Public && before is not null && !isScalar)
-        {
-            // It may be a view of another member, which must stay one.
-            last.Add((member, value));
-            return;
-        }
-        member.Set(target, value);
-        if (shape.HasSetterCode && member.IsPlain)
-            last.Add((member, value));
+        var untouched = skipped.Where(each => Equals(each.Before, each.Stored.Member!.Peek(target.Value))).Select(each => each.Stored);
+        var rest = target with { Body = [.. untouched] };
+        rest.Body.ForEach(stored => stored.IsTaken = false);
+        ReadMembers(rest);
     }
 
-    /// <summary>What a computed member returns, if the stored content belongs into it.</summary>
-    private Present? ContentOf(object target, ObjectShape shape, Member member, object? fresh) =>
-        _shapes.Of(member.Place.Type) is not ScalarShape
-        && member.Peek(target) is { } value
-        && _shapes.IsFillable(value)
-        && !_filled.Contains(value)
-        && member.Peek(fresh) is var initial
-        && value != initial
-        && (shape.HasPrivateData || value == member.Peek(target))
-            ? new(value, initial, IsOwn: true, IsFixed: true)
-            : null;
+    private bool IsSkipped(Target target, Member member) => _shapes.IsSkippedByJsonNet(member, target.Initial);
 
-    private bool IsSame(Member member, object? present, object? value) =>
-        present == value
-        || (
-            (present?.GetType() == value?.GetType() || !_shapes.IsFillable(present))
-            && new StateDifference(_shapes, null).Find(value, present, member.Place) is null
-        );
-
-    private void ReadMissing(object target, ObjectShape shape, List<Stored> body)
+    private void ReadMissing(Target target)
     {
-        foreach (var member in shape.Members)
-            if (member is { IsPopulated: true, IsArgument: false, CanSet: true } && !body.Exists(stored => stored.Member == member))
-                member.Set(target, member.Contract!.DefaultValue is IConvertible value ? ChangeType(value, member) : member.Default);
-            else if (member.Access is Access.Marked && !body.Exists(stored => stored.Member == member))
-                ReadFromProperty(target, member, body);
-
-        object? ChangeType(IConvertible value, Member member) => Newtonsoft.Json.Linq.JToken.FromObject(value).ToObject(member.Place.Type);
+        foreach (var member in target.Shape.Members)
+            if (member is { IsPopulated: true, IsArgument: false, CanSet: true } && !target.Has(member))
+                member.Set(
+                    target.Value,
+                    member.Contract!.DefaultValue is IConvertible value ? new JValue(value).ToObject(member.Place.Type) : member.Default
+                );
+            else if (member.Access is Access.Marked && !target.Has(member))
+                ReadFromProperty(target, member);
     }
 
     /// <summary>A field that was not stored gets the stored value of the property that shows it, such as <c>_lines</c> of
     /// <c>Lines</c>.</summary>
-    private void ReadFromProperty(object target, Member field, List<Stored> body)
+    private void ReadFromProperty(Target target, Member field)
     {
-        var name = field.Name.StartsWith("m_", StringComparison.Ordinal) ? field.Name[2..] : field.Name.TrimStart('_');
-        var shown = body.Find(stored =>
-            stored.Member?.Access is Access.Computed && stored.Name.Equals(name, StringComparison.OrdinalIgnoreCase)
-        );
-        var (before, depth) = (field.Peek(target), Path.Depth);
-        if (shown.Member is null || (before is not null && _filled.Contains(before)))
+        var shown = target.Body.Find(stored => stored.Member?.Access is Access.Computed && ClassMembers.IsBehind(field.Name, stored.Name));
+        var (before, depth) = (field.Peek(target.Value), Path.Depth);
+        if (shown is null || (before is not null && _filled.Contains(before)))
             return;
         try
         {
-            var value = Read(shown.Node, field.Place, new(before, null, IsOwn: false, IsFixed: false));
-            field.Set(target, value);
-            if (new StateDifference(_shapes, null).Find(value, shown.Member.Peek(target), field.Place) is not null)
-                field.Set(target, before);
+            var value = Read(shown.Node, field.Place, new(before));
+            field.Set(target.Value, value);
+            if (!AreSame(value, shown.Member!.Peek(target.Value), field.Place))
+                field.Set(target.Value, before);
         }
         catch (Newtonsoft.Json.JsonException)
         {
@@ -194,16 +112,24 @@ internal sealed partial class StateReader
         }
     }
 
-    private void ReadUnknown(object target, ObjectShape shape, List<Stored> body)
+    private void ReadUnknown(Target target)
     {
-        if (body.TrueForAll(static stored => stored.Member is not null))
-            return;
-        var unknown = body.Where(stored => stored.Member is null && shape.Contract.Properties.GetClosestMatchProperty(stored.Name) is null);
-        if (shape.Contract.ExtensionDataSetter is not { } keep)
-            _warnings.Unknown(shape.Type, unknown.Where(stored => stored.Node.HasData()).Select(stored => stored.Name));
+        if (target.Body.Exists(IsUnknown))
+            ReadUnknown(target.Value, target.Shape.Contract, target.Body.Where(IsUnknown));
+
+        static bool IsUnknown(StoredMember stored) => stored is { Member: null, IsTaken: false };
+    }
+
+    private void ReadUnknown(object owner, JsonObjectContract contract, IEnumerable<StoredMember> unknown)
+    {
+        unknown = unknown.Where(stored => contract.Properties.GetClosestMatchProperty(stored.Name) is null);
+        if (contract.ExtensionDataSetter is not { } keep)
+            _warnings.Say(
+                unknown.Where(each => each.Node.HasData()).Select(each => new Loss(LossKind.NoMember, owner.GetType(), each.Name))
+            );
         else
             foreach (var stored in unknown)
-                keep(target, stored.Name, Read(stored.Node, new(shape.Contract.ExtensionDataValueType ?? typeof(object))));
+                keep(owner, stored.Name, Read(stored.Node, new(contract.ExtensionDataValueType ?? typeof(object))));
     }
 
     private void Call(IList<SerializationCallback> callbacks, object value)
@@ -212,14 +138,28 @@ internal sealed partial class StateReader
             callbacks[index](value, Serializer.Context);
     }
 
-    /// <summary>A property of a stored object, and the member of its name.</summary>
-    private readonly record struct Stored(string Name, Member? Member, JsonElement Node)
+    /// <summary>An object that is getting its stored members.</summary>
+    /// <param name="Value">The object.</param>
+    /// <param name="Shape">The class whose members are stored.</param>
+    /// <param name="Place">Where it is.</param>
+    /// <param name="Given">The samples of that place, if its initializer has made the object.</param>
+    /// <param name="Body">What is stored.</param>
+    private sealed record Target(object Value, ObjectShape Shape, Place Place, Initial? Given, List<StoredMember> Body)
     {
-        public static Stored Of(System.Text.Json.JsonProperty property, ObjectShape shape)
+        /// <summary>Whether a member may lack its stored value at the end. It may wait for the others; or a constructor, a setter or the
+        /// handler of a collection's event may change it.</summary>
+        public bool IsUnsettled { get; set; } = Shape.Arguments is not [] || Shape.HasSetterCode;
+
+        public Initial Initial => Given?.Value?.GetType() == Value.GetType() ? Given : Shape.Initial;
+
+        public bool Has(Member member) => Body.Exists(stored => stored.Member == member);
+
+        public StoredMember? Find(Argument argument)
         {
-            var name = property.Key();
-            name = name.StartsWith(Metadata.DefaultPrefix, StringComparison.Ordinal) ? name[Metadata.DefaultPrefix.Length..] : name;
-            return new(name, shape.Find(name), property.Value);
+            foreach (var stored in Body)
+                if (stored.Member == argument.Member && (stored.Member is not null || ClassMembers.AreAlike(stored.Name, argument.Name)))
+                    return stored;
+            return null;
         }
     }
 }

@@ -1,6 +1,6 @@
+using System.Dynamic;
 using System.Text.Json;
 using Newtonsoft.Json;
-using Newtonsoft.Json.Linq;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
 
 namespace Actors.Log.GrainStorage.Json;
@@ -26,16 +26,31 @@ internal sealed partial class StateReader
 
     private JsonSerializer Serializer => field ??= _shapes.NewSerializer(_objects);
 
-    /// <summary>The value of a place: a new one, or the present one with the stored content.</summary>
-    public object? Read(JsonElement node, Place place, Present present = default)
+    /// <summary>The object that was read under an id; null if there is none.</summary>
+    public object? ObjectOf(string id) => _objects.Find(id);
+
+    public object? ReadState(JsonElement root, Place place)
     {
-        var declared = _shapes.Of(place.Type);
-        if (node.ValueKind is JsonValueKind.Null)
-            return DefaultOf(place.Type);
-        if (Path.NeedsStack)
-            return ReadOnNewStack(node, place, present);
-        if (place.Converter is not null || declared is ForeignShape)
-            return ReadForeign(node, place, declared, present);
+        var state = Read(root, place);
+        _unsettled?.ForEach(static each => each.Shape.Fill(each.Collection, each.Items));
+        return state;
+    }
+
+    /// <summary>The value of a place: a new one, or the present one with the stored content.</summary>
+    private object? Read(JsonElement node, Place place, Present present = default)
+    {
+        var (declared, kind) = (place.In(_shapes), node.ValueKind);
+        if (kind is JsonValueKind.Null)
+            return ReadNull(node, place);
+        if (declared is ScalarShape plain && place.Converter is null && kind is not JsonValueKind.Object)
+            return ReadScalar(node, plain, null);
+        return Path.NeedsStack ? ReadOnNewStack(node, place, present)
+            : place.IsForeignIn(_shapes) ? ReadForeign(node, place, declared, present)
+            : ReadByHeader(node, place, declared, present);
+    }
+
+    private object? ReadByHeader(JsonElement node, Place place, Shape declared, Present present)
+    {
         var header = Header.Of(node);
         // Earlier releases gave no id to a dictionary without a setter, so this may be its first key.
         if (declared is IDictionaryShape && header.Id is not (null or [>= '0' and <= '9', ..]))
@@ -46,15 +61,16 @@ internal sealed partial class StateReader
             return known;
         var named = ClassOf(ref header, declared, present);
         _namesAll |= Path.Depth == 0 && named is not null;
+        // The member cannot get an object of another class.
+        if (present.IsFixed && named is ObjectShape && !named.Type.IsInstanceOfType(present.Value))
+            return present.Value;
+        if (named is null && IsUntyped(node, header, declared, present))
+            return ReadUntyped(node) is var value && declared.Type.IsInstanceOfType(value) ? value : throw Mismatch(node, declared);
         return (named ?? declared) switch
         {
             ForeignShape foreign => ReadForeign(node, place, foreign, present),
             ScalarShape scalar => ReadScalar(header.Content ?? node, scalar, header.Id),
             CollectionShape collection => ReadCollection(node, header, collection, named is not null, place, present),
-            _ when named is null && IsUntyped(node, header, declared, present) => ReadUntyped(node) is var value
-            && declared.Type.IsInstanceOfType(value)
-                ? value
-                : throw Mismatch(node, declared),
             var shape => ReadObject(node, header, (ObjectShape)shape, place, present),
         };
     }
@@ -62,13 +78,16 @@ internal sealed partial class StateReader
     private object? ReadOnNewStack(JsonElement node, Place place, Present present) =>
         StatePath.OnNewStack(() => Read(node, place, present));
 
-    private object? Follow(string id, Place place) =>
-        _objects.Find(id)
-        ?? (
-            _objects.NodeOf(id) is { } node ? Read(node, place)
-            : _objects.IsEarlier ? null
-            : throw new JsonSerializationException($"It refers to the object '{id}', which the state does not have.")
-        );
+    private object? Follow(string id, Place place)
+    {
+        _referencesFollowed++;
+        return _objects.Find(id)
+            ?? (
+                _objects.NodeOf(id) is { } node ? Read(node, place)
+                : _objects.IsEarlier ? null
+                : throw new JsonSerializationException($"It refers to the object '{id}', which the state does not have.")
+            );
+    }
 
     /// <summary>The class that a stored value names; null if it names none that counts.</summary>
     private Shape? ClassOf(ref Header header, Shape declared, Present present)
@@ -95,6 +114,10 @@ internal sealed partial class StateReader
             header = header with { TypeName = null, Content = null };
             return null;
         }
+        catch (JsonSerializationException) when (_isInExpando && declared.Type == typeof(object))
+        {
+            return _shapes.Of(header.Content is null ? typeof(ExpandoObject) : typeof(List<object>));
+        }
         // Earlier releases have confirmed the names of queries, and of collections of plain classes.
         catch (JsonSerializationException) when (_objects.IsEarlier && declared is CollectionShape { Type.IsInterface: true })
         {
@@ -108,45 +131,13 @@ internal sealed partial class StateReader
             shape = _shapes.Of(_names.Find(realType)) as ScalarShape ?? shape;
         try
         {
-            return shape.Read(node, () => Serializer);
+            return shape.Read(node);
         }
         catch (Exception exception) when (exception is Newtonsoft.Json.JsonException or FormatException or OverflowException)
         {
             throw Mismatch(node, shape);
         }
     }
-
-    /// <summary>Whether nothing tells the type of a value. An object with only an id is an <c>object</c>, such as a lock.</summary>
-    private static bool IsUntyped(JsonElement node, Header header, Shape declared, Present present) =>
-        node.ValueKind is not JsonValueKind.Object
-            ? declared.Type == typeof(object) || (declared.Type.IsAbstract && node.ValueKind is not JsonValueKind.Array)
-            : declared.Type == typeof(object)
-                && (header.BodyOf(node).Any() || (header.Id is null && present.Value?.GetType() != typeof(object)));
-
-    private object? ReadUntyped(JsonElement node) =>
-        node.ValueKind switch
-        {
-            JsonValueKind.Object or JsonValueKind.Array => node.ToToken(),
-            JsonValueKind.String when node.Text() is var text && !ScalarShape.LooksLikeDate(text) => text,
-            JsonValueKind.Number when node.TryGetInt64(out var number) => number,
-            _ => Serializer.Deserialize(node.NewReader()),
-        };
-
-    private object? ReadForeign(JsonElement node, Place place, Shape shape, Present present)
-    {
-        using var reader = node.NewReader();
-        var converter = place.Converter ?? (shape as ForeignShape)?.Converter;
-        if (converter is { CanRead: true } && reader.Read())
-            return converter.ReadJson(reader, place.Converter is null ? shape.Type : place.Type, present.Value, Serializer);
-        if (shape.Type.IsAssignableTo(typeof(JToken)))
-            return node.ToToken();
-        if (!present.IsFixed)
-            return Serializer.Deserialize(reader, place.Type);
-        Serializer.Populate(reader, present.Value!);
-        return present.Value;
-    }
-
-    private static object? DefaultOf(Type type) => type.IsValueType ? Array.CreateInstance(type, 1).GetValue(0) : null;
 
     private static JsonSerializationException Mismatch(JsonElement node, Shape shape) =>
         new(
@@ -157,7 +148,7 @@ internal sealed partial class StateReader
 
 /// <summary>What a member has before its stored value is read.</summary>
 /// <param name="Value">Its value; null for none.</param>
-/// <param name="Initial">Its value in an object that nothing changes.</param>
+/// <param name="Initial">What the samples of its owner have there.</param>
 /// <param name="IsOwn">Whether the value may be changed. One that an initializer shares with other objects may not.</param>
 /// <param name="IsFixed">Whether the member cannot get another value.</param>
-internal readonly record struct Present(object? Value, object? Initial, bool IsOwn, bool IsFixed);
+internal readonly record struct Present(object? Value, Initial? Initial = null, bool IsOwn = false, bool IsFixed = false);

@@ -28,7 +28,7 @@ internal sealed partial class StateTypeNames(string storage, ISerializationBinde
     /// <exception cref="JsonSerializationException">This silo does not have the class, or does not allow it.</exception>
     public Type Find(string name) =>
         _found.TryGetValue(name, out var type) ? type
-        : !TypeName.TryParse(name, out var parsed, Limits) ? throw new JsonSerializationException($"'{name}' is no name of a class.")
+        : !TypeName.TryParse(name, out var parsed, Limits) ? throw NoName()
         : _found[name] = BindToType(parsed.AssemblyName?.FullName, parsed.FullName);
 
     /// <summary>Whether a silo finds a class by the name that is stored.</summary>
@@ -41,24 +41,34 @@ internal sealed partial class StateTypeNames(string storage, ISerializationBinde
     /// <inheritdoc/>
     public Type BindToType(string? assemblyName, string typeName)
     {
-        var isName = TypeName.TryParse(assemblyName is null ? typeName : $"{typeName}, {assemblyName}", out var name, Limits);
-        if (isName && HasFormer(name!))
-            return Replace(name!);
+        // Orleans parses a name by recursion.
+        if (!TypeName.TryParse(assemblyName is null ? typeName : $"{typeName}, {assemblyName}", out var name, Limits))
+            throw NoName();
+        if (HasFormer(name))
+            return Replace(name);
         try
         {
-            return orleans.BindToType(assemblyName, typeName);
+            // An application's own rule may answer with null.
+            return orleans.BindToType(assemblyName, typeName) ?? throw new JsonSerializationException();
         }
-        catch (JsonSerializationException) when (isName)
+        catch (JsonSerializationException)
         {
-            var missing = MissingIn(name!);
             // Orleans' advice is to allow every class, so its exception stays out.
-            throw new JsonSerializationException(
-                $"This silo does not allow the class '{missing}', or does not have it. Mark the class with [GenerateSerializer]. "
-                    + "If it was renamed or moved, tell the storage its former name: "
-                    + $"silo.AddWriteOnceGrainStorage(\"{storage}\", o => o.FormerNames[\"{missing}\"] = typeof(...))."
-            );
+            throw Missing(MissingIn(name));
         }
     }
+
+    private static JsonSerializationException NoName() => new("The stored \"$type\" is no name of a class.");
+
+    private JsonSerializationException Missing(string name) =>
+        new(
+            name.StartsWith("System.", StringComparison.Ordinal) || name.StartsWith("<>z", StringComparison.Ordinal)
+                ? $"This silo does not allow the class '{name}'. Store its data in a list, a dictionary or a class of your own, or give "
+                    + "the member a [JsonConverter]."
+                : $"This silo does not allow the class '{name}', or does not have it. Mark the class with [GenerateSerializer]. "
+                    + "If it was renamed or moved, tell the storage its former name: "
+                    + $"silo.AddWriteOnceGrainStorage(\"{storage}\", o => o.FormerNames[\"{name}\"] = typeof(...))."
+        );
 
     private string Format(Type type)
     {
@@ -76,7 +86,7 @@ internal sealed partial class StateTypeNames(string storage, ISerializationBinde
         {
             return BindToType(assemblyName, typeName) is var found && (expected is null || found == expected);
         }
-        catch (JsonSerializationException)
+        catch (Exception)
         {
             return false;
         }

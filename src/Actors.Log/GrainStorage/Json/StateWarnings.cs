@@ -8,59 +8,65 @@ namespace Actors.Log.GrainStorage.Json;
 /// <param name="logger">Takes the warnings.</param>
 internal sealed class StateWarnings(string storage, ILogger logger)
 {
-    private static readonly Action<ILogger, string, string, Type, Exception?> NotStored = LoggerMessage.Define<string, string, Type>(
-        LogLevel.Warning,
-        new EventId(1, nameof(NotStored)),
-        "Grain storage '{Storage}' does not store {Fields} of {Class}, so the next activation does not have this data. Mark such a field "
-            + "with [Id(n)] to store it, or with [NonSerialized] if it need not last."
-    );
+    /// <summary>A dictionary that became a class has any number of names.</summary>
+    private const int NamedMax = 10_000,
+        ShownMax = 50;
 
-    private static readonly Action<ILogger, string, string, Type, Exception?> NoMember = LoggerMessage.Define<string, string, Type>(
-        LogLevel.Warning,
-        new EventId(2, nameof(NoMember)),
-        "A state in grain storage '{Storage}' has {Members}, which {Class} does not have. The grain's next write drops this data. To keep "
-            + "it, declare the class and the names with which it was written."
-    );
+    private readonly ConcurrentDictionary<Loss, bool> _named = new();
+    private int _count;
 
-    private static readonly Action<ILogger, string, string, Type, Exception?> NotRead = LoggerMessage.Define<string, string, Type>(
-        LogLevel.Warning,
-        new EventId(3, nameof(NotRead)),
-        "Grain storage '{Storage}' cannot read {Member} of {Class} from a state of release 0.3 or 0.4. It keeps its initializer, as in "
-            + "these releases."
-    );
+    public void Say(IEnumerable<Loss> losses, Exception? cause = null)
+    {
+        foreach (var group in losses.Where(IsNew).GroupBy(loss => (loss.Kind, loss.Class)))
+        {
+            var (kind, type) = group.Key;
+            var members = string.Join(", ", group.Take(ShownMax).Select(loss => loss.Member is "" ? "the content" : $"'{loss.Member}'"));
+            LoggerMessage.Define<string, string, Type>(LogLevel.Warning, new((int)kind, kind.ToString()), TextOf(kind))(
+                logger,
+                storage,
+                members,
+                type,
+                cause
+            );
+        }
+    }
 
-    private static readonly Action<ILogger, string, string, Type, Exception?> NoComparer = LoggerMessage.Define<string, string, Type>(
-        LogLevel.Warning,
-        new EventId(4, nameof(NoComparer)),
-        "Grain storage '{Storage}' does not store comparers. {Member}, a {Class}, comes back with the comparer of its initializer, which "
-            + "is another one. Give the initializer this comparer."
-    );
+    private bool IsNew(Loss loss) => _count < NamedMax && _named.TryAdd(loss, true) && Interlocked.Increment(ref _count) > 0;
 
-    private readonly ConcurrentDictionary<(Type Class, string Member), bool> _named = new();
+    private static string TextOf(LossKind kind) =>
+        kind switch
+        {
+            LossKind.NotStored => "Grain storage '{Storage}' does not store {Members} of {Class}, so the next activation does not have "
+                + "this data. Mark such a field with [Id(n)] to store it, or with [NonSerialized] if it need not last. If the class is "
+                + "not yours, give the member that holds it a [JsonConverter] or [JsonIgnore].",
+            LossKind.NoMember => "A state in grain storage '{Storage}' has {Members}, which {Class} does not have. The grain's next write "
+                + "drops this data. To keep it, declare the class and the names with which it was written.",
+            LossKind.NotRead => "Grain storage '{Storage}' cannot read {Members} of {Class} from a state of release 0.3 or 0.4. It keeps "
+                + "its initializer, as in these releases.",
+            LossKind.NoComparer => "Grain storage '{Storage}' does not store comparers. {Members} of {Class} comes back with the comparer "
+                + "of its initializer, which is another one. Give the initializer this comparer.",
+            _ => "In grain storage '{Storage}', {Members} of {Class} comes back changed. A converter, a callback such as [OnDeserialized], "
+                + "or ISerializable decides its value. Correct that code if the change is not intended.",
+        };
+}
 
-    public bool HasNamed(Type type, string member) => _named.ContainsKey((type, member));
+/// <summary>Data of a member that does not come back, although its state is accepted.</summary>
+internal readonly record struct Loss(LossKind Kind, Type Class, string Member);
 
-    /// <summary>Fields have data that is not stored.</summary>
-    public void Unstored(Type type, IEnumerable<string> fields) => Say(NotStored, type, fields);
+internal enum LossKind
+{
+    /// <summary>A field has data that is not stored.</summary>
+    NotStored = 1,
 
-    /// <summary>A stored object has members that its class lacks.</summary>
-    public void Unknown(Type type, IEnumerable<string> members) => Say(NoMember, type, members);
+    /// <summary>A stored object has a member that its class lacks.</summary>
+    NoMember,
 
     /// <summary>A member of an earlier release's state is skipped.</summary>
-    public void Unreadable(Type type, string member, Exception cause) => Say(NotRead, type, [member], cause);
+    NotRead,
 
     /// <summary>A collection comes back with another comparer.</summary>
-    public void Comparer(Type type, string path)
-    {
-        if (_named.TryAdd((type, ""), true))
-            NoComparer(logger, storage, path, type, null);
-    }
+    NoComparer,
 
-    private void Say(Action<ILogger, string, string, Type, Exception?> say, Type type, IEnumerable<string> members, Exception? cause = null)
-    {
-        // A dictionary that became a class has any number of names.
-        var names = members.Where(member => _named.Count < 10_000 && _named.TryAdd((type, member), true)).ToList();
-        if (names.Count > 0)
-            say(logger, storage, string.Join(", ", names.Select(name => $"'{name}'")), type, cause);
-    }
+    /// <summary>Code that the application has chosen for reading changes a value, perhaps on purpose.</summary>
+    Changed,
 }

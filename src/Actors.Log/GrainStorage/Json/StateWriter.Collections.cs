@@ -1,7 +1,14 @@
+using Newtonsoft.Json;
+
 namespace Actors.Log.GrainStorage.Json;
 
 internal sealed partial class StateWriter
 {
+    /// <summary>More items than the largest state has room for. It ends a sequence that has no end.</summary>
+    private const int ItemsMax = 10_000_000;
+
+    private int _items;
+
     private void WriteCollection(object value, CollectionShape own, Place place, object? initial, bool mayBeSkipped)
     {
         if (own.IsUnset(value))
@@ -10,14 +17,15 @@ internal sealed partial class StateWriter
             json.WriteNull();
             return;
         }
-        var declared = shapes.Of(place.Type) as CollectionShape;
+        var declared = place.In(shapes) as CollectionShape;
         var first = initial is null ? null : shapes.Of(initial) as CollectionShape;
         var unnamed = first is not null && first.CanFill(initial!) ? first.Class : declared?.Class;
-        var isNamed = (own.Type != declared?.Class || own.Type != unnamed) && NeedsName(own, declared);
+        var isNamed =
+            (own.Type != declared?.Class || own.Type != unnamed) && (NeedsName(own, declared) || NeedsClass(own, declared!, unnamed!));
         var shape = isNamed || own.Type == unnamed ? own : declared!;
         _isUncertain |=
             !shape.CanCreate
-            || own.Fields.Length > 0
+            || !own.IsPlain
             || (isNamed ? !names.CanRead(own.Type) : own.Type != unnamed && shapes.Of(unnamed!) is CollectionShape { IsUnordered: true })
             || !Equals(own.ComparerOf(value), first?.ComparerOf(initial!));
         // Without a name, a reader may know the declared types only.
@@ -35,6 +43,14 @@ internal sealed partial class StateWriter
         || (own.CanCreate && names.CanRead(own.Type))
         || !(declared.Type.IsInterface || declared == own || (own.IsFramework && !own.Type.IsVisible) || own.Type.IsArray);
 
+    /// <summary>Whether the reader's own collection would treat the next item differently: a list for a set, or one that does not
+    /// sort.</summary>
+    private bool NeedsClass(CollectionShape own, CollectionShape declared, Type unnamed) =>
+        declared.HasAdd
+        && own.CanCreate
+        && own.Type != unnamed
+        && (own.IsSorted || (own.IsUnordered && shapes.Of(unnamed) is CollectionShape { IsUnordered: false }));
+
     private void WriteSequence(object value, CollectionShape shape, bool isNamed, Place place)
     {
         if (isNamed)
@@ -43,8 +59,8 @@ internal sealed partial class StateWriter
             json.WritePropertyName(Metadata.Values);
         }
         // An item may have changed since it was added to a set.
-        _isUncertain |= shape.IsUnordered && shapes.Of(shape.Item.Type) is not ScalarShape;
-        var item = shape is IDictionaryShape ? new Place(shape.Item.Type) : place.Inside(shape.Item);
+        _isUncertain |= shape.IsUnordered && shape.Item.In(shapes) is not ScalarShape;
+        var item = shape is IDictionaryShape ? shape.Item : place.Inside(shape.Item);
         if (value is Array { Rank: > 1 } grid)
             WriteRows(grid, item, []);
         else
@@ -56,9 +72,12 @@ internal sealed partial class StateWriter
     private void WriteItems(IEnumerable<object?> items, Place place)
     {
         json.WriteStartArray();
-        foreach (var (index, item) in items.Index())
+        var index = 0;
+        foreach (var item in items)
         {
-            Path.Enter(index);
+            if (++_items > ItemsMax)
+                throw new JsonSerializationException($"It makes the state have more than {ItemsMax} items. Split the state.");
+            Path.Enter(index++);
             Write(item, place);
             Path.Leave();
         }
@@ -82,15 +101,19 @@ internal sealed partial class StateWriter
     /// <summary>The entries under their names; null if a name would not read back, so that they are stored as a list of pairs.</summary>
     private List<(string Name, object? Value)>? NamesOf(object value, CollectionShape shape, IDictionaryShape dictionary)
     {
-        var (entries, type) = (new List<(string Name, object? Value)>(), dictionary.KeyType);
-        var isText = DictionaryKeys.IsExact(type) || type.IsAssignableFrom(typeof(string));
-        foreach (var (key, item) in shape.ItemsOf(value).Select(dictionary.Split))
+        var (entries, keys) = (new List<(string Name, object? Value)>(), dictionary.Key);
+        foreach (var pair in shape.ItemsOf(value))
         {
-            if (!isText && !DictionaryKeys.ReadsBack(key, type))
+            var (key, item) = dictionary.Split(pair);
+            if (keys.NameOf(key) is not { } name)
                 return null;
-            _isUncertain |= !DictionaryKeys.IsExact(type) && key is not string && (isText || shapes.Of(type) is not ScalarShape);
-            entries.Add((DictionaryKeys.NameOf(key, type), item));
+            // A class may have more than its name tells.
+            _isUncertain |= key is not string && (key is not ValueType || keys.Place.In(shapes) is not ScalarShape);
+            entries.Add((name, item));
         }
+        // Only the first key can be taken for metadata, and these dictionaries do not keep the order of their entries.
+        if (entries is [(['$', ..], _), ..] && value.GetType().Namespace is "System.Collections.Immutable")
+            entries = [.. entries.OrderBy(entry => entry.Name.StartsWith('$'))];
         return entries is [(Metadata.Type, _), ..] ? null : entries;
     }
 

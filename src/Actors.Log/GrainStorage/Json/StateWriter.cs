@@ -1,5 +1,4 @@
 using Newtonsoft.Json;
-using Newtonsoft.Json.Serialization;
 
 namespace Actors.Log.GrainStorage.Json;
 
@@ -11,33 +10,42 @@ namespace Actors.Log.GrainStorage.Json;
 /// <param name="shapes">How each type is stored.</param>
 /// <param name="names">The names of classes.</param>
 /// <param name="json">Takes the JSON.</param>
-/// <param name="isShort">Whether to leave out marked members, and defaults that the initializers give.</param>
-internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, JsonWriter json, bool isShort)
+/// <param name="omitted">What to leave out.</param>
+internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, StateText json, Omitted omitted)
 {
     private readonly WrittenObjects _objects = new();
-    private bool _isUncertain;
+    private readonly bool _isShort = omitted.HasFlag(Omitted.Defaults);
+    private bool _isUncertain = omitted is not Omitted.Nothing;
 
     public StatePath Path { get; } = new();
 
     /// <summary>Whether the types that were met prove that the state reads back equal.</summary>
-    public bool IsCertain => !isShort && !_isUncertain && !_objects.HasRepeats;
+    public bool IsCertain => !_isUncertain && !_objects.HasRepeats;
+
+    /// <summary>Whether the state has a member that Json.NET cannot set.</summary>
+    public bool HasPrivateMembers { get; private set; }
 
     private JsonSerializer Serializer => field ??= shapes.NewSerializer(_objects);
+
+    /// <inheritdoc cref="WrittenObjects.IdOf"/>
+    public string? IdOf(object value) => _objects.IdOf(value);
 
     /// <param name="value">The value.</param>
     /// <param name="place">Where it is.</param>
     /// <param name="initial">What a reader finds there before it reads.</param>
     /// <param name="mayBeSkipped">Whether Json.NET cannot set the place.</param>
-    public void Write(object? value, Place place, object? initial = null, bool mayBeSkipped = false)
+    public void Write(object? value, Place place, Initial? initial = null, bool mayBeSkipped = false)
     {
+        var declared = place.In(shapes);
         if (value is null)
         {
+            // A converter may make something of it.
+            _isUncertain |= place.IsForeignIn(shapes) && !ForeignShape.IsExact(place.Converter ?? ((ForeignShape)declared).Converter);
             json.WriteNull();
             return;
         }
-        var declared = shapes.Of(place.Type);
-        var shape = value.GetType() == place.Type ? declared : shapes.Of(value);
-        if (place.Converter is not null || declared is ForeignShape || shape is ForeignShape)
+        var shape = value.GetType() == declared.Type ? declared : shapes.Of(value);
+        if (place.IsForeignIn(shapes) || shape is ForeignShape)
             WriteForeign(value, place, declared);
         else if (shape is ScalarShape scalar)
             WriteScalar(value, scalar, declared);
@@ -46,12 +54,12 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, J
         else if (_objects.Find(value, mayBeSkipped) is { } id)
             WriteReference(id);
         else if (shape is CollectionShape collection)
-            WriteCollection(value, collection, place, initial, mayBeSkipped);
+            WriteCollection(value, collection, place, initial?.Value, mayBeSkipped);
         else
             WriteObject(value, (ObjectShape)shape, place, initial, mayBeSkipped);
     }
 
-    private void WriteOnNewStack(object value, Place place, object? initial, bool mayBeSkipped) =>
+    private void WriteOnNewStack(object value, Place place, Initial? initial, bool mayBeSkipped) =>
         StatePath.OnNewStack(() =>
         {
             Write(value, place, initial, mayBeSkipped);
@@ -61,21 +69,18 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, J
     private void WriteForeign(object value, Place place, Shape declared)
     {
         var converter = place.Converter ?? (declared as ForeignShape)?.Converter;
-        var isExact = ForeignShape.IsExact(converter);
-        _isUncertain |= !isExact;
+        _isUncertain |= !ForeignShape.IsExact(converter, value);
         // Json.NET asks no converter of a declared class for a derived one, such as that of IPAddress.Loopback.
-        if (converter is { CanWrite: true } && (isExact || place.Converter is not null))
-            converter.WriteJson(json, value, Serializer);
-        else
-            Serializer.Serialize(json, value, place.Type);
+        var isAsked = converter is { CanWrite: true } && (place.Converter is not null || ForeignShape.IsExact(converter));
+        json.Serialize(Serializer, value, place.Type, isAsked ? converter : null);
     }
 
     private void WriteScalar(object value, ScalarShape shape, Shape declared)
     {
-        _isUncertain |= !shape.IsExact;
+        _isUncertain |= !shape.IsExact || (declared != shape && declared.Type != typeof(object));
         if (declared is ScalarShape || (shape.Untyped(value) is var untyped && untyped == shape.Type))
         {
-            shape.Write(json, value, () => Serializer);
+            shape.Write(json, value);
             return;
         }
         // Json.NET takes "$value" for its primitives only, and makes a date of a string before it looks at the type. For such values,
@@ -84,7 +89,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, J
         _isUncertain |= !names.CanRead(shape.Type);
         Begin(isKnown ? null : names.NameOf(shape.Type), isKnown ? shape.Type : untyped);
         json.WritePropertyName(Metadata.Value);
-        shape.Write(json, value, () => Serializer);
+        shape.Write(json, value);
         json.WriteEndObject();
     }
 
@@ -94,84 +99,6 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, J
         WriteProperty(Metadata.Ref, id);
         json.WriteEndObject();
     }
-
-    private void WriteObject(object value, ObjectShape shape, Place place, object? initial, bool mayBeSkipped)
-    {
-        var isNamed = shape != shapes.Of(place.Type);
-        _isUncertain |= !shape.IsPlain || (isNamed && !names.CanRead(shape.Type));
-        Call(shape.Contract.OnSerializingCallbacks, value);
-        Begin(shape.Type.IsValueType ? null : _objects.Add(value, mayBeSkipped), isNamed ? shape.Type : null);
-        // The reader may fill the object that an initializer has made, or make a new one.
-        var filled = initial?.GetType() == shape.Type ? initial : null;
-        foreach (var member in shape.Members)
-        {
-            Path.Enter(member.Name);
-            if (member.IsWritten(value) && !(isShort && member.Access is Access.Marked))
-                WriteMember(value, shape, member, place.Inside(member.Place), filled);
-            Path.Leave();
-        }
-        foreach (var (name, extra) in shape.Contract.ExtensionDataGetter?.Invoke(value) ?? [])
-        {
-            _isUncertain = true;
-            json.WritePropertyName((string)name);
-            Write(extra, new(shape.Contract.ExtensionDataValueType ?? typeof(object)));
-        }
-        json.WriteEndObject();
-        Call(shape.Contract.OnSerializedCallbacks, value);
-    }
-
-    private void WriteMember(object owner, ObjectShape shape, Member member, Place place, object? filled)
-    {
-        var isComputed = member is { Access: Access.Computed, IsArgument: false };
-        var value = isComputed ? member.Peek(owner) : member.Get(owner);
-        var declared = shapes.Of(place.Type);
-        if (isComputed && (member.IsDefault(value) || (declared is not ScalarShape && !HasContent(owner, shape, member, value))))
-            return;
-        if (member.IsDefault(value) && !member.IsPopulated && WriteDefault(shape, member, place, filled))
-            return;
-        _isUncertain |= isComputed && declared is not ScalarShape;
-        var initial = declared is ScalarShape || member.IsArgument ? null : member.Peek(filled ?? shape.Fresh);
-        var wasInSkipped = _objects.IsInSkipped;
-        var mayBeSkipped = member.Access is not Access.Public && !member.IsArgument;
-        _objects.IsInSkipped |=
-            member.Access is Access.Marked || (mayBeSkipped && !isShort && shape.Arguments is [] && !shapes.IsFilledByJsonNet(initial));
-        json.WritePropertyName(member.Name);
-        Write(value, place, initial, mayBeSkipped);
-        _objects.IsInSkipped = wasInSkipped;
-    }
-
-    /// <summary>Writes a default that needs a form of its own, or leaves it out. Returns false if it is written like any value.</summary>
-    private bool WriteDefault(ObjectShape shape, Member member, Place place, object? filled)
-    {
-        // A converter may not take null, and the default of a struct may be unusable.
-        var declared = shapes.Of(place.Type);
-        var isOpaque = member.Default is null
-            ? place.Converter is not null || declared is ForeignShape
-            : member.Default is not IConvertible
-                && (place.Converter is not null || declared is not (ScalarShape { IsExact: true } or ObjectShape { IsPlain: true }));
-        if (!isOpaque && !isShort && !member.OmitsDefault)
-            return false;
-        if (IsDefaultIn(shape.Fresh) && IsDefaultIn(filled))
-            _isUncertain |= shape.Fresh is null || member.IsArgument;
-        else if (isOpaque)
-        {
-            json.WritePropertyName(Metadata.DefaultPrefix + member.Name);
-            json.WriteNull();
-        }
-        else
-            return false;
-        return true;
-
-        bool IsDefaultIn(object? owner) => member.Peek(owner) is not { } value || member.IsDefault(value);
-    }
-
-    /// <summary>Whether a computed value may be stored nowhere else: it is not another member, or made of the others.</summary>
-    private bool HasContent(object owner, ObjectShape shape, Member member, object? value) =>
-        (shape.HasPrivateData || ReferenceEquals(value, member.Peek(owner)))
-        && value is not Delegate
-        && !_objects.Has(value!)
-        && !ReferenceEquals(value, member.Peek(shape.Fresh))
-        && !shape.Members.Any(other => other.Access is Access.Public or Access.Private && ReferenceEquals(value, other.Peek(owner)));
 
     private void Begin(string? id, Type? type)
     {
@@ -184,13 +111,22 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, J
 
     private void WriteProperty(string name, string value)
     {
-        json.WritePropertyName(name);
+        json.WritePropertyName(name, escape: false);
         json.WriteValue(value);
     }
+}
 
-    private void Call(IList<SerializationCallback> callbacks, object value)
-    {
-        for (var index = 0; index < callbacks.Count; index++)
-            callbacks[index](value, Serializer.Context);
-    }
+/// <summary>What a writer leaves out. Such a state is always read back and compared.</summary>
+[Flags]
+internal enum Omitted
+{
+    Nothing = 0,
+
+    /// <summary>Marked members, and defaults that the initializers give. Release 0.4 stored neither, and a state that fitted then still
+    /// does.</summary>
+    Defaults = 1,
+
+    /// <summary>The members that release 0.4 did not set. A class that computes them from the others may not stand their stored
+    /// values.</summary>
+    PrivateMembers = 2,
 }

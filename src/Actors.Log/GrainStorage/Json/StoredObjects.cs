@@ -11,12 +11,13 @@ internal sealed class StoredObjects(JsonElement root, Func<JsonElement, object?>
 {
     private readonly Dictionary<string, object> _made = [];
     private Dictionary<string, JsonElement>? _nodes;
+    private HashSet<string>? _followed;
 
-    /// <summary>Whether release 0.3 or 0.4 has written the state: they count their objects from 1, and leave defaults out.</summary>
+    /// <summary>Whether release 0.3 or 0.4 may have written the state: they count their objects from 1, and leave defaults out.</summary>
     public bool IsEarlier { get; } =
         JsonMarshal.GetRawUtf8Value(root) is var json
-        && json.IndexOf("\"$id\":"u8) is >= 0 and var first
-        && json[(first + "\"$id\":".Length)..].TrimStart((byte)' ').StartsWith("\"1\""u8);
+        && json.IndexOf("\"$id\":"u8) is var first
+        && (first < 0 || json[(first + "\"$id\":".Length)..].TrimStart((byte)' ').StartsWith("\"1\""u8));
 
     /// <summary>The object with an id; null if it was not read yet.</summary>
     public object? Find(string id) => _made.GetValueOrDefault(FirstOf(id));
@@ -30,8 +31,12 @@ internal sealed class StoredObjects(JsonElement root, Func<JsonElement, object?>
     /// <summary>The JSON of the object with an id; null if there is none. A reference may lead into a member that is skipped.</summary>
     public JsonElement? NodeOf(string id) => (_nodes ??= Index()).TryGetValue(id, out var node) ? node : null;
 
+    /// <summary>Json.NET notes an object only after its constructor, whose arguments may refer to it. So each is followed once.</summary>
     object IReferenceResolver.ResolveReference(object context, string reference) =>
-        (Find(reference) ?? (NodeOf(reference) is { } node && Header.Of(node).TypeName is not null ? read(node) : null))!;
+        Find(reference)
+        ?? (
+            NodeOf(reference) is { } node && Header.Of(node).TypeName is not null && (_followed ??= []).Add(reference) ? read(node) : null
+        )!;
 
     void IReferenceResolver.AddReference(object context, string reference, object value) => _made.TryAdd(FirstOf(reference), value);
 
@@ -60,39 +65,4 @@ internal sealed class StoredObjects(JsonElement root, Func<JsonElement, object?>
         }
         return nodes;
     }
-}
-
-/// <summary>The <see cref="Metadata"/> with which a stored value begins. Each name counts once: the next is a key of a
-/// dictionary.</summary>
-/// <param name="Id">The id of the object.</param>
-/// <param name="TypeName">The name of its class.</param>
-/// <param name="Reference">The id of the object that it stands for.</param>
-/// <param name="Content">The items or the scalar inside.</param>
-internal readonly record struct Header(string? Id, string? TypeName, string? Reference, JsonElement? Content)
-{
-    public static Header Of(JsonElement node)
-    {
-        if (node.ValueKind is not JsonValueKind.Object)
-            return default;
-        var properties = node.EnumerateObject();
-        var hasMore = properties.MoveNext();
-        if (Take(Metadata.Ref) is { } reference)
-            return hasMore ? default : new(null, null, reference, null);
-        var (id, typeName) = (Take(Metadata.Id), Take(Metadata.Type));
-        var hasContent = hasMore && properties.Current.Key() is Metadata.Value or Metadata.Values;
-        return new(id, typeName, null, hasContent ? properties.Current.Value : null);
-
-        string? Take(string name)
-        {
-            if (!hasMore || properties.Current.Value.ValueKind is not JsonValueKind.String || properties.Current.Key() != name)
-                return null;
-            var text = properties.Current.Value.Text();
-            hasMore = properties.MoveNext();
-            return text;
-        }
-    }
-
-    /// <summary>The members or entries of an object.</summary>
-    public IEnumerable<JsonProperty> BodyOf(JsonElement node) =>
-        node.EnumerateObject().Skip((Id is null ? 0 : 1) + (TypeName is null ? 0 : 1));
 }

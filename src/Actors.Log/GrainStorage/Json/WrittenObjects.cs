@@ -19,7 +19,8 @@ internal sealed class WrittenObjects : IReferenceResolver
     /// <summary>Whether an object has occurred twice.</summary>
     public bool HasRepeats { get; private set; }
 
-    public bool Has(object value) => _written.ContainsKey(value);
+    /// <summary>The id under which an object was written; null if it was not.</summary>
+    public string? IdOf(object value) => _written.GetValueOrDefault(value).Id;
 
     /// <summary>The id to refer to; null if the object must be written.</summary>
     public string? Find(object value, bool mayBeSkipped)

@@ -157,9 +157,9 @@ internal static class OddStates
 
     public static Holder<T> Hold<T>(T value) => new() { Value = value };
 
-    private static StateCase<T> Whole<T>(T state) => new(state, IsWholeIn04: true);
+    public static StateCase<T> Whole<T>(T state) => new(state, IsWholeIn04: true);
 
-    private static StateCase<T> Lost<T>(T state) => new(state, IsWholeIn04: false);
+    public static StateCase<T> Lost<T>(T state) => new(state, IsWholeIn04: false);
 
     private static Dictionary<string, string> Keys(string first) => new() { [first] = "typed by a user", ["b"] = "c" };
 

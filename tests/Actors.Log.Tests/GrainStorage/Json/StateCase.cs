@@ -59,6 +59,8 @@ internal sealed record StateCase<T>(T State, bool IsWholeIn04, bool Ends04 = fal
         // It makes null of an item that it loses, which may be right by chance.
         right.RemoveAll(fact => fact.EndsWith("] = null", StringComparison.Ordinal));
         var json = releases.Writer.Serialize(State);
+        var failure = Record.Exception(() => releases.Of04.Deserialize<T>(json));
+        Assert.True(failure is null, $"{typeof(T)}\n{failure?.Message}\n{json}\nIts own:\n{own}");
         RequireAll(right, Facts.Of(releases.Of04.Deserialize<T>(json)), json);
     }
 

@@ -1,5 +1,10 @@
+using System.Collections.ObjectModel;
+using System.Runtime.Serialization;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Newtonsoft.Json;
 using Orleans.Serialization;
 using Orleans.Storage;
 using static Actors.Log.Tests.OddStates;
@@ -42,6 +47,14 @@ public sealed class StateRefusalTests : IDisposable
             "comparer"
         );
         await RefusedAsync(null, Chain.Of(20_000), "Value.Next", "levels deep");
+        await RefusedAsync(new Recent { 1 }, [1, 2], "Value[0]", "another value");
+        await RefusedAsync(new Typed(), new Typed { Kind = "order" }, "Value", "'order'");
+        await RefusedAsync(null, new Locking(1), "Value", "constructor");
+        await RefusedAsync<List<GrainId>>([], [default], "Value[0]", "empty");
+        await RefusedAsync(new Revived(), new Revived { Queue = new([(1, 1)]) }, "Value.Queue", "PriorityQueue");
+        await RefusedAsync<ICollection<Line>>([], new HashSet<Line>(), "Value", "[GenerateSerializer]");
+        await RefusedAsync<IDictionary<int, Line>?>(null, new SortedDictionary<int, Line>(), "Value", "[GenerateSerializer]");
+        await RefusedAsync(null, new[] { 1 }.ToLookup(each => each), "Value", "a class of your own");
 
         async Task RefusedAsync<T>(T good, T bad, string path, string remedy)
         {
@@ -86,10 +99,34 @@ public sealed class StateRefusalTests : IDisposable
     }
 
     [Fact]
+    public async Task A_private_field_is_named_if_it_was_cleared_and_not_if_its_property_is_ignored()
+    {
+        await WriteAsync(_silo, new Trial { Days = 1 }.End());
+        Assert.Contains("store '_plan' of", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task What_a_converter_or_a_callback_changes_is_named_once()
+    {
+        await WriteAsync(_silo, Hold((new ConvertedStates.Stamped(), XElement.Parse("<a><b/></a>"), new InvalidOperationException("a"))));
+        Assert.Empty(_silos.Warnings);
+        for (var write = 0; write < 2; write++)
+        {
+            await WriteAsync(_silo, new ConvertedStates.Stamped { At = DateTime.UnixEpoch.AddSeconds(1.5) }, "converter");
+            await WriteAsync(_silo, Hold(new Revived { IsDirty = true }), "callback");
+            await WriteAsync(_silo, Hold(XElement.Parse("<a><b/><c/><b/></a>")), "xml");
+        }
+        Assert.Equal(
+            ["At", "IsDirty", "Value"],
+            _silos.Warnings.Select(text => Regex.Match(text, @"'(\w+)' of .* changed").Groups[1].Value)
+        );
+    }
+
+    [Fact]
     public async Task A_comparer_that_no_initializer_has_is_named()
     {
         await WriteAsync(_silo, Hold(new HashSet<string>(["a"], StringComparer.OrdinalIgnoreCase)));
-        Assert.Contains("Member 'Value'", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
+        Assert.Contains("comparers. 'Value' of", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -163,6 +200,57 @@ public sealed class StateRefusalTests : IDisposable
     private sealed class Paged : List<int>
     {
         public int Total { get; set; }
+    }
+
+    private sealed class Recent : Collection<int>
+    {
+        protected override void InsertItem(int index, int item) => base.InsertItem(0, item);
+    }
+
+    private sealed class Typed
+    {
+        [JsonProperty("$type")]
+        public string? Kind { get; set; }
+    }
+
+    private sealed class Locking
+    {
+        private readonly Lock _gate = new();
+
+        public Locking(int count) => Count = count;
+
+        public Locking(string text) => Count = text.Length;
+
+        public int Count { get; }
+
+        public Lock.Scope Enter() => _gate.EnterScope();
+    }
+
+    private sealed class Revived
+    {
+        public PriorityQueue<int, int>? Queue { get; set; }
+        public bool IsDirty { get; set; }
+
+        [OnDeserialized]
+        private void OnRead(StreamingContext context) => IsDirty = false;
+    }
+
+    private sealed class Trial
+    {
+        private readonly List<string> _events = [];
+        private string? _plan = "trial";
+
+        public int Days { get; set; }
+
+        [JsonIgnore]
+        public IReadOnlyList<string> Events => _events;
+
+        public Trial End()
+        {
+            _events.Add($"{_plan} has ended");
+            _plan = null;
+            return this;
+        }
     }
 
     private sealed class Headers

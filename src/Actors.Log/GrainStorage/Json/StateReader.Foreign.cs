@@ -1,0 +1,70 @@
+using System.Text.Json;
+using Newtonsoft.Json;
+using Newtonsoft.Json.Linq;
+
+namespace Actors.Log.GrainStorage.Json;
+
+internal sealed partial class StateReader
+{
+    /// <summary>Whether nothing tells the type of a value. An object with only an id is an <c>object</c>, such as a lock.</summary>
+    private static bool IsUntyped(JsonElement node, Header header, Shape declared, Present present) =>
+        node.ValueKind switch
+        {
+            JsonValueKind.Object => declared.Type == typeof(object)
+                && (header.BodyOf(node).MoveNext() || (header.Id is null && present.Value?.GetType() != typeof(object))),
+            JsonValueKind.Array => declared.Type == typeof(object),
+            _ => declared is CollectionShape
+                ? declared.Type.IsAssignableFrom(typeof(string))
+                : declared.Type == typeof(object) || declared.Type.IsAbstract,
+        };
+
+    private object? ReadUntyped(JsonElement node) =>
+        node.ValueKind switch
+        {
+            JsonValueKind.Object or JsonValueKind.Array => node.ToToken(Serializer),
+            JsonValueKind.String when node.Text() is var text && !ScalarShape.LooksLikeDate(text) => text,
+            JsonValueKind.Number when node.TryGetInt64(out var number) => number,
+            _ => Serializer.Deserialize(node.NewReader(Serializer)),
+        };
+
+    /// <summary>A null may stand for a value, such as an empty option.</summary>
+    private object? ReadNull(JsonElement node, Place place)
+    {
+        var converter = place.Converter ?? (place.In(_shapes) as ForeignShape)?.Converter;
+        if (converter is not { CanRead: true } || ForeignShape.IsExact(converter))
+            return place.Type == typeof(JToken) || place.Type == typeof(JValue) ? JValue.CreateNull() : DefaultOf(place.Type);
+        try
+        {
+            return ReadForeign(node, place, place.In(_shapes), default) ?? DefaultOf(place.Type);
+        }
+        catch (Exception)
+        {
+            // Many converters expect no null.
+            return DefaultOf(place.Type);
+        }
+    }
+
+    private object? ReadForeign(JsonElement node, Place place, Shape shape, Present present)
+    {
+        using var reader = node.NewReader(Serializer);
+        var converter = place.Converter ?? (shape as ForeignShape)?.Converter;
+        // Orleans' converters would print the key of a grain anew if it looks like a date.
+        if (ForeignShape.IsExact(converter))
+            reader.DateParseHandling = DateParseHandling.None;
+        if (converter is { CanRead: true } && reader.Read())
+            return converter.ReadJson(
+                reader,
+                place.Converter is null ? shape.Type : place.Type,
+                present.IsOwn ? present.Value : null,
+                Serializer
+            );
+        if (shape.Type.IsAssignableTo(typeof(JToken)) && shape.Type != typeof(JRaw))
+            return node.ToToken(Serializer);
+        if (!present.IsFixed)
+            return Serializer.Deserialize(reader, place.Type);
+        Serializer.Populate(reader, present.Value!);
+        return present.Value;
+    }
+
+    private static object? DefaultOf(Type type) => type.IsValueType ? Array.CreateInstance(type, 1).GetValue(0) : null;
+}
