@@ -34,6 +34,9 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
 
     public HashSet<Loss> Losses => field ??= [];
 
+    /// <summary>The members on the way to a difference, also to one that is excused.</summary>
+    public HashSet<Member> Suspects => field ??= [];
+
     /// <summary>One for the whole state, since each object may have a field that leads back to all the others.</summary>
     private StateDifference Strict => field ??= comparison is Comparison.Everything ? this : new(shapes, Comparison.Everything, partnerOf);
 
@@ -77,8 +80,10 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             if (difference is not null && shape.HasCallbacks && !_isUnstorable)
                 difference = Excuse(LossKind.Changed, shape.Type, difference);
             _path.Leave();
-            if (difference is not null)
-                return difference;
+            if (difference is null)
+                continue;
+            Suspects.Add(member);
+            return difference;
         }
         if (comparison is Comparison.Stored)
             return null;
@@ -165,7 +170,9 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
     {
         if (comparison is not Comparison.Refused)
             return difference;
-        Losses.Add(_path.Member is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, ""));
+        if (kind is LossKind.Changed)
+            Suspects.UnionWith(_path.Members);
+        Losses.Add(_path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, ""));
         return null;
     }
 

@@ -63,12 +63,13 @@ internal sealed class StateJson : IGrainStorageSerializer
     /// <exception cref="JsonSerializationException">The state would not read back equal.</exception>
     public BinaryData Serialize<T>(T? input)
     {
-        var draft = Choose(input, Omitted.Nothing);
-        if (draft.Json.Length > _bytesMax && Choose(input, Omitted.Defaults) is { Refusal: null } shorter)
+        var draft = Choose(input, isShort: false);
+        // Release 0.4 stored no defaults, and a state that fitted then still does.
+        if (draft.Json.Length > _bytesMax && Choose(input, isShort: true) is { Refusal: null } shorter)
             draft = shorter;
         if (draft.Refusal is not null)
             throw draft.Refusal;
-        if (draft.Losses is { Count: > 0 })
+        if (draft.Losses.Any())
             _warnings.Say(draft.Losses);
         return new(draft.Json);
     }
@@ -77,18 +78,24 @@ internal sealed class StateJson : IGrainStorageSerializer
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
     public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory(), out _);
 
-    private Draft Choose<T>(T? state, Omitted omitted)
+    /// <summary>A class may compute members that release 0.4 did not set, and not stand their stored values. So each such member that
+    /// goes wrong is left out, if it then comes back right.</summary>
+    private Draft Choose<T>(T? state, bool isShort)
     {
-        var draft = Write(state, omitted, out var hasPrivateMembers);
-        return draft.IsChanged && hasPrivateMembers && Write(state, omitted | Omitted.PrivateMembers, out _) is { IsChanged: false } derived
-            ? derived
-            : draft;
+        var whole = Write(state, isShort, []);
+        if (!whole.IsChanged)
+            return whole;
+        var (best, omitted, tried) = (whole, Array.Empty<Member>(), new HashSet<Member>());
+        while (best.Suspects.FirstOrDefault(each => each.Access is Access.Private or Access.Marked && tried.Add(each)) is { } member)
+            if (Write(state, isShort, [.. omitted, member]) is var trial && !trial.Suspects.Contains(member))
+                (best, omitted) = (trial, [.. omitted, member]);
+        return best.Refusal is null && !best.Suspects.Intersect(omitted).Any() ? best : whole;
     }
 
-    private Draft Write<T>(T? state, Omitted omitted, out bool hasPrivateMembers)
+    private Draft Write<T>(T? state, bool isShort, Member[] omitted)
     {
         using var text = new StateText { Formatting = _json.Formatting, StringEscapeHandling = _json.StringEscapeHandling };
-        var writer = new StateWriter(_shapes, _names, text, omitted);
+        var writer = new StateWriter(_shapes, _names, text, isShort, omitted);
         try
         {
             writer.Write(state, new(typeof(T)));
@@ -97,27 +104,30 @@ internal sealed class StateJson : IGrainStorageSerializer
         {
             throw Failure(writer.Path, "cannot be written", exception);
         }
-        hasPrivateMembers = writer.HasPrivateMembers;
         var json = text.ToUtf8();
-        return writer.IsCertain || json.Length > _bytesMax ? new(json) : Check(state, json, writer);
+        return writer.IsCertain || json.Length > _bytesMax ? new(json, null, [], []) : Check(state, json, writer);
     }
 
     private Draft Check<T>(T? state, byte[] json, StateWriter writer)
     {
+        StateReader? reader = null;
         try
         {
-            var read = Read<T>(json, out var reader);
-            var comparer = new StateDifference(_shapes, Comparison.Refused, value =>
-                writer.IdOf(value) is { } id ? reader?.ObjectOf(id) : null
+            var read = Read<T>(json, out reader);
+            var check = new StateDifference(_shapes, Comparison.Refused, PartnerOf);
+            return new(
+                json,
+                check.Find(state, read, new(typeof(T))) is { } difference ? new(difference) : null,
+                check.Losses,
+                check.Suspects
             );
-            return comparer.Find(state, read, new(typeof(T))) is { } difference
-                ? new(json, new(difference))
-                : new(json, null, comparer.Losses);
         }
         catch (JsonSerializationException refusal)
         {
-            return new(json, refusal);
+            return new(json, refusal, [], reader?.Path.Members ?? []);
         }
+
+        object? PartnerOf(object written) => writer.IdOf(written) is { } id ? reader?.ObjectOf(id) : null;
     }
 
     private T? Read<T>(ReadOnlyMemory<byte> json, out StateReader? reader)
@@ -164,8 +174,17 @@ internal sealed class StateJson : IGrainStorageSerializer
         );
 
     /// <summary>The JSON of a state, and what reading it back has shown.</summary>
-    private readonly record struct Draft(byte[] Json, JsonSerializationException? Refusal = null, HashSet<Loss>? Losses = null)
+    /// <param name="Json">The JSON.</param>
+    /// <param name="Refusal">Why it must not be stored; null if it may.</param>
+    /// <param name="Losses">What it loses all the same.</param>
+    /// <param name="Suspects">The members on the way to what has failed or changed.</param>
+    private readonly record struct Draft(
+        byte[] Json,
+        JsonSerializationException? Refusal,
+        IEnumerable<Loss> Losses,
+        IEnumerable<Member> Suspects
+    )
     {
-        public bool IsChanged => Refusal is not null || Losses?.Any(loss => loss.Kind is LossKind.Changed) is true;
+        public bool IsChanged => Refusal is not null || Losses.Any(loss => loss.Kind is LossKind.Changed);
     }
 }

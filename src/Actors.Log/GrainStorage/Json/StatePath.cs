@@ -22,8 +22,8 @@ internal sealed class StatePath
     /// <summary>Whether this thread's stack is nearly used up. Its overflow would end the process.</summary>
     public bool NeedsStack => Depth > 8 && !RuntimeHelpers.TryEnsureSufficientExecutionStack();
 
-    /// <summary>The last member on the way; null if there is none.</summary>
-    public Member? Member => _steps.FindLast(each => each.Step is Member).Step as Member;
+    /// <summary>The members on the way.</summary>
+    public IEnumerable<Member> Members => _steps.Select(each => each.Step).OfType<Member>();
 
     public void Enter(Member member) => Enter(member, IsName);
 

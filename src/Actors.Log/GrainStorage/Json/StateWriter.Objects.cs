@@ -31,8 +31,8 @@ internal sealed partial class StateWriter
     }
 
     private bool IsOmitted(ObjectShape shape, Member member, Initial? filled) =>
-        (_isShort && member.Access is Access.Marked)
-        || (omitted.HasFlag(Omitted.PrivateMembers) && shapes.IsSkippedByJsonNet(member, filled ?? shape.Initial));
+        (isShort && member.Access is Access.Marked)
+        || (omitted is not [] && omitted.Contains(member) && shapes.IsSkippedByJsonNet(member, filled ?? shape.Initial));
 
     private void WriteMember(object owner, ObjectShape shape, Member member, Place place, Initial? filled)
     {
@@ -45,10 +45,9 @@ internal sealed partial class StateWriter
         _isUncertain |= member.IsComputed && !isScalar;
         var initial = isScalar || member.IsArgument ? null : (filled ?? shape.Initial).Of(member);
         var (wasInSkipped, mayBeSkipped) = (_objects.IsInSkipped, member.Access is not Access.Public && !member.IsArgument);
-        HasPrivateMembers |= mayBeSkipped && member.CanSet;
         _objects.IsInSkipped |=
             member.Access is Access.Marked
-            || (mayBeSkipped && !_isShort && shape.Arguments is [] && !shapes.IsFilledByJsonNet(initial?.Value));
+            || (mayBeSkipped && !isShort && shape.Arguments is [] && !shapes.IsFilledByJsonNet(initial?.Value));
         json.WritePropertyName(member.Name, member.NeedsEscapes);
         Write(value, place, initial, mayBeSkipped);
         _objects.IsInSkipped = wasInSkipped;
@@ -65,7 +64,7 @@ internal sealed partial class StateWriter
             _ => place.Converter is not null || place.In(shapes) is not (ScalarShape { IsExact: true } or ObjectShape { IsPlain: true }),
         };
         // The samples do not tell what a constructor makes of other arguments.
-        var mayOmit = _isShort || member.OmitsDefault || (isOpaque && (shape.Arguments is [] || member.IsArgument));
+        var mayOmit = isShort || member.OmitsDefault || (isOpaque && (shape.Arguments is [] || member.IsArgument));
         if (mayOmit && IsDefaultIn(shape.Initial) && IsDefaultIn(filled))
         {
             _isUncertain |= shape.Arguments is not [];

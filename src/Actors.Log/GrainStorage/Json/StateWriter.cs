@@ -10,20 +10,17 @@ namespace Actors.Log.GrainStorage.Json;
 /// <param name="shapes">How each type is stored.</param>
 /// <param name="names">The names of classes.</param>
 /// <param name="json">Takes the JSON.</param>
-/// <param name="omitted">What to leave out.</param>
-internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, StateText json, Omitted omitted)
+/// <param name="isShort">Whether to leave out marked members, and defaults that the initializers give.</param>
+/// <param name="omitted">Members to leave out wherever Json.NET would skip them.</param>
+internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, StateText json, bool isShort, Member[] omitted)
 {
     private readonly WrittenObjects _objects = new();
-    private readonly bool _isShort = omitted.HasFlag(Omitted.Defaults);
-    private bool _isUncertain = omitted is not Omitted.Nothing;
+    private bool _isUncertain;
 
     public StatePath Path { get; } = new();
 
     /// <summary>Whether the types that were met prove that the state reads back equal.</summary>
-    public bool IsCertain => !_isUncertain && !_objects.HasRepeats;
-
-    /// <summary>Whether the state has a member that Json.NET cannot set.</summary>
-    public bool HasPrivateMembers { get; private set; }
+    public bool IsCertain => !isShort && omitted is [] && !_isUncertain && !_objects.HasRepeats;
 
     private JsonSerializer Serializer => field ??= shapes.NewSerializer(_objects);
 
@@ -114,19 +111,4 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
         json.WritePropertyName(name, escape: false);
         json.WriteValue(value);
     }
-}
-
-/// <summary>What a writer leaves out. Such a state is always read back and compared.</summary>
-[Flags]
-internal enum Omitted
-{
-    Nothing = 0,
-
-    /// <summary>Marked members, and defaults that the initializers give. Release 0.4 stored neither, and a state that fitted then still
-    /// does.</summary>
-    Defaults = 1,
-
-    /// <summary>The members that release 0.4 did not set. A class that computes them from the others may not stand their stored
-    /// values.</summary>
-    PrivateMembers = 2,
 }

@@ -15,6 +15,7 @@ internal static class DomainStates
         ["a private setter that another setter calls"] = Whole(new Job { Text = "daily" }),
         ["a member that the constructor parses"] = Whole(new ParsedJob("daily")),
         ["a policy that a callback makes"] = Lost(new Discounted().Choose()),
+        ["computed members beside stored ones"] = Lost((new Summed().Add(5), new Discounted().Choose(), new Account().Pay(1))),
         ["a getter that keeps its first answer"] = Whole(new Session().Open()),
         ["an object that is also the initializer's"] = Whole(Selection.OfFirst()),
         ["a null against what the constructor makes"] = Lost(new Peer("a") { Address = null }),
