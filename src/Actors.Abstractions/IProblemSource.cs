@@ -1,0 +1,39 @@
+namespace Actors.Infrastructure;
+
+/// <summary>A part of a silo that can wait for a person. Each is a service of the silo, and all of them together make the cluster's list of
+/// problems.</summary>
+internal interface IProblemSource
+{
+    /// <summary>What needs attention now. A problem leaves the list when its source no longer returns it.</summary>
+    /// <remarks>It is called only while something shows the list, at most every few seconds. Silos that see the same problem return the
+    /// same kind and subject.</remarks>
+    /// <param name="cancellationToken">Ends the call after a second or so: the list must answer while there is no quorum.</param>
+    Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>One problem, as its source sees it.</summary>
+/// <param name="Kind">One of <see cref="ProblemNames"/>.</param>
+/// <param name="Subject">What is affected, such as <c>events/orders/17</c>. It stays the same while the problem lasts.</param>
+/// <param name="Detail">What is wrong, in a sentence.</param>
+/// <param name="Remedy">What to do, with the command if there is one.</param>
+/// <param name="Since">When it began; null if the source does not know, and the first sight counts.</param>
+internal sealed record Finding(string Kind, string Subject, string Detail, string Remedy, DateTimeOffset? Since = null);
+
+/// <summary>The names of problems. Alerts and scripts use them, so they never change. <c>docs/recovery.md</c> has a row for each.</summary>
+internal static class ProblemNames
+{
+    public const string StreamDelayed = "stream-delayed",
+        StreamFailures = "stream-failures",
+        ScheduleOverdue = "schedule-overdue",
+        ScheduleFailed = "schedule-failed",
+        SettingRejected = "setting-rejected",
+        CertificateExpiring = "certificate-expiring",
+        QuotaNearlyFull = "quota-nearly-full",
+        DiskNearlyFull = "disk-nearly-full",
+        StateRefused = "state-refused",
+        StateUnreadable = "state-unreadable",
+        MachineStopped = "machine-stopped",
+        MachineWithoutSnapshots = "machine-without-snapshots",
+        NodeNotVoting = "node-not-voting",
+        LayoutFragile = "layout-fragile";
+}
