@@ -1,3 +1,4 @@
+using Actors.Pages.Cluster;
 using Actors.Pages.Seats;
 using Actors.Pages.Tracing;
 using Actors.Server.Diagnostics;
@@ -22,6 +23,7 @@ internal static class NodesServiceCollectionExtensions
         services.AddSingleton<NodeSwitches>();
         services.AddSingleton<IClusterFigures, LocalFigures>();
         services.AddSingleton<LocalStatus>();
+        services.AddSingleton<IClusterStatus>(provider => provider.GetRequiredService<LocalStatus>());
         services.AddSingleton(provider => new OperatorCalls(() => provider.GetRequiredService<LocalStatus>().Operator));
         services.AddSingleton<LocalRegisters>();
         services.AddSingleton<IRegisters>(provider => provider.GetRequiredService<LocalRegisters>());

@@ -23,6 +23,13 @@ groups:
         annotations:
           summary: Other nodes get no votes from {{ $labels.write_once_peer }}. If one more fails, registers have no quorum.
           runbook: docs/recovery.md#alerts
+      - alert: WriteOnceProblem
+        expr: max by (write_once_problem) (write_once_problems{write_once_severity="warning"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The cluster has problems of the kind {{ $labels.write_once_problem }}. 'actors status' says what to do.
+          runbook: docs/recovery.md#problems
       - alert: WriteOnceSlowDisk
         expr: histogram_quantile(0.99, sum by (le, write_once_node) (rate(write_once_store_write_duration_seconds_bucket[5m]))) > 0.1
         for: 10m

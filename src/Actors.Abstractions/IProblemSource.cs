@@ -14,7 +14,7 @@ internal interface IProblemSource
 /// <summary>One problem, as its source sees it.</summary>
 /// <param name="Kind">One of <see cref="ProblemNames"/>.</param>
 /// <param name="Subject">What is affected, such as <c>events/orders/17</c>. It stays the same while the problem lasts.</param>
-/// <param name="Detail">What is wrong, in a sentence.</param>
+/// <param name="Detail">What is wrong, in a sentence. No text has the value of a setting or the content of a state.</param>
 /// <param name="Remedy">What to do, with the command if there is one.</param>
 /// <param name="Since">When it began; null if the source does not know, and the first sight counts.</param>
 internal sealed record Finding(string Kind, string Subject, string Detail, string Remedy, DateTimeOffset? Since = null);
@@ -35,5 +35,14 @@ internal static class ProblemNames
         MachineStopped = "machine-stopped",
         MachineWithoutSnapshots = "machine-without-snapshots",
         NodeNotVoting = "node-not-voting",
-        LayoutFragile = "layout-fragile";
+        LayoutFragile = "layout-fragile",
+        ProblemsUnknown = "problems-unknown",
+        EarlierRelease = "earlier-release";
+
+    /// <summary>The names above.</summary>
+    public static IReadOnlyList<string> All { get; } =
+    [.. typeof(ProblemNames).GetFields().Select(name => (string)name.GetRawConstantValue()!)];
+
+    /// <summary>Whether a problem of this name is only worth knowing.</summary>
+    public static bool IsNotice(string name) => name is LayoutFragile or EarlierRelease;
 }

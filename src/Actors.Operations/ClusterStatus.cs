@@ -1,4 +1,6 @@
+using System.Collections.ObjectModel;
 using System.Text.Json.Serialization;
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 
 namespace Actors.Operations;
@@ -6,6 +8,40 @@ namespace Actors.Operations;
 /// <summary>A cluster as one of its nodes sees it.</summary>
 public sealed record ClusterStatus
 {
+    /// <summary>Null from a node of a release that has no such list.</summary>
+    private readonly IReadOnlyList<ClusterProblem>? _problems;
+
+    /// <summary>What needs attention on any node or guest: of each name the 10 oldest problems, notices last. It may be some seconds old.
+    /// A silo that could not be asked is a problem itself.</summary>
+    public IReadOnlyList<ClusterProblem> Problems
+    {
+        get => _problems ?? [NotTold];
+        init => _problems = value;
+    }
+
+    /// <summary>By name, how many problems there are beside those in <see cref="Problems"/>, counted up to 10,000.</summary>
+    public IReadOnlyDictionary<string, int> MoreProblems
+    {
+        get => field ?? ReadOnlyDictionary<string, int>.Empty;
+        init;
+    }
+
+    internal ProblemList ProblemList => new(Problems, MoreProblems);
+
+    /// <summary>Whether the node that was asked has no list of problems, and another one runs a later release.</summary>
+    internal bool HasProblemsElsewhere => _problems is null && Nodes.Any(node => node.LatestFormat > FormatRange.LastRelease.Format);
+
+    private ClusterProblem NotTold =>
+        new()
+        {
+            Name = ProblemNames.ProblemsUnknown,
+            Subject = "all silos",
+            Since = Nodes.Min(node => node.VotesSince) ?? DateTimeOffset.UtcNow,
+            Silos = [],
+            Detail = "The node that was asked runs an earlier release, which has no list of problems.",
+            Remedy = "Upgrade it, or ask a node that is upgraded.",
+        };
+
     /// <summary>The id of the cluster: <c>ClusterOptions.ClusterId</c>. Null from nodes of earlier versions.</summary>
     public string? ClusterId { get; init; }
 
@@ -36,10 +72,18 @@ public sealed record ClusterStatus
     public required IReadOnlyList<NodeStatus> Nodes { get; init; }
 
     /// <summary>The names of the silos that are up and are no nodes.</summary>
-    public IReadOnlyList<string> Guests { get; init; } = [];
+    public IReadOnlyList<string> Guests
+    {
+        get => field ?? [];
+        init;
+    }
 
     /// <summary>The guests that run an earlier release. The next format waits until they have stopped.</summary>
-    public IReadOnlyList<string> EarlierGuests { get; init; } = [];
+    public IReadOnlyList<string> EarlierGuests
+    {
+        get => field ?? [];
+        init;
+    }
 
     /// <summary>Whether nodes can go back to the release before this one: it reads the format that they work in.</summary>
     public bool CanGoBack => Format <= FormatRange.LastRelease.Format;
@@ -67,4 +111,8 @@ public sealed record ClusterStatus
                 : $"format {latest} begins when all nodes vote and read it. It waits for {string.Join(", ", missing)}.";
         }
     }
+
+    /// <summary>The same with these problems; null changes nothing.</summary>
+    internal ClusterStatus With(ProblemList? list) =>
+        list is null ? this : this with { Problems = list.Problems, MoreProblems = list.MoreProblems };
 }

@@ -26,6 +26,7 @@ public sealed partial class DashboardTests(Application application)
         Assert.Contains("data-node=\"n1\" data-how=\"votes\"", page, StringComparison.Ordinal);
         Assert.Contains("data-node=\"n3\" data-how=\"does not answer\"", page, StringComparison.Ordinal);
         Assert.Contains("data-skips=\"n1-n3-skips\"", page, StringComparison.Ordinal);
+        Assert.Matches("(?s)<h1>.*>1 problem</h2>.*data-problem=\"node-not-voting\".*since 1970-01-01.*nodes answer", page);
         Assert.Contains("data-epoch=\"7\"", page, StringComparison.Ordinal);
         Assert.Contains("The way back to 0.4 is closed", page, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert", page, StringComparison.Ordinal);

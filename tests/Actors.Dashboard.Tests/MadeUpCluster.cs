@@ -37,6 +37,20 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
         Task.FromResult(
             new ClusterStatus
             {
+                Problems =
+                [
+                    .. from node in Nodes
+                    where node.Problem is not null
+                    select new ClusterProblem
+                    {
+                        Name = "node-not-voting",
+                        Subject = node.Problem,
+                        Since = DateTimeOffset.UnixEpoch,
+                        Silos = [node.Problem],
+                        Detail = node.Problem,
+                        Remedy = node.Problem,
+                    },
+                ],
                 Epoch = 7,
                 Format = 4,
                 Decides = true,

@@ -126,6 +126,7 @@ public sealed class ClusterNodesTests : IAsyncLifetime
     internal static ClusterStatus StatusOf(params FakeNode[] nodes) =>
         new()
         {
+            Problems = [],
             Settled = true,
             Decides = true,
             Format = 3,

@@ -85,6 +85,19 @@ public sealed partial class DocumentationTests
         Assert.All(alerts, alert => Assert.Contains($"| `{alert.Groups[1].Value}` |", page, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void The_recovery_page_has_a_row_for_each_name_of_a_problem_and_no_other()
+    {
+        var names = ProblemType().Matches(File.ReadAllText(Path.Combine(Repository.Root, "src/Actors.Abstractions/IProblemSource.cs")));
+        var rows = File.ReadLines(Path.Combine(Repository.Root, "docs", "recovery.md"))
+            .SkipWhile(line => line != "## Problems")
+            .Skip(1)
+            .TakeWhile(line => !line.StartsWith('#'))
+            .Where(line => line.StartsWith("| `", StringComparison.Ordinal));
+        Assert.NotEmpty(names);
+        Assert.Equal(names.Select(name => name.Groups[1].Value).Order(), rows.Select(row => row.Split('`')[1]).Order());
+    }
+
     [Theory]
     [MemberData(nameof(Blocks))]
     public void A_block_of_code_compiles(string file, int line)

@@ -1,7 +1,5 @@
 using Actors.Operations;
-using Actors.Server.Diagnostics;
 using Actors.Server.Operator;
-using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
@@ -21,7 +19,7 @@ internal static class ClusterEndpoints
 
     public static void MapCluster(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/cluster", ShowAsync).For(CallerRole.Reader).WithTags("Cluster").WithSummary("Asks every node how it is");
+        routes.MapGet("/cluster", ShowAsync).For(CallerRole.Reader).WithTags("Cluster").WithSummary("Shows the problems and the nodes");
         routes
             .MapPost("/cluster/replace/{name}", ReplaceAsync)
             .WithSummary("Replaces the stores of a node that has lost them")
@@ -61,18 +59,8 @@ internal static class ClusterEndpoints
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status409Conflict);
 
-    private static async Task<ClusterStatus> ShowAsync(
-        IClusterInspector inspector,
-        LocalStatus status,
-        IClusterFigures figures,
-        SiloSettings settings,
-        CancellationToken cancellationToken
-    )
-    {
-        var (asked, views) = (status.AskAsync(cancellationToken), inspector.GetNodesAsync(cancellationToken));
-        var configured = settings.Nodes.ToDictionary(node => node.Name, node => node.Ports.Base.ToString());
-        return StatusView.Of(SiloClustering.Cluster, status.Layout, await views, await asked, figures.Guests, configured);
-    }
+    private static Task<ClusterStatus> ShowAsync(LocalStatus status, CancellationToken cancellationToken) =>
+        status.GetAsync(cancellationToken);
 
     private static Task<IResult> ReplaceAsync(
         string name,

@@ -1,4 +1,5 @@
 using Actors.Dashboard.Cluster;
+using Actors.Operations;
 using Actors.Server.Diagnostics;
 using Microsoft.AspNetCore.Components;
 
@@ -11,6 +12,10 @@ public sealed partial class ClusterPage
 
     private readonly CancellationTokenSource _closed = new();
     private readonly ClusterHistory _history = new();
+    private ClusterStatus? _status;
+
+    [Inject]
+    private IClusterStatus Cluster { get; set; } = null!;
 
     [Inject]
     private IClusterFigures Figures { get; set; } = null!;
@@ -28,15 +33,20 @@ public sealed partial class ClusterPage
 
     public void Dispose() => _closed.Cancel();
 
-    protected override Task OnInitializedAsync() => _history.LookAsync(Figures, _closed.Token);
+    protected override Task OnInitializedAsync() => Task.WhenAll(LookAtStatusAsync(), LookAtFiguresAsync());
 
     protected override void OnAfterRender(bool firstRender)
     {
+        // A node that is down delays the status more than the figures.
         if (firstRender)
-            _ = WatchAsync();
+            _ = Task.WhenAll(WatchAsync(LookAtStatusAsync), WatchAsync(LookAtFiguresAsync));
     }
 
-    private async Task WatchAsync()
+    private async Task LookAtStatusAsync() => _status = await Cluster.GetAsync(_closed.Token);
+
+    private Task LookAtFiguresAsync() => _history.LookAsync(Figures, _closed.Token);
+
+    private async Task WatchAsync(Func<Task> look)
     {
         using var timer = new PeriodicTimer(Interval, Time);
         try
@@ -44,7 +54,7 @@ public sealed partial class ClusterPage
             while (await timer.WaitForNextTickAsync(_closed.Token))
                 await InvokeAsync(async () =>
                 {
-                    await _history.LookAsync(Figures, _closed.Token);
+                    await look();
                     StateHasChanged();
                 });
         }

@@ -77,6 +77,11 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
         }
     }
 
+    /// <summary>Asks for the list of problems that the node shares with all its callers for some seconds.</summary>
+    /// <inheritdoc cref="GetStatusAsync" path="/exception"/>
+    public Task<ProblemList> GetProblemsAsync(CancellationToken cancellationToken) =>
+        GetAsync("problems", OperatorJson.Default.ProblemList, cancellationToken);
+
     /// <summary>Asks what the acceptors of a register hold.</summary>
     /// <inheritdoc cref="GetStatusAsync" path="/exception"/>
     public async Task<IReadOnlyList<AcceptorStatus>> GetAcceptorsAsync(string key, CancellationToken cancellationToken) =>

@@ -6,6 +6,7 @@ namespace Actors.Operations;
 /// <summary>The types that travel as JSON between a node and an operator.</summary>
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(ClusterStatus))]
+[JsonSerializable(typeof(ProblemList))]
 [JsonSerializable(typeof(AcceptorsStatus))]
 [JsonSerializable(typeof(LockStatus))]
 [JsonSerializable(typeof(LeaderStatus))]

@@ -32,6 +32,9 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
     /// <summary>The one that the stores of this node are in.</summary>
     public ClusterConfiguration Present => _present;
 
+    /// <summary>Since when this process is in it.</summary>
+    public DateTimeOffset PresentSince { get; private set; } = time.GetUtcNow();
+
     /// <summary>Those that move with it.</summary>
     public RunningStores Stores { get; } = new(time);
 
@@ -211,7 +214,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
                     )
                 )
             );
-            _present = next;
+            (_present, PresentSince) = (next, time.GetUtcNow());
             Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
         }
         finally

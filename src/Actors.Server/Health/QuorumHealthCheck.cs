@@ -1,3 +1,4 @@
+using Actors.Server.Problems;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Actors.Server.Health;
@@ -6,25 +7,10 @@ namespace Actors.Server.Health;
 /// It asks the way decisions do, writes nothing, and asks at most once a second, however often it is called.</summary>
 internal sealed class QuorumHealthCheck(IServing silo, TimeProvider time) : IHealthCheck
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
-
-    private readonly Lock _lock = new();
-    private Task<string?>? _latest;
-    private long _askedAt;
+    private readonly SharedAnswer<string?> _problem = new(silo.FindQuorumProblemAsync, TimeSpan.FromSeconds(1), time);
 
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
-        await LatestAsync().WaitAsync(cancellationToken) is { } problem
+        await _problem.GetAsync().WaitAsync(cancellationToken) is { } problem
             ? new HealthCheckResult(context.Registration.FailureStatus, problem)
             : HealthCheckResult.Healthy("The cluster decides.");
-
-    private Task<string?> LatestAsync()
-    {
-        lock (_lock)
-        {
-            if (_latest is not null && (!_latest.IsCompleted || time.GetElapsedTime(_askedAt) < Interval))
-                return _latest;
-            _askedAt = time.GetTimestamp();
-            return _latest = silo.FindQuorumProblemAsync();
-        }
-    }
 }

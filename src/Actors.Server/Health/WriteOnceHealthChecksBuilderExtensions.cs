@@ -19,6 +19,9 @@ public static class WriteOnceHealthChecksBuilderExtensions
     /// <summary>The name of the check that the cluster decides.</summary>
     public const string Quorum = "quorum";
 
+    /// <summary>The name of the check that nothing in the cluster needs attention.</summary>
+    public const string Problems = "problems";
+
     /// <summary>Adds the check <see cref="Node"/>: healthy while this node votes, its silo is an active member of the cluster, and it
     /// follows the reminders, directories, schedules, maps and locks that it uses. Made for a readiness probe, because a rolling deployment
     /// must pause while it fails. It asks no other node.</summary>
@@ -51,7 +54,17 @@ public static class WriteOnceHealthChecksBuilderExtensions
         return builder.AddCheck<QuorumHealthCheck>(Quorum, failureStatus, tags ?? []);
     }
 
-    /// <summary>Adds both checks, unless the application adds checks of these names itself.</summary>
+    /// <summary>
+    /// Adds the check <see cref="Problems"/>, which <c>UseWriteOnce</c> does not add: degraded while the cluster has a problem that is no
+    /// notice, and never unhealthy. Its data are the numbers of problems by name. It answers within a second, from a list that all silos
+    /// share and that may be some seconds old.
+    /// </summary>
+    /// <param name="builder">The checks of a node or a guest.</param>
+    /// <param name="tags">Tags to filter by.</param>
+    public static IHealthChecksBuilder AddWriteOnceProblems(this IHealthChecksBuilder builder, IEnumerable<string>? tags = null) =>
+        builder.AddCheck<ProblemsHealthCheck>(Problems, HealthStatus.Degraded, tags ?? []);
+
+    /// <summary>Adds the checks of the node and the quorum, unless the application adds checks of these names itself.</summary>
     internal static void AddWriteOnceHealthChecks(this IServiceCollection services)
     {
         services.AddHealthChecks();

@@ -9,6 +9,7 @@ using Actors.Server.Maps;
 using Actors.Server.Membership;
 using Actors.Server.Node;
 using Actors.Server.Operator;
+using Actors.Server.Problems;
 using Actors.Settings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -79,6 +80,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
         });
         RecentLines.Add(builder.Services);
+        builder.Services.AddProblems();
         builder.Services.AddSingleton<NodeOperator>();
         ApplicationMap.Add(builder.Services);
         builder.Services.AddSingleton<MapEndpoints>();

@@ -69,7 +69,7 @@ public static class WriteOnceSiloBuilderExtensions
         // Always open, unless another part has registered a gate that it opens and closes.
         builder.Services.TryAddSingleton<VotingGate>();
         builder.Services.TryAddSingleton<StoreMemory>();
-        builder.Services.AddSingleton<LiveNodes>();
+        builder.Services.TryAddSingleton<LiveNodes>();
         builder.Services.AddSingleton<SiloNode>();
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, SiloNodeLifetime>();
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ServingWait>();

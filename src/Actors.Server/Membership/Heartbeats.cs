@@ -27,6 +27,13 @@ internal sealed class Heartbeats(TimeProvider time)
         }
     }
 
+    /// <summary>When a silo of this name was last alive; null if the table has none.</summary>
+    public DateTimeOffset? LastAliveOf(string name)
+    {
+        lock (_lock)
+            return _sightings.Values.Where(silo => silo.Name == name).Max(silo => (DateTime?)Date(silo.Alive));
+    }
+
     /// <summary>This node has read the table, which lists the present silos. The times in a row are used once, when the
     /// row is new.</summary>
     public void Meet(MemberTable latest)
@@ -73,7 +80,7 @@ internal sealed class Heartbeats(TimeProvider time)
     {
         var now = time.GetTimestamp();
         if (!_sightings.TryGetValue(row.Silo, out var known))
-            return new Sighting(now, row.ChangedAt, Before(time.GetUtcNow().UtcDateTime - row.Alive));
+            return new Sighting(row.Name, now, row.ChangedAt, Before(time.GetUtcNow().UtcDateTime - row.Alive));
         return known.ChangedAt == row.ChangedAt ? known : known with { RowMet = now, ChangedAt = row.ChangedAt };
     }
 
@@ -88,8 +95,9 @@ internal sealed class Heartbeats(TimeProvider time)
 
     private DateTime Date(long timestamp) => time.GetUtcNow().UtcDateTime - time.GetElapsedTime(timestamp);
 
+    /// <param name="Name">The name of the silo.</param>
     /// <param name="RowMet">When this node first read the present row.</param>
     /// <param name="ChangedAt">The version that wrote that row.</param>
     /// <param name="Alive">When it was last alive.</param>
-    private sealed record Sighting(long RowMet, int ChangedAt, long Alive);
+    private sealed record Sighting(string Name, long RowMet, int ChangedAt, long Alive);
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.ClusterClient.Direct;
 using Actors.Server.Clustering;
 
 namespace Actors.Server.Membership;
@@ -15,6 +16,9 @@ internal interface ISiloMembership : IAsyncDisposable
 
     /// <summary>When silos were last alive.</summary>
     Heartbeats Heartbeats { get; }
+
+    /// <summary>Where the cluster transport of each known node listens.</summary>
+    IReadOnlyDictionary<string, NodeAddress> Addresses { get; }
 
     /// <summary>What its start waits for, as in "waits for 2 of 3 nodes: …"; null if it does not wait.</summary>
     string? WaitsBecause { get; }

@@ -81,7 +81,7 @@ internal sealed partial class MembershipGuest : ISiloMembership
     /// <inheritdoc/>
     public string? WaitsBecause => _waits.Because;
 
-    /// <summary>Where the cluster transport of each known node listens.</summary>
+    /// <inheritdoc/>
     public IReadOnlyDictionary<string, NodeAddress> Addresses => _addresses;
 
     /// <inheritdoc/>

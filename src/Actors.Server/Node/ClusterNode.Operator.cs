@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Actors.ClusterClient.Direct;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Changes;
@@ -10,6 +11,10 @@ namespace Actors.Server.Node;
 /// <content>What operators ask it, and have it do.</content>
 internal sealed partial class ClusterNode
 {
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _lastAlive = new();
+    private readonly Lock _refusalLock = new();
+    private DateTimeOffset? _refusesSince;
+
     /// <summary>Answers operators; null if nothing does.</summary>
     internal RequestDelegate? Operators { get; init; }
 
@@ -22,9 +27,34 @@ internal sealed partial class ClusterNode
         {
             var counts = _reconfiguration.Stores.Find(StoreIds.Registers)?.Metrics?.Counts;
             var free = NodeDetails.FreeAt(_options.DataDirectory);
-            return new NodeDetails(NodeDetails.ThisVersion, _proof?.VotesSince, counts?.Decided, counts?.StoreBytes, free, Earlier);
+            return new NodeDetails(
+                NodeDetails.ThisVersion,
+                _proof?.VotesSince,
+                counts?.Decided,
+                counts?.StoreBytes,
+                free,
+                Earlier,
+                FindRefusesSince(),
+                _reconfiguration.PresentSince,
+                _registers?.Layout.Quorums.Acceptors
+            );
         }
     }
+
+    /// <summary>Its start, if it has not voted since; else the first question that has met the refusal.</summary>
+    private DateTimeOffset? FindRefusesSince()
+    {
+        var (refuses, votesSince) = (NotVotingReason is not null, _proof?.VotesSince);
+        lock (_refusalLock)
+            return _refusesSince =
+                !refuses ? null
+                : _refusesSince is null || _refusesSince < votesSince ? UtcNow
+                : _refusesSince;
+    }
+
+    /// <summary>The table forgets dead silos. Then the time that was known before counts, or the first question.</summary>
+    private DateTimeOffset LastAliveOf(string node) =>
+        Heartbeats.LastAliveOf(node) is { } alive ? _lastAlive[node] = alive : _lastAlive.GetOrAdd(node, UtcNow);
 
     /// <summary>A command of the operators' tool, for messages.</summary>
     /// <param name="command">What it does, as in "replace n2".</param>
@@ -57,6 +87,7 @@ internal sealed partial class ClusterNode
                     ) with
                     {
                         Address = AddressOf(node)?.ToString(),
+                        LastAlive = LastAliveOf(node),
                     }
                 ),
         ];

@@ -74,6 +74,7 @@ internal sealed partial class ClusterNode
     {
         (Name, _options, _stores, _loggers, _time, _certificates) = (name, options, [.. stores], loggers, time, certificates);
         Identity = ClusterIdentity.New(clusterId, options.Nodes.Keys);
+        _refusesSince = time.GetUtcNow();
         _address = address ?? new OwnAddress(name, options, loggers.CreateLogger<OwnAddress>(), time);
         _waits = new WaitLog($"Node {name}", loggers.CreateLogger<ClusterNode>(), time);
         _peers = new PeerClient(
@@ -176,8 +177,8 @@ internal sealed partial class ClusterNode
     internal DirectTransport DirectOr(IAcceptorTransport otherwise, Func<ClusterLayout> layout) =>
         new(otherwise, layout, node => new Greeting(node, Identity.Fingerprint, Name), _peers.AddressOf, _certificates, _time);
 
-    /// <summary>Where the cluster transport of each node listens.</summary>
-    internal IReadOnlyDictionary<string, NodeAddress> Addresses => _peers.Addresses;
+    /// <inheritdoc/>
+    public IReadOnlyDictionary<string, NodeAddress> Addresses => _peers.Addresses;
 
     /// <inheritdoc cref="NodeRecords.GenerationOf"/>
     internal long? Generation => NodeRecords.GenerationOf(Store, Name);

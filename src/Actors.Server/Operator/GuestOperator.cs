@@ -3,6 +3,7 @@ using Actors.Operations;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Membership;
+using Actors.Server.Problems;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Options;
 
@@ -10,11 +11,13 @@ namespace Actors.Server.Operator;
 
 /// <summary>Operates the cluster from a guest: asks the first node that answers.</summary>
 /// <param name="guest">Knows the nodes.</param>
+/// <param name="lists">For the problems, if the first node runs an earlier release.</param>
 /// <param name="options">Those of the clustering.</param>
 /// <param name="time">The clock.</param>
 /// <param name="certificates">Those of this process; null without TLS.</param>
 internal sealed class GuestOperator(
     MembershipGuest guest,
+    NodeLists lists,
     IOptions<WriteOnceClusteringOptions> options,
     TimeProvider time,
     ClusterCertificates? certificates = null
@@ -26,7 +29,8 @@ internal sealed class GuestOperator(
     {
         var (node, status) = await FindAsync(cancellationToken);
         node.Dispose();
-        return status;
+        var voters = status.Nodes.Where(voter => voter.Votes).Select(voter => voter.Name);
+        return status.HasProblemsElsewhere ? status.With(await lists.FindAsync(voters, cancellationToken)) : status;
     }
 
     public Task<string?> ReplaceAsync(string node, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>

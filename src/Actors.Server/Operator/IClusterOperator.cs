@@ -8,7 +8,8 @@ namespace Actors.Server.Clustering;
 /// disks.</remarks>
 public interface IClusterOperator
 {
-    /// <summary>Asks all nodes how they are. Answers also while there is no quorum, and before the silo serves.</summary>
+    /// <summary>Asks all nodes how they are, and all silos for their <see cref="ClusterStatus.Problems"/>. Answers also while there is no
+    /// quorum, and before the silo serves.</summary>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>The cluster as this silo sees it. A node that does not answer within a second or two is silent.</returns>
     /// <exception cref="InvalidOperationException">This silo's node is not running.</exception>

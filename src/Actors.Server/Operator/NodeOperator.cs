@@ -7,6 +7,7 @@ using Actors.Server.Clustering.Hosting;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Server.Problems;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -15,15 +16,18 @@ namespace Actors.Server.Operator;
 
 /// <summary>Operates the cluster through the node of this silo, which need not serve yet.</summary>
 /// <param name="node">The node.</param>
+/// <param name="problems">Completes a status.</param>
 /// <param name="services">Those of the silo.</param>
 /// <param name="time">The clock.</param>
-internal sealed class NodeOperator(ClusterNode node, IServiceProvider services, TimeProvider time) : IClusterOperator, IBackupNode
+internal sealed class NodeOperator(ClusterNode node, ClusterProblems problems, IServiceProvider services, TimeProvider time)
+    : IClusterOperator,
+        IBackupNode
 {
-    public async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default)
-    {
-        var (asked, views) = (node.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
-        return StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, Silo?.GetService<IClusterFigures>()?.Guests ?? []);
-    }
+    /// <summary>Makes the list of problems.</summary>
+    public ClusterProblems Problems => problems;
+
+    public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default) =>
+        problems.CompleteAsync(AskNodesAsync(cancellationToken), cancellationToken);
 
     /// <summary>What a maintainer asks for first.</summary>
     public async Task<SupportReport> ReportAsync(CancellationToken cancellationToken) =>
@@ -133,6 +137,12 @@ internal sealed class NodeOperator(ClusterNode node, IServiceProvider services, 
                 options.Nodes.Count == 0 ? node.Identity.ToLayout() : new ClusterLayout(options.Nodes, options.Acceptors)
             );
         }
+    }
+
+    private async Task<ClusterStatus> AskNodesAsync(CancellationToken cancellationToken)
+    {
+        var (asked, views) = (node.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
+        return StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, Silo?.GetService<IClusterFigures>()?.Guests ?? []);
     }
 
     /// <summary>What the acceptors of the application's registers answer, over the path of decisions.</summary>

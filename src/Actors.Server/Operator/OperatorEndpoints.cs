@@ -2,6 +2,7 @@ using Actors.ClusterClient.Tls;
 using Actors.Operations;
 using Actors.Runtime;
 using Actors.Server.Node;
+using Actors.Server.Problems;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -23,6 +24,11 @@ internal sealed partial class OperatorEndpoints(
 )
 {
     private readonly OperatorCalls _calls = new(() => node);
+    private readonly SharedAnswer<ProblemList> _problems = new(
+        async () => (await node.GetStatusAsync()).ProblemList,
+        WatchedProblems.Interval,
+        time
+    );
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly ILogger _audit = new SafeLogger(loggers.CreateLogger(AuditLine.Category));
 
@@ -56,6 +62,9 @@ internal sealed partial class OperatorEndpoints(
         return (context.Request.Method, path) switch
         {
             ("GET", ["cluster"]) => context.WriteAsync(node.GetStatusAsync(end)),
+            ("GET", ["problems"]) => node.Problems.IsMember
+                ? context.WriteAsync(_problems.GetAsync())
+                : throw new InvalidOperationException("Its silo does not run."),
             ("GET", ["support"]) => context.WriteAsync(node.ReportAsync(end)),
             ("POST", ["cluster", "replace", var name]) => AcceptAsync(
                 context,

@@ -1,10 +1,12 @@
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Problems;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Operator;
 
-/// <summary>Puts together what a node has heard of all nodes, over two paths.</summary>
+/// <summary>Puts together what a node has heard of all nodes, over two paths. <see cref="ClusterProblems"/> adds the problems
+/// that silos tell.</summary>
 internal static class StatusView
 {
     /// <param name="clusterId">The id of the cluster.</param>
@@ -36,8 +38,14 @@ internal static class StatusView
         var epoch = shown.Values.Max(node => node.Epoch) ?? 0;
         // The worst register has all the missing nodes among its acceptors. A store of the membership that refuses is missing elsewhere.
         var missing = views.Count(view => view is not { Answers: true, Problem: null });
+        var nodes = views
+            .Concat(removed.Select(node => new NodeView(node.Node, Answers: false, node.Problem, null, null)))
+            .OrderBy(view => view.Node, StringComparer.Ordinal)
+            .Select(view => Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node)))
+            .ToList();
         return new()
         {
+            Problems = NodeProblems.Of(nodes, layout, shown),
             ClusterId = clusterId,
             Acceptors = quorums.Acceptors,
             ClassicQuorum = quorums.Classic,
@@ -50,13 +58,7 @@ internal static class StatusView
                 ),
             Format = shown.Values.Max(node => node.Format) ?? FormatRange.First,
             Decides = quorums.Acceptors - missing >= quorums.Classic,
-            Nodes =
-            [
-                .. views
-                    .Concat(removed.Select(node => new NodeView(node.Node, Answers: false, node.Problem, null, null)))
-                    .OrderBy(view => view.Node, StringComparer.Ordinal)
-                    .Select(view => Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node))),
-            ],
+            Nodes = nodes,
             Guests = guests,
             EarlierGuests =
             [

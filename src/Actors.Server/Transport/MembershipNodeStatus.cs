@@ -18,6 +18,7 @@ namespace Actors.Server.Transport;
 /// <param name="HasInherited">Whether it has all registers that it must have in its configuration.</param>
 /// <param name="Address">Where it is, as in the configuration of the nodes; null if that is not known.</param>
 /// <param name="Details">What only operators want to know; null if it did not answer, or runs an earlier version.</param>
+/// <param name="LastAlive">The last heartbeat of its silo.</param>
 internal sealed record MembershipNodeStatus(
     string Node,
     bool Answers,
@@ -31,5 +32,6 @@ internal sealed record MembershipNodeStatus(
     FormatRange? Formats = null,
     bool HasInherited = false,
     string? Address = null,
-    NodeDetails? Details = null
+    NodeDetails? Details = null,
+    DateTimeOffset? LastAlive = null
 );

@@ -100,13 +100,19 @@ internal sealed record NodeDescription(
 /// <param name="StoreBytes">The size of the store of these registers; null if that is not known.</param>
 /// <param name="FreeBytes">How much more its disk can take; null if that is not known.</param>
 /// <param name="Earlier">The nodes and guests that do not read its latest format; null from earlier versions.</param>
+/// <param name="RefusesSince">Since when it does not vote; null if it does, and from earlier versions.</param>
+/// <param name="EpochSince">Since when its process is in the present epoch; null from earlier versions.</param>
+/// <param name="MembershipAcceptors">How many nodes keep each version of the membership; null if that is not known.</param>
 internal sealed record NodeDetails(
     string? Version,
     DateTimeOffset? VotesSince,
     long? Decided,
     long? StoreBytes,
     long? FreeBytes,
-    IReadOnlyList<string>? Earlier = null
+    IReadOnlyList<string>? Earlier = null,
+    DateTimeOffset? RefusesSince = null,
+    DateTimeOffset? EpochSince = null,
+    int? MembershipAcceptors = null
 )
 {
     /// <summary>The version of this process.</summary>

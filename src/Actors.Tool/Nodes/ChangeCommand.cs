@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Spectre.Console;
 
@@ -59,17 +60,20 @@ internal sealed record ChangeCommand(
                 return Answer.Failure(ExitCode.Lost, "refused", refusal);
             var watch = Stopwatch.StartNew();
             await change.FollowAsync(runner, cluster, !runner.AsJson(parsed), cancellationToken);
-            var epoch = (await StatusOf(cluster, cancellationToken)).Epoch;
-            return Answer.Line(
+            var status = await StatusOf(cluster, cancellationToken);
+            var answer = Answer.Line(
                 ExitCode.Done,
                 new
                 {
                     change.Node,
-                    Epoch = epoch,
+                    status.Epoch,
                     Seconds = Math.Round(watch.Elapsed.TotalSeconds, 1),
                 },
-                change.Done(watch.Elapsed, epoch)
+                change.Done(watch.Elapsed, status.Epoch)
             );
+            return status.Problems.FirstOrDefault(problem => problem.Name == ProblemNames.LayoutFragile) is { } fragile
+                ? answer.Noting($"{fragile.Name}: {fragile.Subject}. {fragile.Detail} {fragile.Remedy}")
+                : answer;
         });
         return command;
     }

@@ -6,7 +6,8 @@ namespace Actors.Tool;
 
 internal static class StatusCommand
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2),
+        OthersMax = TimeSpan.FromSeconds(10);
 
     public static Command Create(Runner runner, OperatorProgram program)
     {
@@ -14,17 +15,25 @@ internal static class StatusCommand
         {
             Description = "Show it again every 2 seconds, with the decisions in a second, until you interrupt the command.",
         };
+        var check = new Option<bool>("--check") { Description = "Exit code 1 if there is a problem that is no notice." };
         var command = new ToolCommand(
             "status",
-            "Show the epoch, the acceptors of each register and the format of the cluster, which nodes vote, how far a change "
+            "Show the problems that need attention, the epoch, acceptors and format of the cluster, which nodes vote, how far a change "
                 + "of them has come, and how many guests there are. Exit code 3 if registers have no quorum.",
             $"{program.Prefix}status",
+            $"{program.Prefix}status --check",
             $"{program.Prefix}status --watch",
             $"{program.Prefix}status {program.Elsewhere} --json"
         )
         {
             watch,
+            check,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(watch) && result.GetValue(check))
+                result.AddError("--check looks once, and --watch does not end. Give one of them.");
+        });
         foreach (var option in program.Options)
             command.Add(option);
         command.EndsWithReader = parsed => parsed.GetValue(watch);
@@ -33,15 +42,19 @@ internal static class StatusCommand
             using var cluster = program.Open(parsed);
             return parsed.GetValue(watch)
                 ? await WatchAsync(runner, cluster, runner.AsJson(parsed), cancellationToken)
-                : Of(await AskAsync(cluster, cancellationToken));
+                : Of(await AskAsync(cluster, cancellationToken), parsed.GetValue(check));
         });
         return command;
     }
 
-    private static Answer Of(ClusterStatus status) =>
-        new(status.Decides ? ExitCode.Done : ExitCode.Unknown, status, terminal =>
-            terminal.Console.Write(StatusTable.Of(status, decisions: null))
-        );
+    private static Answer Of(ClusterStatus status, bool checks)
+    {
+        var exitCode =
+            !status.Decides ? ExitCode.Unknown
+            : checks && status.ProblemList.NeedsAttention ? ExitCode.Lost
+            : ExitCode.Done;
+        return new(exitCode, status, terminal => terminal.Console.Write(StatusTable.Of(status, decisions: null)));
+    }
 
     private static async Task<Answer> WatchAsync(Runner runner, IClusterAccess cluster, bool asJson, CancellationToken cancellationToken)
     {
@@ -83,6 +96,18 @@ internal static class StatusCommand
         }
     }
 
-    private static Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken) =>
-        cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken);
+    private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken)
+    {
+        var status = await cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken);
+        if (!status.HasProblemsElsewhere)
+            return status;
+        using var late = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        late.CancelAfter(OthersMax);
+        var others = (await cluster.FindAsync(cancellationToken)).Skip(1).Select(node => node.GetProblemsAsync(late.Token));
+        await foreach (var answer in Task.WhenEach(others))
+            if (answer.IsCompletedSuccessfully)
+                return status.With(await answer);
+        cancellationToken.ThrowIfCancellationRequested();
+        return status;
+    }
 }

@@ -13,6 +13,7 @@ internal static class StatusTable
     {
         var lines = new List<IRenderable>
         {
+            ProblemLines.Of(status.ProblemList),
             Line(
                 $"epoch {status.Epoch}, {(status.Settled ? "" : "not settled yet, ")}{status.Acceptors} acceptors, format {status.Format}"
                     + (status.Decides ? "" : ". Too few nodes vote: registers have no quorum.")
@@ -29,7 +30,7 @@ internal static class StatusTable
         lines.AddRange(
             from node in status.Nodes
             let waits = node.Inherits?.ToString() ?? node.Problem
-            where waits is not null
+            where waits is not null && !status.Problems.Any(problem => problem.Subject == node.Name && problem.Detail == waits)
             select Line($"{node.Name}: {waits}")
         );
         if (status.Guests.Count > 0)

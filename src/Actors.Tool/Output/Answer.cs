@@ -48,8 +48,8 @@ internal static class ExitCode
     /// <summary>Done.</summary>
     public const int Done = 0;
 
-    /// <summary>The race was lost, the register is undecided, the cluster refuses, a quota is used up, a race found a disagreement, or a
-    /// history is not linearizable.</summary>
+    /// <summary>The race was lost, the register is undecided, the cluster refuses, a quota is used up, a race found a disagreement, a
+    /// history is not linearizable, or a check found a problem.</summary>
     public const int Lost = 1;
 
     /// <summary>Bad usage.</summary>

@@ -1,0 +1,45 @@
+using Actors.ClusterClient.Tls;
+using Actors.Operations;
+using Actors.Server.Clustering.Hosting;
+using Actors.Server.Membership;
+using Actors.Server.Transport;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Problems;
+
+/// <summary>Fetches the list of problems that a node shares with all its callers.</summary>
+internal sealed class NodeLists(
+    ISiloMembership membership,
+    IOptions<WriteOnceClusteringOptions> options,
+    ProblemPatience patience,
+    TimeProvider time,
+    ClusterCertificates? certificates = null
+) : IDisposable
+{
+    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false);
+
+    /// <summary>The list of the first of these nodes that has one; null if none has.</summary>
+    public async Task<ProblemList?> FindAsync(IEnumerable<string> nodes, CancellationToken cancellationToken)
+    {
+        foreach (var name in nodes)
+        {
+            if (!membership.Addresses.TryGetValue(name, out var address))
+                continue;
+            using var node = OperatorClient.At($"{address}", _way, certificates is not null, Uri.EscapeDataString(membership.Name));
+            using var late = new CancellationTokenSource(patience.OfCluster, time);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+            try
+            {
+                return await node.GetProblemsAsync(either.Token);
+            }
+            catch (Exception exception) when (exception is UnreachableException or RefusedException or OperationCanceledException)
+            {
+                // It is down, its silo does not run, or it runs an earlier release.
+                cancellationToken.ThrowIfCancellationRequested();
+            }
+        }
+        return null;
+    }
+
+    public void Dispose() => _way.Dispose();
+}

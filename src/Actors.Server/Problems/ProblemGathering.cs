@@ -1,0 +1,80 @@
+using Actors.Infrastructure;
+using Actors.Server.Membership;
+using Actors.Server.Transport;
+using Orleans.Metadata;
+
+namespace Actors.Server.Problems;
+
+/// <summary>The answer of one silo, or the problem that stands for it.</summary>
+/// <param name="Silo">Its name.</param>
+/// <param name="Report">Its problems.</param>
+/// <param name="IsSilent">Whether it gave no answer.</param>
+internal sealed record SiloAnswer(string Silo, ProblemReport Report, bool IsSilent = false);
+
+/// <summary>Asks all active silos for their problems, at once. It needs no quorum.</summary>
+internal sealed class ProblemGathering(
+    ProblemServiceClient client,
+    LiveNodes silos,
+    IClusterManifestProvider manifests,
+    GrainInterfaceTypeResolver interfaces,
+    ISiloMembership membership,
+    ProblemPatience patience,
+    TimeProvider time
+)
+{
+    private readonly GrainInterfaceType _service = interfaces.GetGrainInterfaceType(typeof(IProblemService));
+
+    // A silo that is too busy to answer still has heartbeats.
+    private Dictionary<SiloAddress, DateTimeOffset> _silentSince = [];
+
+    /// <summary>One call at a time.</summary>
+    public async Task<SiloAnswer[]> AskAsync()
+    {
+        var active = silos.Names.Select(name => (Name: name, Address: silos.Find(name)!)).Where(silo => silo.Address is not null).ToList();
+        var answers = await Task.WhenAll(active.Select(silo => AskAsync(silo.Name, silo.Address)));
+        _silentSince = active
+            .Zip(answers)
+            .Where(asked => asked.Second.IsSilent)
+            .ToDictionary(asked => asked.First.Address, asked => asked.Second.Report.Listed[0].Since);
+        return answers;
+    }
+
+    private async Task<SiloAnswer> AskAsync(string name, SiloAddress silo)
+    {
+        using var late = new CancellationTokenSource(patience.OfSilo, time);
+        try
+        {
+            // An earlier release would log an error for each call.
+            if ((await ManifestOfAsync(silo, late.Token)).Interfaces.ContainsKey(_service))
+                return new(name, await client.FindAsync(silo).WaitAsync(late.Token));
+            var earlier = new Finding(
+                ProblemNames.EarlierRelease,
+                name,
+                "This silo runs an earlier release, which does not tell its problems.",
+                "Upgrade it. Until then, read its log."
+            );
+            var started = membership.Versions.Known.Find(silo)?.Started ?? time.GetUtcNow().UtcDateTime;
+            return new(name, ProblemReport.Of(ProblemReport.ProblemOf(earlier, DateTime.SpecifyKind(started, DateTimeKind.Utc), name)));
+        }
+        catch (Exception)
+        {
+            var unknown = new Finding(
+                ProblemNames.ProblemsUnknown,
+                name,
+                "This silo is a member of the cluster, but does not answer, so the list lacks its problems.",
+                "See whether it runs, is overloaded or is cut off, and read its log."
+            );
+            var since = _silentSince.GetValueOrDefault(silo, membership.Heartbeats.LastAliveOf(name) ?? time.GetUtcNow());
+            return new(name, ProblemReport.Of(ProblemReport.ProblemOf(unknown, since, name)), IsSilent: true);
+        }
+    }
+
+    /// <summary>Waits for that of a silo that has just joined.</summary>
+    private async Task<GrainManifest> ManifestOfAsync(SiloAddress silo, CancellationToken cancellationToken)
+    {
+        GrainManifest? manifest;
+        while (!manifests.Current.Silos.TryGetValue(silo, out manifest))
+            await Task.Delay(TimeSpan.FromMilliseconds(50), time, cancellationToken);
+        return manifest;
+    }
+}

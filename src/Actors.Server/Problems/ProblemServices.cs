@@ -1,0 +1,35 @@
+using Actors.Infrastructure;
+using Actors.Server.Transport;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+
+namespace Actors.Server.Problems;
+
+internal static class ProblemServices
+{
+    /// <summary>Adds the list of problems to a node or a guest. Nothing of it works until something asks for the list.</summary>
+    public static void AddProblems(this IServiceCollection services)
+    {
+        services.AddSingleton<ProblemPatience>();
+        services.AddSingleton(static services => new SiloProblems(
+            services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
+            services.GetServices<IProblemSource>,
+            services.GetRequiredService<ProblemPatience>().OfSource,
+            services.GetRequiredService<TimeProvider>(),
+            services.GetRequiredService<ILogger<SiloProblems>>()
+        ));
+        services.AddGrainService<ProblemService>();
+        services.AddSingleton<ProblemServiceClient>();
+        services.TryAddSingleton<LiveNodes>();
+        services.AddSingleton<ProblemGathering>();
+        services.AddSingleton<NodeLists>();
+        services.AddSingleton<ClusterProblems>();
+        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static services => services.GetRequiredService<ClusterProblems>());
+        services.AddSingleton<WatchedProblems>();
+        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ProblemGauge>();
+        services.AddSingleton<IProblemSource, DiskProblems>();
+    }
+}

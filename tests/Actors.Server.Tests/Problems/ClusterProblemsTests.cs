@@ -1,0 +1,111 @@
+using System.Diagnostics.Metrics;
+using System.Text.Json;
+using Actors.Infrastructure;
+using Actors.Operations;
+using Actors.Runtime.Metrics;
+using Actors.Server.Clustering;
+using Actors.Server.Problems;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using static Actors.Server.Tests.MadeUpSource;
+
+namespace Actors.Server.Tests;
+
+/// <summary>The list on three nodes and a guest.</summary>
+public sealed class ClusterProblemsTests
+{
+    private const string Guest = "guest-with-problems";
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task All_silos_show_one_list_also_without_a_quorum()
+    {
+        await using var nodes = new NodeSet();
+        var sources = new Dictionary<string, MadeUpSource>
+        {
+            ["n1"] = new(Delayed("all")),
+            ["n2"] = new(Delayed("all")),
+            ["n3"] = new(),
+            [Guest] = new(Delayed("all"), Delayed("web")),
+        };
+        await nodes.StartAsync((silo, node) => Add(silo.UseWriteOnce(o => nodes.Fill(o, node)), node));
+        await nodes.StartGuestAsync(Guest, silo => Add(silo, Guest).Services.AddHealthChecks().AddWriteOnceProblems());
+        Assert.All(sources.Values, source => Assert.Equal(0, source.Calls));
+
+        string[] all = ["disk-nearly-full n3 n3", $"stream-delayed all {Guest},n1,n2", $"stream-delayed web {Guest}"];
+        var lists = await Task.WhenAll(sources.Keys.Select(silo => UntilAsync(silo, all)));
+        Assert.Single(lists.Select(list => JsonSerializer.Serialize(list)).Distinct());
+
+        HealthReportEntry check = default;
+        await Eventually.IsAsync("the check has the list", async () => (check = (await HealthOf(Guest))["problems"]).Data.Count == 2);
+        Assert.Equal((HealthStatus.Degraded, 2), (check.Status, check.Data[ProblemNames.StreamDelayed]));
+        Assert.DoesNotContain("problems", (await HealthOf("n1")).Keys);
+        var gauge = Scrape();
+        Assert.Equal(ProblemNames.All.Count, gauge.Count);
+        Assert.Equal((2, 0, 0), (gauge["stream-delayed warning"], gauge["state-refused warning"], gauge["layout-fragile notice"]));
+
+        await Task.WhenAll(nodes.KillAsync("n1"), nodes.KillAsync("n3"));
+        string[] rest = ["node-not-voting n1 n1", "node-not-voting n3 n3", $"stream-delayed all {Guest},n2", all[2]];
+        var killed = DateTimeOffset.UtcNow;
+        Assert.All(await UntilAsync(Guest, rest), problem => Assert.InRange(problem.Since, killed.AddMinutes(-10), killed));
+
+        ISiloBuilder Add(ISiloBuilder silo, string name)
+        {
+            silo.Services.AddSingleton<IProblemSource>(sources[name]).AddSingleton<DiskSpace>(_ => name == "n3" ? (80, 20) : (79, 21));
+            return silo;
+        }
+
+        async Task<IReadOnlyDictionary<string, HealthReportEntry>> HealthOf(string silo) =>
+            (await nodes.Services(silo).GetRequiredService<HealthCheckService>().CheckHealthAsync(Token)).Entries;
+
+        async Task<IReadOnlyList<ClusterProblem>> UntilAsync(string silo, string[] expected)
+        {
+            IReadOnlyList<ClusterProblem> list = [];
+            await Eventually.IsAsync($"{silo} shows {string.Join("; ", expected)}", async () =>
+                (list = (await nodes.Services(silo).GetRequiredService<IClusterOperator>().GetStatusAsync(Token)).Problems)
+                    .Select(problem => $"{problem.Name} {problem.Subject} {string.Join(',', problem.Silos)}")
+                    .Order(StringComparer.Ordinal)
+                    .SequenceEqual(expected)
+            );
+            return list;
+        }
+    }
+
+    [Fact]
+    public async Task The_check_is_no_worse_than_degraded_in_a_process_without_the_list()
+    {
+        await using var services = new ServiceCollection()
+            .AddLogging()
+            .AddHealthChecks()
+            .AddWriteOnceProblems()
+            .Services.BuildServiceProvider();
+        Assert.Equal(HealthStatus.Degraded, (await services.GetRequiredService<HealthCheckService>().CheckHealthAsync(Token)).Status);
+    }
+
+    /// <summary>Silos of two releases must find each other's service.</summary>
+    [Fact]
+    public void The_service_keeps_its_name() => Assert.Equal("Actors.Server.Problems.IProblemService", typeof(IProblemService).FullName);
+
+    /// <summary>What the guest reports, by name and severity.</summary>
+    private static Dictionary<string, long> Scrape()
+    {
+        var values = new Dictionary<string, long>();
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, self) =>
+        {
+            if (instrument is { Meter.Name: WriteOnceMeter.Name, Name: "write_once.problems", Unit: "{problem}" })
+                self.EnableMeasurementEvents(instrument);
+        };
+        listener.SetMeasurementEventCallback<long>(
+            (_, value, tags, _) =>
+            {
+                if (tags[0].Value is Guest)
+                    values.Add($"{tags[1].Value} {tags[2].Value}", value);
+            }
+        );
+        listener.Start();
+        listener.RecordObservableInstruments();
+        return values;
+    }
+}

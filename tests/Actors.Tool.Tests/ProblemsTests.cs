@@ -1,0 +1,85 @@
+using System.Text.Json;
+using Actors.Operations;
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.Tool.Tests;
+
+/// <summary>The list of problems at the command line.</summary>
+public sealed class ProblemsTests : IAsyncLifetime
+{
+    private static readonly ClusterProblem Delayed = new()
+    {
+        Name = "stream-delayed",
+        Subject = "[red]orders\u202e",
+        Since = new DateTimeOffset(2027, 3, 4, 5, 6, 7, TimeSpan.Zero),
+        Silos = ["n1", "web"],
+        Detail = "It waits.",
+        Remedy = "Look.",
+    };
+
+    private static readonly ClusterProblem Fragile = Delayed with { Name = "layout-fragile", Subject = "4 nodes", IsNotice = true };
+
+    private readonly ToolLine _tool = new();
+    private FakeNode _node = null!;
+
+    public async ValueTask InitializeAsync() => _tool.Environment["ACTORS_NODE"] = (_node = await FakeNode.StartAsync()).Address;
+
+    public ValueTask DisposeAsync() => _node.DisposeAsync();
+
+    [Fact]
+    public async Task The_status_begins_with_the_problems()
+    {
+        _node.Status = With(Delayed, Fragile) with { MoreProblems = new Dictionary<string, int> { [Delayed.Name] = 7 } };
+        Assert.Equal(0, await _tool.RunAsync("status"));
+        Assert.Equal(
+            [
+                "8 problems, 1 notice:",
+                "  stream-delayed: [red]orders\\u202e, since 2027-03-04 05:06:07 UTC, on n1, web",
+                "    It waits.",
+                "    Look.",
+                "  stream-delayed: 7 more",
+            ],
+            _tool.Output.Split('\n')[..5]
+        );
+        var first = (await _tool.RunJsonAsync("status")).Json.EnumerateObject().First();
+        Assert.Equal(("problems", "stream-delayed"), (first.Name, first.Value[0].GetProperty("name").GetString()));
+    }
+
+    [Theory]
+    [InlineData(true, null, 0)]
+    [InlineData(true, true, 0)]
+    [InlineData(true, false, 1)]
+    [InlineData(false, false, 3)]
+    public async Task A_check_fails_for_a_problem_that_is_no_notice(bool decides, bool? isNotice, int exitCode)
+    {
+        _node.Status = With(isNotice is { } notice ? [Delayed with { IsNotice = notice }] : []) with { Decides = decides };
+        Assert.Equal(exitCode, await _tool.RunAsync("status", "--check"));
+        Assert.Equal(2, await _tool.RunAsync("status", "--check", "--watch"));
+    }
+
+    [Fact]
+    public async Task A_node_of_an_earlier_release_passes_no_check_unless_another_one_has_the_list()
+    {
+        await using var other = await FakeNode.StartAsync();
+        _node.Answers["GET cluster"] = context =>
+            context.Response.WriteAsync(
+                $$"""{"decides":true,"format":3,"nodes":[{"name":"n2","address":"{{other.Address}}","latestFormat":4}]}"""
+            );
+        Assert.Equal(1, await _tool.RunAsync("status", "--check"));
+        Assert.Contains("problems-unknown", _tool.Output, StringComparison.Ordinal);
+        other.Answers["GET problems"] = context =>
+            context.Response.WriteAsJsonAsync(new ProblemList([Fragile], new Dictionary<string, int>()), JsonSerializerOptions.Web);
+        Assert.Equal(0, await _tool.RunAsync("status", "--check"));
+        Assert.StartsWith("No problems, 1 notice:", _tool.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task To_add_a_node_tells_of_a_fragile_layout()
+    {
+        (_node.Status, _node.Answers["POST cluster/add/n1"]) = (With(Fragile), ClusterNodesTests.Accepted);
+        Assert.Equal(0, await _tool.RunAsync("add", "n1=127.0.0.1:7130"));
+        Assert.Equal("layout-fragile: 4 nodes. It waits. Look.\n", _tool.Error);
+    }
+
+    private ClusterStatus With(params ClusterProblem[] problems) => ClusterNodesTests.StatusOf(_node) with { Problems = problems };
+}
