@@ -28,12 +28,13 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
     /// <summary>The streams of the subscriptions that were made again. Their agents may not know them until their next event.</summary>
     private readonly ConcurrentDictionary<StreamId, bool> _toWake = new();
 
-    private volatile bool _hasLost,
-        _isConnected;
+    private volatile bool _hasLost;
+    private int _connections;
 
     public void NotifyGatewayCountChanged(int currentNumberOfGateways, int previousNumberOfGateways, bool connectionRecovered)
     {
-        _isConnected = currentNumberOfGateways > 0;
+        // Orleans tells of changes from several threads, in any order: the last number need not be the present one.
+        Interlocked.Add(ref _connections, currentNumberOfGateways - previousNumberOfGateways);
         if (currentNumberOfGateways < previousNumberOfGateways)
             _hasLost = true;
         if (_hasLost)
@@ -52,7 +53,7 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
                 {
                     if (_changes.Reader.TryRead(out _))
                         look = 0;
-                    if (await PauseAsync(look, stopping).ConfigureAwait(false) && _isConnected)
+                    if (await PauseAsync(look, stopping).ConfigureAwait(false) && Volatile.Read(ref _connections) > 0)
                         look = await TryLookAsync(stopping).ConfigureAwait(false) ? look + 1 : 1;
                 }
                 _toWake.Clear();

@@ -15,7 +15,7 @@ public sealed class ListeningClientTests(StreamCluster cluster) : IGatewayListPr
 {
     private IHost _client = null!;
     private volatile IReadOnlyList<string> _listed = cluster.Silos.Nodes;
-    private volatile int _connections;
+    private int _connections;
 
     public TimeSpan MaxStaleness => TimeSpan.FromMilliseconds(100);
 
@@ -47,6 +47,12 @@ public sealed class ListeningClientTests(StreamCluster cluster) : IGatewayListPr
         await ListAsync([]);
         await Task.WhenAll(new[] { kept, brief, empty }.Select(MissAsync));
         await ListAsync(cluster.Silos.Nodes);
+        // Nothing but the order of two threads decides that the loss of the last connection is told after the return of the first.
+        foreach (var observer in _client.Services.GetServices<IClusterConnectionStatusObserver>().OfType<Resubscriber>())
+        {
+            observer.NotifyGatewayCountChanged(1, 0, connectionRecovered: true);
+            observer.NotifyGatewayCountChanged(0, 1, connectionRecovered: false);
+        }
 
         await kept.Probe.ExpectAsync(0, 1, 2);
         await brief.Probe.ExpectAsync(0, Probe.Gap);
@@ -67,7 +73,11 @@ public sealed class ListeningClientTests(StreamCluster cluster) : IGatewayListPr
     {
         _client = await cluster.ConnectAsync(client =>
             client
-                .AddGatewayCountChangedHandler((_, count) => _connections = count.NumberOfConnectedGateways)
+                .AddGatewayCountChangedHandler(
+                    (_, count) =>
+                        // Changes are told in any order.
+                        Interlocked.Add(ref _connections, count.NumberOfConnectedGateways - count.PreviousNumberOfConnectedGateways)
+                )
                 .Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = MaxStaleness)
                 .Services.AddSingleton<IGatewayListProvider>(this)
         );
@@ -90,7 +100,9 @@ public sealed class ListeningClientTests(StreamCluster cluster) : IGatewayListPr
     private Task ListAsync(IReadOnlyList<string> nodes)
     {
         _listed = nodes;
-        return Eventually.IsAsync($"the client has {nodes.Count} connections", () => Task.FromResult(_connections == nodes.Count));
+        return Eventually.IsAsync($"the client has {nodes.Count} connections", () =>
+            Task.FromResult(Volatile.Read(ref _connections) == nodes.Count)
+        );
     }
 
     private async Task<Listening> ListenAsync(string provider)
