@@ -19,23 +19,9 @@ public sealed class RoundWatchTests
             silo: silo => silo.AddRounds()
         );
         var proposal = Proposal("ship");
-        using var limit = new CancellationTokenSource(Limit);
-        var (story, answered, asked) = (new RoundStory(), new HashSet<string>(), false);
-        await foreach (var batch in cluster.Services("n1").GetRequiredService<IRoundWatch>().WatchAsync(Key, limit.Token))
-        {
-            if (batch.Problem is not null)
-                continue;
-            story.Add(batch);
-            answered.Add(batch.Node);
-            if (answered.Count == 3 && !asked)
-            {
-                asked = true;
-                Assert.All(story.Holds.Values, state => Assert.Equal(AcceptorState.Initial, state));
-                Assert.Equal(proposal, (await cluster.Registers("n2").ProposeAsync(Key, proposal)).Proposal);
-            }
-            if (Count(RoundStep.Received, RoundMessageKind.Learned) >= 3 && story.Holds.Values.All(state => state.Chosen == proposal))
-                break;
-        }
+        // A proposer leaves out the fast round while a node is slow, or has not answered since it refused during its start.
+        RoundStory story = null!;
+        await Eventually.IsAsync("n2 tries the fast round", async () => IsFast(story = await WatchProposalAsync(cluster, proposal)));
         Assert.Equal("n2", Assert.Single(story.Moments, moment => moment.Event.Step == RoundStep.Asked).Event.Node);
         Assert.Equal(OutcomeKind.Decided, Assert.Single(story.Moments, moment => moment.Event.Step == RoundStep.Told).Event.Outcome);
         foreach (var kind in new[] { RoundMessageKind.FastAccept, RoundMessageKind.Learn })
@@ -48,9 +34,6 @@ public sealed class RoundWatchTests
         var accept = story.Moments.First(moment => moment.Event.Message?.Kind == RoundMessageKind.FastAccept).Event.Message!;
         Assert.Equal(new RoundValue(proposal.Id.Value, "ship"), accept.Value);
         Assert.True(accept.IsFast);
-
-        int Count(RoundStep step, RoundMessageKind kind) =>
-            story.Moments.Count(moment => moment.Event.Step == step && moment.Event.Message?.Kind == kind);
     }
 
     [Fact]
@@ -90,6 +73,35 @@ public sealed class RoundWatchTests
             StringComparison.Ordinal
         );
     }
+
+    /// <summary>What n1 shows of a proposal through n2 for a new register: all of it, if it begins with the fast round.</summary>
+    private static async Task<RoundStory> WatchProposalAsync(SiloCluster cluster, Proposal proposal)
+    {
+        using var limit = new CancellationTokenSource(Limit);
+        var (key, story, answered, asked) = (new RegisterKey($"rounds/{Guid.NewGuid()}"), new RoundStory(), new HashSet<string>(), false);
+        await foreach (var batch in cluster.Services("n1").GetRequiredService<IRoundWatch>().WatchAsync(key, limit.Token))
+        {
+            if (batch.Problem is not null)
+                continue;
+            story.Add(batch);
+            answered.Add(batch.Node);
+            if (answered.Count == 3 && !asked)
+            {
+                asked = true;
+                Assert.All(story.Holds.Values, state => Assert.Equal(AcceptorState.Initial, state));
+                Assert.Equal(proposal, (await cluster.Registers("n2").ProposeAsync(key, proposal)).Proposal);
+            }
+            if (story.Moments.Any(moment => moment.Event.Step == RoundStep.Told) && (!IsFast(story) || HaveAllLearned()))
+                break;
+        }
+        return story;
+
+        bool HaveAllLearned() =>
+            story.Moments.Count(moment => moment.Event is { Step: RoundStep.Received, Message.Kind: RoundMessageKind.Learned }) >= 3
+            && story.Holds.Values.All(state => state.Chosen == proposal);
+    }
+
+    private static bool IsFast(RoundStory story) => story.Moments.Any(moment => moment.Event.Message?.Kind == RoundMessageKind.FastAccept);
 
     private static RegisterKey Key => new("rounds/1");
 
