@@ -3,41 +3,36 @@ using Cronos;
 
 namespace Actors.Scheduling;
 
-/// <summary>The times of a cron expression in a time zone.</summary>
+/// <summary>The times of a cron expression in a time zone. Cronos gets no zone: in some, its next time is an earlier one.</summary>
 internal sealed class CronCalendar : ICalendar
 {
     private static readonly string[] Fields = ["second", "minute", "hour", "day of the month", "month", "day of the week"];
 
     private readonly CronExpression _expression;
-    private readonly TimeZoneInfo _zone;
+    private readonly WallClock _clock;
+    private readonly bool _isInterval;
 
     /// <param name="expression">See <see cref="ScheduleOptions.Expression"/>.</param>
     /// <param name="timeZone">See <see cref="ScheduleOptions.TimeZone"/>.</param>
     public CronCalendar(string expression, string timeZone)
     {
         Id = $"{expression} {timeZone}";
-        (_expression, _zone) = (Parse(expression), TimeZoneInfo.FindSystemTimeZoneById(timeZone));
+        (_expression, _clock) = (Parse(expression), new WallClock(TimeZoneInfo.FindSystemTimeZoneById(timeZone)));
+        _isInterval = IsInterval(expression);
     }
 
     public string Id { get; }
 
-    public TimeSpan? Next(TimeSpan after) => _expression.GetNextOccurrence(Times.ToUtc(after), _zone) - DateTime.UnixEpoch;
+    public TimeSpan? Next(TimeSpan after) =>
+        _clock.Find(
+            WallClock.Floor(after) + WallClock.Second,
+            wall => _expression.GetNextOccurrence(Times.ToUtc(wall), inclusive: true) - DateTime.UnixEpoch,
+            repeats: _isInterval
+        );
 
-    /// <remarks>Not by GetPreviousOccurrence of Cronos: in a night that skips an hour, it gives a time that GetNextOccurrence does
-    /// not.</remarks>
-    public TimeSpan? Latest(TimeSpan until)
-    {
-        for (var window = TimeSpan.FromSeconds(1); window < until; window *= 2)
-        {
-            var latest = Next(until - window);
-            if (latest > until)
-                continue;
-            while (Next(latest!.Value) is { } next && next <= until)
-                latest = next;
-            return latest;
-        }
-        return null;
-    }
+    /// <remarks>By <see cref="Next"/>, so that both directions have the same times.</remarks>
+    public TimeSpan? Latest(TimeSpan until) =>
+        Next(TimeSpan.Zero) <= until ? WallClock.FirstSecond(TimeSpan.Zero, WallClock.Floor(until), at => !(Next(at) <= until)) : null;
 
     /// <summary>What is wrong with an expression or a time zone, with the place; null if nothing is.</summary>
     public static string? ProblemOf(string expression, string timeZone)
@@ -78,6 +73,12 @@ internal sealed class CronCalendar : ICalendar
             throw new FormatException("H is not supported: choose a value.", exception);
         }
     }
+
+    /// <summary>Whether the time of day has a star, a range or a step. As in Cronos, such times also count in an hour that repeats.</summary>
+    private static bool IsInterval(string expression) =>
+        PartsOf(expression) is [_, .., var day, _, _]
+            ? expression.AsSpan(..day.Start).ContainsAny("*?-/")
+            : expression.Trim().ToUpperInvariant() is "@HOURLY" or "@EVERY_MINUTE" or "@EVERY_SECOND";
 
     /// <summary>Points to the field that is wrong.</summary>
     private static string Marked(string expression, string problem)
