@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Logs;
@@ -172,7 +173,7 @@ internal sealed class DashboardPages
         });
     }
 
-    /// <summary>Runs, pauses, resumes or removes a schedule.</summary>
+    /// <summary>Runs, pauses, resumes or removes a schedule, or cancels an occurrence.</summary>
     public Task<IResult> SteerScheduleAsync(HttpContext context, CancellationToken aborted) =>
         SteerAsync(
             context,
@@ -182,6 +183,10 @@ internal sealed class DashboardPages
                 return $"{form["action"]}" switch
                 {
                     "run" when schedules is not null => ended => schedules.RunAsync(name, ended),
+                    "cancel"
+                        when schedules is not null
+                            && DateTimeOffset.TryParse(form["planned"], CultureInfo.InvariantCulture, out var planned) => ended =>
+                        schedules.CancelAsync(name, planned, ended),
                     "pause" when schedules is not null => ended => schedules.PauseAsync(name, ended),
                     "resume" when schedules is not null => ended => schedules.ResumeAsync(name, ended),
                     "remove" when schedules is not null => ended => schedules.RemoveAsync(name, ended),
@@ -189,9 +194,12 @@ internal sealed class DashboardPages
                 };
             },
             form =>
-                $"{form["action"]}" == "remove"
-                    ? $"the application of this silo has schedule '{form["name"]}', or it was removed before."
-                    : $"the cluster does not know schedule '{form["name"]}' yet, or too many of its occurrences wait.",
+                $"{form["action"]}" switch
+                {
+                    "remove" => $"the application of this silo has schedule '{form["name"]}', or it was removed before.",
+                    "cancel" => "the occurrence has its result already.",
+                    _ => $"the cluster does not know schedule '{form["name"]}' yet, or too many of its occurrences wait.",
+                },
             aborted
         );
 

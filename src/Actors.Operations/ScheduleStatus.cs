@@ -24,6 +24,38 @@ public sealed record ScheduleStatus
 
     /// <summary>All occurrences without a result, and the latest 20 with one. The latest comes first.</summary>
     public IReadOnlyList<OccurrenceStatus> Occurrences { get; init; } = [];
+
+    /// <summary>The jobs that still run although their attempts are over, on all silos that answer; null if the node that is asked runs
+    /// 0.4.</summary>
+    public IReadOnlyList<AbandonedJob>? Abandoned { get; init; }
+
+    /// <summary>The oldest occurrence that runs, or else the oldest that waits; null if all have a result.</summary>
+    internal OccurrenceStatus? FirstOpen =>
+        Occurrences.LastOrDefault(each => each.State == OccurrenceState.Running)
+        ?? Occurrences.LastOrDefault(each => each.State == OccurrenceState.Waiting);
+}
+
+/// <summary>A job that has not ended with its attempt. The schedule ignores it; only its fencing token keeps it from harm.</summary>
+public sealed record AbandonedJob
+{
+    /// <summary>The time for which its occurrence was planned.</summary>
+    public DateTimeOffset Planned { get; init; }
+
+    /// <summary>The silo on which it runs.</summary>
+    public required string Node { get; init; }
+
+    /// <summary>Whether the silo still holds the lock, for which the next occurrence waits unless they may overlap. After a cancellation
+    /// that lasts up to 5 s; on a silo of 0.4, until the job ends.</summary>
+    public bool HoldsLock { get; init; }
+
+    /// <summary>For people: what it means.</summary>
+    [JsonIgnore]
+    public string Summary =>
+        HoldsLock
+            ? $"the job of {Planned:u} has not ended on {Node}, and keeps its lock. If that lasts, {Node} runs 0.4, which cannot "
+                + "cancel: restart it"
+            : $"the job of {Planned:u} ignores its token and still runs on {Node}, until it returns or {Node} restarts. The schedule "
+                + "goes on without it";
 }
 
 /// <summary>One occurrence of a schedule.</summary>
@@ -35,6 +67,12 @@ public sealed record OccurrenceStatus
     /// <summary>How it is.</summary>
     [JsonConverter(typeof(JsonStringEnumConverter<OccurrenceState>))]
     public OccurrenceState State { get; init; }
+
+    /// <summary>Whether an operator has cancelled it. Then it has failed.</summary>
+    public bool Cancelled { get; init; }
+
+    /// <summary>The occurrence whose attempt keeps this one from beginning; null if none does.</summary>
+    public DateTimeOffset? WaitsFor { get; init; }
 
     /// <summary>How many attempts have begun.</summary>
     public int Attempts { get; init; }
@@ -57,9 +95,11 @@ public sealed record OccurrenceStatus
         State switch
         {
             OccurrenceState.Waiting when Error is not null => $"attempt {Attempts} failed, another one follows: {Error}",
-            OccurrenceState.Waiting => "waits",
+            OccurrenceState.Waiting => WaitsFor is null ? "waits" : $"waits for the occurrence of {WaitsFor:u}",
             OccurrenceState.Running => $"attempt {Attempts} runs on {Node}",
             OccurrenceState.Done => Attempts > 1 ? $"done by {Node}, attempt {Attempts}" : $"done by {Node}",
+            OccurrenceState.Failed when Cancelled => "cancelled by an operator",
+            OccurrenceState.Failed when Attempts == 1 => $"failed: {Error}",
             OccurrenceState.Failed => $"failed, after {Attempts} attempts: {Error}",
             _ => "left out, because it was due too late",
         };

@@ -1,27 +1,20 @@
-using System.Text;
 using Actors.Log.Locks;
 using Actors.Protocol.Scheduling;
 using Actors.Runtime;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Scheduling;
 
 /// <summary>The attempts of this process at the occurrences of one schedule. An attempt holds the lock of the schedule.</summary>
-internal sealed partial class Attempts(
-    AddedJob job,
-    ScheduleOptions options,
-    ScheduleStore store,
-    IServiceProvider services,
-    ILoggerFactory loggers
-)
+internal sealed class Attempts(string name, ScheduleOptions options, JobCalls calls, ScheduleStore store, ILogger logger)
 {
-    private const int ErrorMax = 500;
+    /// <summary>How long a job has to end once its attempt is over.</summary>
+    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
 
-    private readonly ILogger _logger = new SafeLogger(loggers.CreateLogger<Attempts>());
     private readonly LogThrottle _failed = new(store.Time);
+    private readonly AbandonedJobs _abandoned = new(store, options.Lease, logger);
 
     /// <summary>Completes when the occurrence has a result, of this process or another one.</summary>
     public async Task SeeThroughAsync(TimeSpan planned, CancellationToken stopping)
@@ -29,8 +22,9 @@ internal sealed partial class Attempts(
         while (!stopping.IsCancellationRequested)
             try
             {
-                if (await FindAsync(planned, stopping) is not { } seen || !seen.IsOpen())
+                if ((await store.FindAsync(name, stopping))?.Find(planned) is not { } seen || !seen.IsOpen())
                     return;
+                _abandoned.RequireRoom();
                 await using var turn = await TakeTurnAsync(seen, stopping);
                 if (turn is not null)
                     await AttemptAsync(planned, turn, stopping);
@@ -38,7 +32,7 @@ internal sealed partial class Attempts(
             catch (Exception exception) when (!stopping.IsCancellationRequested)
             {
                 if (_failed.IsDue(exception.Message))
-                    LogCannotAsk(_logger, exception, job.Name, Times.ToUtc(planned), exception.Message);
+                    logger.CannotAsk(exception, name, Times.ToUtc(planned), exception.Message);
                 await Task.Delay(PauseAfterFailure, store.Time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
             catch (Exception)
@@ -47,15 +41,13 @@ internal sealed partial class Attempts(
             }
     }
 
-    private async Task<Occurrence?> FindAsync(TimeSpan planned, CancellationToken cancellationToken) =>
-        (await store.FindAsync(job.Name, cancellationToken))?.Find(planned);
-
     /// <summary>Waits for the lock, as long as the occurrence stays as it is.</summary>
     /// <returns>The lock; null if the occurrence has changed.</returns>
     private async Task<HeldLock?> TakeTurnAsync(Occurrence seen, CancellationToken stopping)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        var (turn, change) = (HoldAsync(seen, enough.Token), ChangeAsync(seen, enough.Token));
+        var turn = HoldAsync(seen, enough.Token);
+        var change = store.UntilAsync(name, schedule => schedule?.Find(seen.Planned) != seen, enough.Token);
         await Task.WhenAny(turn, change);
         await enough.CancelAsync();
         await change.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -66,133 +58,77 @@ internal sealed partial class Attempts(
     private async Task<HeldLock?> HoldAsync(Occurrence seen, CancellationToken cancellationToken)
     {
         await Task.Delay(seen.PatienceOf(store.Nodes.Own, options.RetryDelay, options.Lease), store.Time, cancellationToken);
-        var name = options.MayOverlap ? $"{job.Name}/{Times.ToUtc(seen.Planned):O}" : job.Name;
-        return await store.Locks.HoldAsync(name, Timeout.InfiniteTimeSpan, options.Lease, cancellationToken);
-    }
-
-    private async Task ChangeAsync(Occurrence seen, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            var changed = store.ChangedAsync();
-            if (await FindAsync(seen.Planned, cancellationToken) != seen)
-                return;
-            await changed.WaitAsync(cancellationToken);
-        }
+        var lockName = options.MayOverlap ? $"{name}/{Times.ToUtc(seen.Planned):O}" : name;
+        return await store.Locks.HoldAsync(lockName, Timeout.InfiniteTimeSpan, options.Lease, cancellationToken);
     }
 
     private async Task AttemptAsync(TimeSpan planned, HeldLock turn, CancellationToken stopping)
     {
         var begin = new AttemptBegin(planned, turn.Token, store.Now, options.Attempts);
         // Also while this node stops: an attempt that has begun without an end counts as a failure.
-        if (!await store.InsistAsync(new(job.Name, store.Nodes.Own) { Begins = begin }, store.Closing))
+        if (!await store.InsistAsync(new(name, store.Nodes.Own) { Begins = begin }, store.Closing))
             return;
-        // An operator may have removed the schedule meanwhile.
-        if (await FindAsync(planned, store.Closing) is not { } begun)
-            return;
-        var attempt = new ScheduledAttempt(job.Name, Times.ToOffset(planned), begun.Attempt, turn.Token);
-        var error = await WorkAsync(attempt, turn.Lost, stopping);
-        var end = new AttemptEnd(
-            planned,
-            turn.Token,
-            store.Now,
-            options.Attempts,
-            error,
-            error is not null && stopping.IsCancellationRequested
-        );
-        await store.InsistAsync(new(job.Name, store.Nodes.Own) { Ends = end }, store.Closing);
+        // An operator may have removed the schedule meanwhile, or cancelled the occurrence.
+        if ((await store.FindAsync(name, store.Closing))?.Find(planned) is { } begun && begun.IsOpen())
+            await WorkAsync(new ScheduledAttempt(name, Times.ToOffset(planned), begun.Attempt, turn.Token), turn, stopping);
     }
 
-    /// <summary>Does the work.</summary>
-    /// <returns>Why it failed; null if it is done.</returns>
-    private async Task<string?> WorkAsync(ScheduledAttempt attempt, CancellationToken over, CancellationToken stopping)
+    /// <summary>The stop of this node only tells the job to end. Until it does, it keeps the lock, and its attempt has no end: otherwise
+    /// the next attempt would begin beside it.</summary>
+    private async Task WorkAsync(ScheduledAttempt attempt, HeldLock turn, CancellationToken stopping)
     {
-        using var lost = CancellationTokenSource.CreateLinkedTokenSource(over, stopping);
-        try
+        using var lost = CancellationTokenSource.CreateLinkedTokenSource(turn.Lost, stopping);
+        using var watching = CancellationTokenSource.CreateLinkedTokenSource(turn.Lost);
+        var late = Task.Delay(options.TimeLimit ?? Timeout.InfiniteTimeSpan, store.Time, watching.Token);
+        var cancelled = store.UntilAsync(name, schedule => schedule?.Ends(Times.Of(attempt.Planned)) == true, watching.Token);
+        var work = calls.CallAsync(attempt, lost.Token);
+        var isEarly = await Task.WhenAny(work, late, cancelled) == work;
+        var why =
+            !isEarly && late.IsCompletedSuccessfully ? $"It took longer than its time limit of {options.TimeLimit}."
+            : turn.Lost.IsCancellationRequested ? "The node has lost its lock."
+            : !isEarly ? "The occurrence has its result."
+            : null;
+        await watching.CancelAsync();
+        if (!isEarly)
         {
-            // Another node may have begun while this one waited for its answer.
-            lost.Token.ThrowIfCancellationRequested();
-            LogBegins(_logger, attempt.Schedule, attempt.Planned, attempt.Number, attempt.Token);
-            await ExecuteAsync(attempt, lost.Token);
-            LogIsDone(_logger, attempt.Schedule, attempt.Planned, attempt.Number);
-            return null;
+            await lost.CancelAsync();
+            await ((Task)work).WaitAsync(Grace, store.Time, store.Closing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-        catch (Exception exception) when (lost.IsCancellationRequested)
+        if (!work.IsCompleted)
         {
-            LogLost(_logger, exception is OperationCanceledException ? null : exception, attempt.Schedule, attempt.Planned, attempt.Number);
-            return over.IsCancellationRequested ? "The node has lost its lock." : "The node has stopped.";
+            await _abandoned.AddAsync(attempt, why!, EndLateAsync(attempt, work));
+            // Without the lock, the next attempt ends this one. Until then, its job may still return in time.
+            if (!turn.Lost.IsCancellationRequested)
+                await EndAsync(attempt, $"{why} Its job did not end, and was abandoned.");
         }
-        catch (Exception exception)
+        else if (await work is not { } error)
+            await EndAsync(attempt, error: null);
+        else if (why is null && stopping.IsCancellationRequested)
+            await EndAsync(attempt, "The node has stopped.", isInterrupted: true);
+        else
         {
-            LogFails(_logger, exception, attempt.Schedule, attempt.Planned, attempt.Number);
-            return TextOf(exception);
+            if (why is not null)
+                logger.Over(name, attempt.Planned, attempt.Number, why);
+            await EndAsync(attempt, why ?? error);
         }
     }
 
-    /// <summary>Has an instance of its own execute the attempt. What fails after that does not repeat work that is done.</summary>
-    private async Task ExecuteAsync(ScheduledAttempt attempt, CancellationToken lost)
+    /// <summary>Work that is done counts, as long as the occurrence has no other result.</summary>
+    private async Task EndLateAsync(ScheduledAttempt attempt, Task<string?> work)
     {
-        var scope = services.CreateAsyncScope();
-        try
-        {
-            await job.Create(scope.ServiceProvider).ExecuteAsync(attempt, lost);
-        }
-        finally
-        {
-            try
-            {
-                await scope.DisposeAsync();
-            }
-            catch (Exception exception)
-            {
-                LogNotDisposed(_logger, exception, attempt.Schedule, attempt.Planned, attempt.Number);
-            }
-        }
+        if (await work is null)
+            await EndAsync(attempt, error: null);
     }
 
-    /// <summary>Well-formed text: the message may have been cut anywhere, by the job or here.</summary>
-    private static string TextOf(Exception exception)
+    private async Task EndAsync(ScheduledAttempt attempt, string? error, bool isInterrupted = false)
     {
-        var text = $"{exception.GetType().Name}: {exception.Message}";
-        return Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text.Length > ErrorMax ? text[..ErrorMax] : text));
+        var end = new AttemptEnd(Times.Of(attempt.Planned), attempt.Token, store.Now, options.Attempts, error, isInterrupted);
+        var counts = await store.InsistAsync(new(name, store.Nodes.Own) { Ends = end }, store.Closing);
+        if (isInterrupted)
+            logger.Interrupted(name, attempt.Planned, attempt.Number);
+        else if (error is null && counts)
+            logger.IsDone(name, attempt.Planned, attempt.Number);
+        else if (error is null)
+            logger.TooLate(name, attempt.Planned, attempt.Number);
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Schedule '{Schedule}': this node cannot begin or end its attempt at the occurrence of {Planned:u}, and tries again: "
-            + "{Problem}"
-    )]
-    private static partial void LogCannotAsk(ILogger logger, Exception exception, string schedule, DateTime planned, string problem);
-
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "Schedule '{Schedule}': attempt {Number} at the occurrence of {Planned:u} begins here, with token {Token}."
-    )]
-    private static partial void LogBegins(ILogger logger, string schedule, DateTimeOffset planned, int number, long token);
-
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "Schedule '{Schedule}': the occurrence of {Planned:u} is done, by attempt {Number}."
-    )]
-    private static partial void LogIsDone(ILogger logger, string schedule, DateTimeOffset planned, int number);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Schedule '{Schedule}': what attempt {Number} at the occurrence of {Planned:u} used could not be disposed. Its result "
-            + "counts all the same."
-    )]
-    private static partial void LogNotDisposed(ILogger logger, Exception exception, string schedule, DateTimeOffset planned, int number);
-
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "Schedule '{Schedule}': attempt {Number} at the occurrence of {Planned:u} is over for this node. Another attempt follows."
-    )]
-    private static partial void LogLost(ILogger logger, Exception? exception, string schedule, DateTimeOffset planned, int number);
-
-    [LoggerMessage(
-        Level = LogLevel.Error,
-        Message = "Schedule '{Schedule}': attempt {Number} at the occurrence of {Planned:u} failed. 'actors schedule list' tells what "
-            + "follows."
-    )]
-    private static partial void LogFails(ILogger logger, Exception exception, string schedule, DateTimeOffset planned, int number);
 }

@@ -74,7 +74,7 @@ internal sealed class CronCalendar : ICalendar
         }
     }
 
-    /// <summary>Whether the time of day has a star, a range or a step. As in Cronos, such times also count in an hour that repeats.</summary>
+    /// <summary>Whether the time of day has a star, a range or a step. Such times count twice in an hour that repeats.</summary>
     private static bool IsInterval(string expression) =>
         PartsOf(expression) is [_, .., var day, _, _]
             ? expression.AsSpan(..day.Start).ContainsAny("*?-/")
@@ -124,6 +124,5 @@ internal static class Times
 
     public static DateTimeOffset ToOffset(TimeSpan time) => DateTimeOffset.UnixEpoch + time;
 
-    /// <summary>The time of day by a clock.</summary>
-    public static TimeSpan NowOf(TimeProvider time) => time.GetUtcNow() - DateTimeOffset.UnixEpoch;
+    public static TimeSpan Of(DateTimeOffset time) => time - DateTimeOffset.UnixEpoch;
 }

@@ -12,8 +12,9 @@ public interface IScheduledJob
     /// changes idempotent by <see cref="ScheduledAttempt.Planned"/>, or send <see cref="ScheduledAttempt.Token"/> with them.</remarks>
     /// <param name="attempt">The attempt.</param>
     /// <param name="lost">
-    /// Cancelled before another node can make the next attempt, and when this node stops. Then throw, as
-    /// <see cref="CancellationToken.ThrowIfCancellationRequested"/> does: to return means that the work is done.
+    /// Cancelled before another node can make the next attempt, at <see cref="ScheduleOptions.TimeLimit"/>, when an operator cancels the
+    /// occurrence, and when this node stops. Then throw, as <see cref="CancellationToken.ThrowIfCancellationRequested"/> does: to return
+    /// means that the work is done.
     /// </param>
     Task ExecuteAsync(ScheduledAttempt attempt, CancellationToken lost);
 }

@@ -10,16 +10,32 @@ internal sealed class ScheduleBoard(IEnumerable<AddedJob> jobs, ScheduleStore st
     public async Task<IReadOnlyList<ScheduleStatus>> ListAsync(CancellationToken cancellationToken = default)
     {
         var table = await store.ReadAsync(cancellationToken);
+        var locks = await store.Locks.Leases.FindAllAsync(cancellationToken);
         var added = jobs.Select(job => job.Name).ToHashSet();
         return
         [
             .. from name in table.Schedules.Keys.Where(name => table.Find(name) is not null).Union(added).Order(StringComparer.Ordinal)
-            select Show(name, table.Find(name) ?? new Schedule(), added.Contains(name) ? options.Get(name) : null),
+            let schedule = table.Find(name) ?? new Schedule()
+            select Show(name, schedule, new Occurrences(name, schedule, locks), added.Contains(name) ? options.Get(name) : null),
         ];
     }
 
     public Task<bool> RunAsync(string name, CancellationToken cancellationToken = default) =>
         store.AskAsync(CommandFor(name) with { RunAt = store.Now }, cancellationToken);
+
+    public async Task<bool> CancelAsync(string name, DateTimeOffset? planned = null, CancellationToken cancellationToken = default)
+    {
+        planned ??= (await ListAsync(cancellationToken)).FirstOrDefault(schedule => schedule.Name == name)?.FirstOpen?.Planned;
+        while (planned is { } time && (await store.ReadAsync(cancellationToken)).Find(name)?.Find(Times.Of(time)) is { } seen)
+        {
+            if (Cancellation.StepFor(name, seen, store.Now) is not { } step)
+                return seen.IsCancelled();
+            // The history may have no room for it.
+            if (await store.AskAsync(step, cancellationToken) && step.Ends is not null)
+                return true;
+        }
+        return false;
+    }
 
     public Task<bool> PauseAsync(string name, CancellationToken cancellationToken = default) =>
         store.AskAsync(CommandFor(name) with { Pause = true }, cancellationToken);
@@ -32,7 +48,7 @@ internal sealed class ScheduleBoard(IEnumerable<AddedJob> jobs, ScheduleStore st
 
     private ScheduleCommand CommandFor(string name) => new(name, store.Nodes.Own);
 
-    private ScheduleStatus Show(string name, Schedule schedule, ScheduleOptions? added)
+    private ScheduleStatus Show(string name, Schedule schedule, Occurrences occurrences, ScheduleOptions? added)
     {
         var from = schedule.Floor() > store.Now ? schedule.Floor() : store.Now;
         var next = added is null || schedule.IsPaused ? null : new CronCalendar(added.Expression, added.TimeZone).Next(from);
@@ -43,19 +59,8 @@ internal sealed class ScheduleBoard(IEnumerable<AddedJob> jobs, ScheduleStore st
             TimeZone = added?.TimeZone,
             Next = next is { } planned ? Times.ToOffset(planned) : null,
             Paused = schedule.IsPaused,
-            Occurrences = [.. schedule.Occurrences.Reverse().Select(Show)],
+            Occurrences = occurrences.All(),
+            Abandoned = occurrences.Abandoned(),
         };
     }
-
-    private static OccurrenceStatus Show(Occurrence occurrence) =>
-        new()
-        {
-            Planned = Times.ToOffset(occurrence.Planned),
-            State = occurrence.State,
-            Attempts = occurrence.Attempt,
-            Node = occurrence.Attempt > 0 ? occurrence.Node : null,
-            StartedAt = occurrence.StartedAt is { } started ? Times.ToOffset(started) : null,
-            EndedAt = occurrence.EndedAt is { } ended ? Times.ToOffset(ended) : null,
-            Error = occurrence.Error,
-        };
 }

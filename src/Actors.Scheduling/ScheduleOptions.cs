@@ -8,6 +8,9 @@ public sealed class ScheduleOptions
 {
     private const int AttemptsMax = 1000;
 
+    /// <summary>No timer waits much longer.</summary>
+    private static readonly TimeSpan TimeMax = TimeSpan.FromDays(30);
+
     /// <summary>The cron expression: minute, hour, day of the month, month and day of the week, or six fields with the seconds first.
     /// Required. <c>AddSchedule</c> sets it.</summary>
     public string Expression { get; set; } = "";
@@ -32,6 +35,14 @@ public sealed class ScheduleOptions
     /// that time plus 5 %, because clocks differ. Default: 10 s.</summary>
     public TimeSpan Lease { get; set; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>How long an attempt may take, up to 30 days. Then its token is cancelled, and it fails unless the job returns within 5 s.
+    /// Default: no limit.</summary>
+    public TimeSpan? TimeLimit { get; set; }
+
+    /// <summary>How long after its time an occurrence without a result is listed as a problem, up to 30 days. Default: 30 s after the next
+    /// one is due.</summary>
+    public TimeSpan? OverdueAfter { get; set; }
+
     /// <summary>What is wrong; null if nothing is.</summary>
     internal string? Problem() =>
         CronCalendar.ProblemOf(Expression, TimeZone)
@@ -42,6 +53,9 @@ public sealed class ScheduleOptions
                 ? $"{nameof(RetryDelay)} is between zero and {LockOptions.LeaseMax}; it is {RetryDelay}."
             : Lease < LockOptions.LeaseMin || Lease > LockOptions.LeaseMax
                 ? $"{nameof(Lease)} is between {LockOptions.LeaseMin} and {LockOptions.LeaseMax}; it is {Lease}."
-            : null
+            : ProblemOf(nameof(TimeLimit), TimeLimit) ?? ProblemOf(nameof(OverdueAfter), OverdueAfter)
         );
+
+    private static string? ProblemOf(string option, TimeSpan? time) =>
+        time <= TimeSpan.Zero || time > TimeMax ? $"{option} is above zero and at most {TimeMax.Days} days, or null; it is {time}." : null;
 }

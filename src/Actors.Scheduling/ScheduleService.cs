@@ -6,11 +6,6 @@ using Microsoft.Extensions.Options;
 
 namespace Actors.Scheduling;
 
-/// <summary>A job that the application has added.</summary>
-/// <param name="Name">The name of its schedule.</param>
-/// <param name="Create">Makes an instance from the services of a scope.</param>
-internal sealed record AddedJob(string Name, Func<IServiceProvider, IScheduledJob> Create);
-
 /// <summary>The part of this process in all schedules of its application: tells the others what is due by its clock, and makes
 /// attempts.</summary>
 internal sealed partial class ScheduleService(
@@ -18,24 +13,27 @@ internal sealed partial class ScheduleService(
     ScheduleStore store,
     IServiceProvider services,
     IOptionsMonitor<ScheduleOptions> options,
+    JobHost host,
     ILoggerFactory loggers
-) : ServingWork
+) : ServingWork(host)
 {
-    /// <summary>How long a clock that was set is not noticed at most.</summary>
-    private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(10);
-
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
 
     private readonly ILogger _logger = new SafeLogger(loggers.CreateLogger<ScheduleService>());
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.WhenAll(jobs.Select(job => RunAsync(job, stoppingToken)));
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        store.Serve();
+        return Task.WhenAll(jobs.Select(job => RunAsync(job, stoppingToken)));
+    }
 
     private async Task RunAsync(AddedJob job, CancellationToken stopping)
     {
         var (value, failed) = (options.Get(job.Name), new LogThrottle(store.Time));
         var calendar = new CronCalendar(value.Expression, value.TimeZone);
         var node = new ScheduleNode(job.Name, store.Nodes.Own, calendar, value.Missed, value.MayOverlap);
-        var attempts = new Attempts(job, value, store, services, loggers);
+        var logger = new SafeLogger(loggers.CreateLogger<Attempts>());
+        var attempts = new Attempts(job.Name, value, new JobCalls(job, Host, services, logger), store, logger);
         var open = new Dictionary<TimeSpan, Task>();
         long? outvotedAt = null;
         while (!stopping.IsCancellationRequested)
@@ -61,7 +59,8 @@ internal sealed partial class ScheduleService(
                     LogOutvoted(_logger, job.Name, calendar.Id, tooFew!.Value, store.Nodes.All.Count);
                     outvotedAt = null;
                 }
-                var patience = node.NextAfter(seen, now) - now is { } left && left < LookAgain ? left : LookAgain;
+                var patience =
+                    node.NextAfter(seen, now) - now is { } left && left < ScheduleStore.LookAgain ? left : ScheduleStore.LookAgain;
                 await changed.WaitAsync(patience, store.Time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
             catch (RegisterException)

@@ -1,6 +1,8 @@
 using Actors;
+using Actors.Infrastructure;
 using Actors.Protocol.Register;
 using Actors.Scheduling;
+using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -55,6 +57,8 @@ public static class ScheduleServiceCollectionExtensions
         services.TryAddSingleton<IClockNodes, ClockNodes>();
         services.TryAddSingleton<ScheduleStore>();
         services.TryAddSingleton<ISchedules, ScheduleBoard>();
+        services.TryAddSingleton<JobHost>();
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IProblemSource, ScheduleProblems>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, ScheduleService>());
         return services;
     }

@@ -25,6 +25,10 @@ internal sealed class ScheduleStore(
     /// <summary>The key of the clock among the services.</summary>
     public const string Clock = "Actors.Scheduling";
 
+    /// <summary>How long a process goes without a look at most. Its clock may have been set, or its machine may have fallen behind the log
+    /// and apply nothing more.</summary>
+    public static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(10);
+
     internal static readonly StateMachineOptions Options = new()
     {
         Json = new(JsonSerializerOptions.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault },
@@ -34,6 +38,7 @@ internal sealed class ScheduleStore(
     private readonly CancellationTokenSource _closing = new();
     private ReplicatedStateMachine<ScheduleTable, ScheduleCommand, bool>? _machine;
     private LockService? _locks;
+    private long? _servesSince;
     private TaskCompletionSource _changed = NewChange();
 
     public IClockNodes Nodes => nodes;
@@ -41,7 +46,10 @@ internal sealed class ScheduleStore(
     public TimeProvider Time => time;
 
     /// <summary>The time of day.</summary>
-    public TimeSpan Now => Times.NowOf(time);
+    public TimeSpan Now => Times.Of(time.GetUtcNow());
+
+    /// <summary>How long this process has taken part in its schedules; null until it does.</summary>
+    public TimeSpan? ServesFor => _servesSince is { } since ? time.GetElapsedTime(since) : null;
 
     /// <summary>Cancelled when this process can store nothing more.</summary>
     public CancellationToken Closing => _closing.Token;
@@ -69,6 +77,9 @@ internal sealed class ScheduleStore(
         }
     }
 
+    /// <summary>The host has started.</summary>
+    public void Serve() => _servesSince = time.GetTimestamp();
+
     /// <summary>The present state. Linearizable.</summary>
     public async Task<ScheduleTable> ReadAsync(CancellationToken cancellationToken) => (await Machine.QueryAsync(cancellationToken)).State;
 
@@ -78,6 +89,20 @@ internal sealed class ScheduleStore(
 
     /// <summary>Completes when a command is applied after this call.</summary>
     public Task ChangedAsync() => Volatile.Read(ref _changed).Task;
+
+    /// <summary>Completes when something holds of a schedule, as this process knows it. Only its cancellation makes it throw.</summary>
+    public async Task UntilAsync(string schedule, Predicate<Schedule?> holds, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var (changed, found) = (ChangedAsync(), FindAsync(schedule, cancellationToken));
+            await ((Task)found).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (found.IsCompletedSuccessfully && holds(await found))
+                return;
+            await changed.WaitAsync(LookAgain, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+    }
 
     /// <summary>Applies a command, however long it takes. Attempts begin and end once, however often they say so.</summary>
     /// <returns>Whether it took effect.</returns>

@@ -17,6 +17,9 @@ internal sealed class MadeUpSchedules : ISchedules
 
     public Task<bool> RunAsync(string name, CancellationToken cancellationToken = default) => AskAsync($"run {name}");
 
+    public Task<bool> CancelAsync(string name, DateTimeOffset? planned = null, CancellationToken cancellationToken = default) =>
+        AskAsync($"cancel {planned:O} {name}");
+
     public Task<bool> PauseAsync(string name, CancellationToken cancellationToken = default) => AskAsync($"pause {name}");
 
     public Task<bool> ResumeAsync(string name, CancellationToken cancellationToken = default) => AskAsync($"resume {name}");

@@ -30,7 +30,9 @@ public sealed class SchedulesPageTests(Application application)
                         Attempts = 3,
                         Error = Attack,
                     },
+                    new() { Planned = new DateTimeOffset(2026, 1, 1, 1, 0, 0, 5, TimeSpan.Zero), State = OccurrenceState.Running },
                 ],
+                Abandoned = [new() { Node = "web-1" }],
             },
             new() { Name = "other", Paused = true },
         ];
@@ -41,17 +43,29 @@ public sealed class SchedulesPageTests(Application application)
                 "next: 2027-01-02 01:00:00",
                 "data-occurrence=\"Failed\"",
                 "after 3 attempts",
+                "still runs on web-1",
+                "name=\"planned\" value=\"2026-01-01T01:00:00.0050000",
                 "value=\"pause\"",
                 "value=\"resume\"",
             }
         )
             Assert.Contains(text, page, StringComparison.Ordinal);
+        Assert.Equal(2, page.Split("value=\"cancel\"").Length);
         Assert.DoesNotContain("<script>alert", page, StringComparison.Ordinal);
 
         // Every caller may see this one, and only callers on this machine may press a button.
         using var stranger = new HttpRequestMessage(HttpMethod.Get, "/open/schedules") { Headers = { Host = "foreign.example" } };
         using var answer = await application.Http.SendAsync(stranger, Token);
         Assert.DoesNotContain("value=\"run\"", await answer.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_button_cancels_the_occurrence_of_its_row()
+    {
+        const string planned = "2026-01-01T01:00:00.0050000+00:00";
+        using var form = new FormUrlEncodedContent([new("name", "hung"), new("action", "cancel"), new("planned", planned)]);
+        using var answer = await application.Http.PostAsync("/cluster/schedules", form, Token);
+        Assert.Contains($"cancel {planned} hung", application.Schedules.Asked);
     }
 
     [Theory]

@@ -62,6 +62,27 @@ public sealed class CronCalendarTests
         Assert.Contains(where, refusal.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(31)]
+    public void A_time_that_no_timer_takes_is_refused(int days)
+    {
+        var time = TimeSpan.FromDays(days);
+        Assert.StartsWith("TimeLimit is above zero", new ScheduleOptions { Expression = "@daily", TimeLimit = time }.Problem());
+        Assert.StartsWith("OverdueAfter is above zero", new ScheduleOptions { Expression = "@daily", OverdueAfter = time }.Problem());
+    }
+
+    /// <summary>What the page says of the dialect. 1 January 2027 is a Friday.</summary>
+    [Theory]
+    [InlineData("0 0 13 * FRI", "2027-08-13")]
+    [InlineData("0 0 0 ? * 2", "2027-01-05")]
+    [InlineData("0 0 0 ? * 7", "2027-01-03")]
+    public void Both_kinds_of_days_must_match_and_Monday_is_1(string expression, string first) =>
+        Assert.Equal(
+            DateTime.Parse(first) - DateTime.UnixEpoch,
+            new CronCalendar(expression, "UTC").Next(new DateTime(2027, 1, 1) - DateTime.UnixEpoch)
+        );
+
     [Fact]
     public void Two_schedules_cannot_have_one_name()
     {

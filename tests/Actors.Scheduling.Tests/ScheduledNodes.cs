@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -35,10 +36,17 @@ internal sealed class ScheduledNodes : IAsyncDisposable
     /// <summary>Where the nodes log; nowhere by default.</summary>
     public ILoggerProvider? Log { get; set; }
 
+    /// <summary>Adds further services to a node.</summary>
+    public Action<string, IServiceCollection>? Services { get; set; }
+
     /// <summary>The attempts that have begun.</summary>
     public ConcurrentQueue<(string Node, ScheduledAttempt Attempt)> Begun { get; } = [];
 
     public ISchedules this[string node] => _hosts[node].Services.GetRequiredService<ISchedules>();
+
+    public IHost HostOf(string node) => _hosts[node];
+
+    public ScheduleStore StoreOf(string node) => _hosts[node].Services.GetRequiredService<ScheduleStore>();
 
     /// <summary>Starts some nodes, or all.</summary>
     public async Task StartAsync(string expression, Action<ScheduleOptions>? configure = null, params string[] nodes)
@@ -60,6 +68,7 @@ internal sealed class ScheduledNodes : IAsyncDisposable
                 options.Lease = TimeSpan.FromHours(12);
                 configure?.Invoke(options);
             });
+            Services?.Invoke(node, builder.Services);
             _hosts[node] = builder.Build();
             await _hosts[node].StartAsync(TestContext.Current.CancellationToken);
         }
@@ -82,6 +91,20 @@ internal sealed class ScheduledNodes : IAsyncDisposable
             Clocks[node].Advance(time);
     }
 
+    /// <summary>Moves all clocks in steps until something holds.</summary>
+    public Task MoveUntilAsync(string what, TimeSpan step, Predicate<ScheduleStatus> holds) => Eventually.IsAsync(what, async () =>
+        {
+            if (holds(await ShowAsync()))
+                return true;
+            Move(step);
+            return false;
+        });
+
+    public Task UntilBegunAsync(int count) => Eventually.IsAsync($"{count} attempts begin", () => Task.FromResult(Begun.Count >= count));
+
+    public Task<IReadOnlyList<Finding>> FindProblemsAsync(string node = "n2") =>
+        _hosts[node].Services.GetRequiredService<IProblemSource>().FindProblemsAsync(TestContext.Current.CancellationToken);
+
     public async Task<ScheduleStatus> ShowAsync(string node = "n2") =>
         Assert.Single(await this[node].ListAsync(TestContext.Current.CancellationToken));
 
@@ -103,7 +126,7 @@ internal sealed class ScheduledNodes : IAsyncDisposable
     /// <summary>Waits until the stored schedule is in some state.</summary>
     public Task UntilStoredAsync(string what, Predicate<Protocol.Scheduling.Schedule> holds) => Eventually.IsAsync(what, async () =>
         {
-            var store = _hosts.Values.First().Services.GetRequiredService<ScheduleStore>();
+            var store = StoreOf(_hosts.Keys.First());
             return (await store.ReadAsync(TestContext.Current.CancellationToken)).Find(Schedule) is { } schedule && holds(schedule);
         });
 

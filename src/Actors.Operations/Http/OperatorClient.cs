@@ -118,6 +118,11 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
     public Task<string?> SteerScheduleAsync(string name, string action, CancellationToken cancellationToken) =>
         PostAsync($"schedules/{Uri.EscapeDataString(name)}/{action}", cancellationToken);
 
+    /// <summary>Cancels the occurrence of a schedule that was planned for a time.</summary>
+    /// <inheritdoc cref="ReplaceAsync" path="/returns|/exception"/>
+    public Task<string?> CancelOccurrenceAsync(string name, DateTimeOffset planned, CancellationToken cancellationToken) =>
+        SteerScheduleAsync(name, $"cancel?planned={planned.UtcDateTime:O}", cancellationToken);
+
     /// <summary>Asks for the events that subscriptions did not take.</summary>
     /// <param name="provider">The stream provider, which the node must have; null for all.</param>
     /// <param name="cancellationToken">Ends the call.</param>

@@ -35,8 +35,9 @@ internal sealed partial class MapExpiry(
     HostedMaps hosted,
     IOptions<WriteOnceOptions> options,
     TimeProvider time,
+    JobHost host,
     ILoggerFactory loggers
-) : ServingWork
+) : ServingWork(host)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1),
         PauseMax = TimeSpan.FromMinutes(5),
@@ -52,6 +53,7 @@ internal sealed partial class MapExpiry(
     public static void Add(IServiceCollection services)
     {
         services.TryAddSingleton<HostedMaps>();
+        services.TryAddSingleton<JobHost>();
         services.AddHostedService<MapExpiry>();
     }
 

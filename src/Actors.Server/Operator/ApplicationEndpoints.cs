@@ -160,6 +160,7 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, MapEndpoin
         var done = action switch
         {
             "run" => await Schedules.RunAsync(name, end),
+            "cancel" => await Schedules.CancelAsync(name, PlannedOf(context), end),
             "pause" => await Schedules.PauseAsync(name, end),
             "resume" => await Schedules.ResumeAsync(name, end),
             "remove" => await Schedules.RemoveAsync(name, end),
@@ -169,12 +170,21 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, MapEndpoin
             throw NotThere(
                 OperatorProblems.NotFound,
                 "Nothing was changed",
-                action == "remove"
-                    ? $"The application of this node has schedule '{name}', or the cluster does not know it: see the list of schedules."
-                    : $"The cluster knows no schedule '{name}', or too many of its occurrences wait: see the list of schedules."
+                action switch
+                {
+                    "remove" => $"The application of this node has schedule '{name}', or the cluster does not know it",
+                    "cancel" => $"Schedule '{name}' has no such occurrence, or it has its result already",
+                    "run" => $"The cluster knows no schedule '{name}', or too many of its occurrences wait",
+                    _ => $"The cluster knows no schedule '{name}'",
+                } + ": see the list of schedules."
             );
         context.Response.StatusCode = StatusCodes.Status202Accepted;
     }
+
+    private static DateTimeOffset? PlannedOf(HttpContext context) =>
+        context.Request.Query["planned"] is not [{ } given, ..] ? null
+        : DateTimeOffset.TryParse(given, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var planned) ? planned
+        : throw new InvalidDataException("The parameter planned is a time such as 2027-01-31T02:00:00Z.");
 
     /// <summary>Those of the provider that the query names; without one, of all providers.</summary>
     private async Task<IReadOnlyList<StreamFailureStatus>> FindFailuresAsync(HttpContext context)

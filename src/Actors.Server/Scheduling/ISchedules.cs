@@ -22,6 +22,16 @@ public interface ISchedules
     /// <returns>False if the cluster knows no such schedule, or if 100 of its occurrences are open.</returns>
     Task<bool> RunAsync(string name, CancellationToken cancellationToken = default);
 
+    /// <summary>Gives an open occurrence its result: it has failed, and no attempt follows. The token of its job is cancelled. A job that
+    /// has not ended 5 s later is abandoned, and the schedule goes on: see <see cref="ScheduleStatus.Abandoned"/>. It does not wait for the
+    /// job.</summary>
+    /// <param name="name">The schedule.</param>
+    /// <param name="planned">The occurrence; null for the oldest that runs, or else the oldest that waits.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <returns>False if there is no such occurrence, or if it has another result.</returns>
+    Task<bool> CancelAsync(string name, DateTimeOffset? planned = null, CancellationToken cancellationToken = default) =>
+        throw new NotSupportedException($"{GetType().Name} cannot cancel occurrences.");
+
     /// <summary>Has no further occurrence begin until <see cref="ResumeAsync"/>. Those that are due meanwhile are left out. One that is
     /// open goes on, with all its attempts.</summary>
     /// <returns>False if the cluster knows no such schedule.</returns>

@@ -11,8 +11,9 @@ internal sealed partial class ClusterSingletonService<TJob>(
     LeaderElection election,
     IServiceProvider services,
     IOptionsMonitor<ClusterSingletonOptions> options,
+    JobHost host,
     ILoggerFactory loggers
-) : ServingWork
+) : ServingWork(host)
     where TJob : class, IClusterSingleton
 {
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
@@ -48,9 +49,7 @@ internal sealed partial class ClusterSingletonService<TJob>(
         LogLeads(_logger, term.Name, term.Token);
         try
         {
-            await using var scope = services.CreateAsyncScope();
-            var job = ActivatorUtilities.GetServiceOrCreateInstance<TJob>(scope.ServiceProvider);
-            await job.ExecuteAsync(term, lost.Token);
+            await Host.RunAsync($"The work of singleton '{term.Name}'", token => WorkAsync(term, token), lost.Token);
             LogEnds(_logger, term.Name, term.Token);
         }
         catch (Exception exception) when (lost.IsCancellationRequested)
@@ -61,6 +60,12 @@ internal sealed partial class ClusterSingletonService<TJob>(
         {
             LogFails(_logger, exception, term.Name, term.Token);
         }
+    }
+
+    private async Task WorkAsync(Leadership term, CancellationToken lost)
+    {
+        await using var scope = services.CreateAsyncScope();
+        await ActivatorUtilities.GetServiceOrCreateInstance<TJob>(scope.ServiceProvider).ExecuteAsync(term, lost);
     }
 
     [LoggerMessage(

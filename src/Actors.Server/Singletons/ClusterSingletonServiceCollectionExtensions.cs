@@ -1,5 +1,6 @@
 using Actors;
 using Actors.Server.Singletons;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 
 namespace Microsoft.Extensions.DependencyInjection;
@@ -34,6 +35,7 @@ public static class ClusterSingletonServiceCollectionExtensions
             .Validate(options => options.Problem() is null, $"The options of cluster singleton '{name}' are out of range.")
             .ValidateOnStart();
         LeaderElection.Add(services);
+        services.TryAddSingleton<JobHost>();
         return services.AddSingleton<IHostedService>(provider =>
             ActivatorUtilities.CreateInstance<ClusterSingletonService<TJob>>(provider, name)
         );

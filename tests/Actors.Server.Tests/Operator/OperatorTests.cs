@@ -171,6 +171,9 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
         Assert.Equal((2028, 2, 29), (await ShowAsync()).Next is { } next ? (next.Year, next.Month, next.Day) : default);
         using var unknown = await Node.PostAsync("schedules/other/run", null, Token);
         await RefusedAsync(unknown, HttpStatusCode.NotFound, "not-found", "'other'");
+        using var done = await Node.PostAsync("schedules/report/cancel", null, Token);
+        await RefusedAsync(done, HttpStatusCode.NotFound, "not-found", "has its result already");
+        Assert.Equal(HttpStatusCode.BadRequest, await SteerAsync("cancel?planned=soon"));
 
         async Task<ScheduleStatus> ShowAsync() =>
             Assert.Single((await Node.GetFromJsonAsync<IReadOnlyList<ScheduleStatus>>("schedules", Token))!);
