@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Actors.Operations;
+using Actors.Protocol.Scheduling;
 
 namespace Actors.Tool;
 
@@ -12,10 +13,18 @@ internal static class ScheduleCommands
         new ToolCommand("schedule", "Schedules of the application: jobs that run at planned times.")
         {
             List(runner, program),
-            Steer(runner, program, "run", "Have an occurrence begin now. It does not wait for the work.", "begins now"),
+            new OccurrenceCommands(runner, program).Run(),
+            new OccurrenceCommands(runner, program).Cancel(),
             Steer(runner, program, "pause", "Have no further occurrence begin. One that runs goes on.", "is paused"),
             Steer(runner, program, "resume", "End a pause. What was due meanwhile is left out.", "goes on"),
             Steer(runner, program, "remove", "Remove a schedule that the application no longer has, with its history.", "is removed"),
+        };
+
+    public static Argument<string> NameArgument() =>
+        new("NAME")
+        {
+            Description = $"The name of the schedule, 1 to {NameMax} characters.",
+            CustomParser = result => Parsers.Name(result, NameMax)!,
         };
 
     private static ToolCommand List(Runner runner, OperatorProgram program)
@@ -47,20 +56,21 @@ internal static class ScheduleCommands
                 schedule.Occurrences.FirstOrDefault()?.Summary ?? ""
             );
         terminal.Console.Write(table);
+        foreach (var schedule in schedules)
+        {
+            foreach (var earlier in schedule.Occurrences.Skip(1).Where(each => each.State == OccurrenceState.Running))
+                terminal.Output.WriteLine($"{schedule.Name}: the occurrence of {earlier.Planned:u} has no result: {earlier.Summary}.");
+            foreach (var job in schedule.Abandoned ?? [])
+                terminal.Output.WriteLine($"{schedule.Name}: {job.Summary}.");
+        }
     }
 
     private static string TimeOf(DateTimeOffset? time) => $"{time?.UtcDateTime:yyyy-MM-dd HH:mm:ss}";
 
     private static ToolCommand Steer(Runner runner, OperatorProgram program, string action, string description, string done)
     {
-        var name = new Argument<string>("NAME")
-        {
-            Description = $"The name of the schedule, 1 to {NameMax} characters.",
-            CustomParser = result => Parsers.Name(result, NameMax)!,
-        };
+        var name = NameArgument();
         var steer = new ToolCommand(action, description, $"{program.Prefix}schedule {action} invoicing") { name };
-        if (action == "run")
-            steer.Advice = $"The occurrence may have begun: '{program.CommandOf("schedule list")}' shows it.";
         runner.Handle(steer, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
