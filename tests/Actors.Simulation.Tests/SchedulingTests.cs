@@ -18,8 +18,9 @@ public sealed class SchedulingTests
             happened.UnionWith(world.Counts.Keys);
         }
         Assert.Equal(
-            ["attempts", "calendars", "crashes", "cuts", "left out", "pauses", "removals", "takes over", "wrong clocks"],
-            happened.Order()
+            "abandoned jobs, attempts, calendars, cancelled running, cancelled waiting, crashes, cuts, late results, left out, pauses, "
+                + "removals, restarts of 0.4, takes over, wrong clocks",
+            string.Join(", ", happened.Order())
         );
     }
 

@@ -28,7 +28,10 @@ internal static class UpgradeNode
         builder.WebHost.UseUrls(url);
         StoredApplication.Configure(builder, release, name, nodes, data);
         if (release.Has("0.4"))
+        {
             Ongoing.Add(builder.Services);
+            HungJob.Add(builder.Services);
+        }
         builder.Services.AddSingleton(Counter);
         await using var app = builder.Build();
         app.UseDeveloperExceptionPage();
@@ -39,7 +42,10 @@ internal static class UpgradeNode
         app.MapPut("/stored", (HttpContext context) => StoredThing.WriteAllAsync(release, context.RequestServices));
         app.MapGet("/stored", (HttpContext context) => StoredThing.FindAllAsync(release, context.RequestServices));
         if (release.Has("0.4"))
+        {
             Ongoing.Map(app);
+            HungJob.Map(app);
+        }
         if (format > 0)
             ReadUpTo(app.Services, format);
         await app.RunAsync();

@@ -24,6 +24,7 @@ public sealed class UpgradeTests
 
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await WorksAsync(nodes, client, "n1");
+            await HungJob.CancelBesideAsync(nodes);
             counted = load.Counted;
             await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
             await nodes.AskAsync("n3", HttpMethod.Post, $"/backup?file={backup}-by-release");

@@ -9,6 +9,9 @@ internal class ScheduleBoundary
     /// <summary>Whether an attempt waits for the lock.</summary>
     public virtual bool TakesLock => true;
 
+    /// <summary>Whether a node lets go of the lock when it abandons a job.</summary>
+    public virtual bool ReleasesAbandoned => true;
+
     /// <summary>The table after a command, and whether the command took effect.</summary>
     public virtual (ScheduleTable Table, bool Done) Apply(ScheduleTable table, ScheduleCommand command) => table.Apply(command);
 }
@@ -23,6 +26,9 @@ internal sealed record ScheduleSabotage(string Name, string Mistake, Func<Schedu
         new("keep-report", "let a report stand after the clock was set right", () => new KeepReport()),
         new("forget-last", "forget with the result that the occurrence was due", () => new ForgetLast()),
         new("ignore-lock", "begin an attempt without the lock", () => new IgnoreLock()),
+        new("late-result", "let an abandoned job that returns replace the result of its occurrence", () => new LateResult()),
+        new("cancel-attempt", "cancel only the attempt, so that another one follows", () => new CancelAttempt()),
+        new("abandon-with-lock", "keep the lock for a job that was abandoned", () => new AbandonWithLock()),
     ];
 
     /// <summary>The first world in which the mistake is caught; null if it is not. Its seed is the number of worlds needed.</summary>
@@ -72,5 +78,29 @@ internal sealed record ScheduleSabotage(string Name, string Mistake, Func<Schedu
     private sealed class IgnoreLock : ScheduleBoundary
     {
         public override bool TakesLock => false;
+    }
+
+    private sealed class LateResult : ScheduleBoundary
+    {
+        public override (ScheduleTable Table, bool Done) Apply(ScheduleTable table, ScheduleCommand command)
+        {
+            if (command.Ends is not { Error: null } end || table.Find(command.Schedule) is not { } schedule)
+                return base.Apply(table, command);
+            var occurrences = schedule.Occurrences.ConvertAll(each =>
+                each.Planned == end.Planned && each.IsCancelled() ? each with { State = OccurrenceState.Waiting } : each
+            );
+            return base.Apply(new(table.Schedules.SetItem(command.Schedule, schedule with { Occurrences = occurrences })), command);
+        }
+    }
+
+    private sealed class CancelAttempt : ScheduleBoundary
+    {
+        public override (ScheduleTable Table, bool Done) Apply(ScheduleTable table, ScheduleCommand command) =>
+            base.Apply(table, command.Ends is { } end ? command with { Ends = end with { AttemptsMax = int.MaxValue } } : command);
+    }
+
+    private sealed class AbandonWithLock : ScheduleBoundary
+    {
+        public override bool ReleasesAbandoned => false;
     }
 }

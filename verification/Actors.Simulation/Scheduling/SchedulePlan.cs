@@ -21,6 +21,9 @@ internal sealed class SchedulePlan
         ChangesCalendar = random.Chance(0.5);
         SeenAfter = random.Pick([TimeSpan.Zero, TimeSpan.FromSeconds(30)]);
         Removes = random.Chance(0.3);
+        Hanging = random.Pick([0, 0, 0.3]);
+        TimeLimit = Hanging > 0 && random.Chance(0.5) ? TimeSpan.FromMinutes(3) : null;
+        HasEarlierNode = random.Chance(0.3);
     }
 
     public long Seed { get; }
@@ -38,6 +41,15 @@ internal sealed class SchedulePlan
 
     /// <summary>The probability that an attempt fails.</summary>
     public double Failing { get; }
+
+    /// <summary>The probability that a job ignores its token, and takes up to hours. Then the world has an operator.</summary>
+    public double Hanging { get; }
+
+    /// <summary>After what time an attempt is given up; null for never.</summary>
+    public TimeSpan? TimeLimit { get; }
+
+    /// <summary>Whether the first node runs 0.4, which gives up no attempt.</summary>
+    public bool HasEarlierNode { get; }
 
     /// <summary>After what time the others know that a node is up or down.</summary>
     public TimeSpan SeenAfter { get; }

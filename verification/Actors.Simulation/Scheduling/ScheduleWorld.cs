@@ -5,8 +5,9 @@ namespace Actors.Simulation.Scheduling;
 
 /// <summary>
 /// The nodes of a cluster and one schedule, generated from a seed. The log and the locks are linearizable, as the rest of the product
-/// guarantees. One clock at a time is wrong, by seconds or by a year. No occurrence opens early or twice, none runs after its result, no
-/// two run at a time, and none is lost if all are to run. After the faults, the schedule goes on.
+/// guarantees. One clock at a time is wrong, by seconds or by a year. No occurrence opens early or twice, none runs after its result or
+/// gets another one, no two attempts run at a time, and none is lost if all are to run. After the faults, the schedule goes on, even
+/// if jobs never end.
 /// </summary>
 internal sealed class ScheduleWorld
 {
@@ -22,7 +23,7 @@ internal sealed class ScheduleWorld
         _removals;
     private readonly List<SchedulingNode> _nodes = [];
     private readonly SortedSet<TimeSpan> _opened = [];
-    private readonly HashSet<TimeSpan> _done = [];
+    private readonly Dictionary<TimeSpan, OccurrenceState> _results = [];
     private readonly Dictionary<string, TimeSpan> _knownSince = [];
     private (SchedulingNode Node, TimeSpan Right, int Told)? _wrong;
 
@@ -41,6 +42,8 @@ internal sealed class ScheduleWorld
         PlanFault(SetClock);
         if (plan.Removes)
             Events.After(plan.FaultsEnd * _removals.NextDouble(), Remove);
+        if (plan.Hanging > 0)
+            new ScheduleOperator(this, _nodes).Watch();
         if (plan.ChangesCalendar)
             Events.After(plan.FaultsEnd * _faults.NextDouble(), ChangeCalendar);
     }
@@ -70,7 +73,8 @@ internal sealed class ScheduleWorld
     {
         while (Violation is null && Events.Step(Plan.FaultsEnd + HealedFor)) { }
         var latest = _opened.Count == 0 ? default : _opened.Max;
-        if (Violation is null && (Start + Events.Now - latest > 2 * Plan.Period || !_done.Contains(_opened.Reverse().ElementAt(1))))
+        var isDone = _results.GetValueOrDefault(_opened.Reverse().ElementAtOrDefault(1)) == OccurrenceState.Done;
+        if (Violation is null && (Start + Events.Now - latest > 2 * Plan.Period || !isDone))
             Report("Stuck", $"the latest occurrence is {Shown(latest)}");
         return this;
     }
@@ -95,10 +99,10 @@ internal sealed class ScheduleWorld
         var (before, after) = (Tables[^1].Schedules.GetValueOrDefault(Name), table.Schedules.GetValueOrDefault(Name));
         if (after is not null && after.Last != default && after.Last != before?.Last)
             OnDue(after);
-        if (command.Begins is { } begin && done && _done.Contains(begin.Planned))
+        if (command.Begins is { } begin && done && _results.ContainsKey(begin.Planned))
             Report("Once", $"{command.Node} may begin {Shown(begin.Planned)} again after its result");
-        if (command.Ends is { Error: null } end && done)
-            _done.Add(end.Planned);
+        if (command.Ends is { } end && done && (end.Error is null || end.AttemptsMax == 0))
+            OnResult(end);
         if (Trace is not null)
             Tell($"{command.Node}: {command}{(done ? "" : " without effect")}");
         Tables.Add(table);
@@ -144,6 +148,13 @@ internal sealed class ScheduleWorld
         )
             Report("Lost", $"{Shown(planned)} follows {Shown(_opened.Max)}");
         _opened.Add(planned);
+    }
+
+    /// <summary>A node was told that its work counts, or the operator that the occurrence is cancelled.</summary>
+    private void OnResult(AttemptEnd end)
+    {
+        if (!_results.TryAdd(end.Planned, end.Error is null ? OccurrenceState.Done : OccurrenceState.Failed))
+            Report("Once", $"{Shown(end.Planned)} gets a second result");
     }
 
     private void Break()
@@ -220,48 +231,4 @@ internal sealed class ScheduleWorld
 
         public TimeSpan? Latest(TimeSpan until) => TimeSpan.FromTicks((long)Math.Floor((until - shift) / period) * period.Ticks) + shift;
     }
-}
-
-/// <summary>The lock of the schedule. A grant is over for the others once it was not renewed for the lease plus the drift.</summary>
-internal sealed class SimulatedLock(ScheduleWorld world)
-{
-    private const double Drift = 0.05;
-
-    private readonly Dictionary<long, TimeSpan> _renewedAt = [];
-    private long _token;
-    private bool _isTaken;
-
-    /// <summary>The token of the latest attempt that has begun to work.</summary>
-    public long? LatestBegun { get; set; }
-
-    /// <summary>Takes the lock if it is free or over.</summary>
-    /// <returns>The fencing token; null if another node has the lock.</returns>
-    public long? TryTake()
-    {
-        if (world.Boundary.TakesLock && _isTaken && world.Events.Now - _renewedAt[_token] <= world.Plan.Lease * (1 + Drift))
-            return null;
-        if (_isTaken)
-            world.Count("takes over");
-        (_token, _isTaken) = (_token + 1, true);
-        _renewedAt[_token] = world.Events.Now;
-        return _token;
-    }
-
-    public bool Renew(long token)
-    {
-        if (token != _token || !_isTaken)
-            return false;
-        _renewedAt[token] = world.Events.Now;
-        return true;
-    }
-
-    public void Release(long token)
-    {
-        if (token == _token)
-            _isTaken = false;
-        _renewedAt.Remove(token);
-    }
-
-    /// <summary>Whether the holder may still rely on its grant.</summary>
-    public bool IsHeld(long token) => _renewedAt.TryGetValue(token, out var at) && world.Events.Now - at < world.Plan.Lease;
 }

@@ -16,6 +16,7 @@ internal sealed class SchedulingNode
     private readonly ScheduleWorld _world;
     private readonly SeededRandom _random;
     private Occurrence? _seen;
+    private (TimeSpan Planned, long Token)? _running;
     private TimeSpan _seenAt,
         _awakeAt;
     private int _process,
@@ -40,6 +41,12 @@ internal sealed class SchedulingNode
     public int Told { get; private set; }
 
     public bool HasLaterCalendar { get; set; }
+
+    /// <summary>Whether it runs 0.4.</summary>
+    public bool IsEarlier => _world.Plan.HasEarlierNode && Name == _world.Names[0];
+
+    /// <summary>Whether it waits for a job whose attempt is to end.</summary>
+    public bool HoldsUp => _running is { } running && View?.Ends(running.Planned) == true;
 
     /// <summary>Until when it reaches no quorum.</summary>
     public TimeSpan CutUntil { get; set; }
@@ -72,7 +79,7 @@ internal sealed class SchedulingNode
         if (!IsUp)
             return;
         _process++;
-        (IsUp, _isTelling, _isWaiting, _isWorking, _seen) = (false, false, false, false, null);
+        (IsUp, _isTelling, _isWaiting, _isWorking, _seen, _running) = (false, false, false, false, null, null);
         After(down, () =>
         {
             IsUp = true;
@@ -126,6 +133,8 @@ internal sealed class SchedulingNode
                 _world.OnKnown(knows.Calendar);
             Execute(news, isRepeated: false, _ => Look());
         }
+        if (HoldsUp)
+            Abandon(_running!.Value.Token, "It is cancelled.");
         if (!_isWorking)
             TryAttempt();
     }
@@ -167,16 +176,44 @@ internal sealed class SchedulingNode
                 End(planned, token, "The lock is lost.");
                 return;
             }
-            _world.OnAttempt(this, planned, token);
-            var fails = !_world.Healed && _random.Chance(_world.Plan.Failing);
-            After(_world.Plan.WorkMost * _random.NextDouble(), () => End(planned, token, fails ? "It fails." : null));
+            Work(planned, token);
         });
+
+    private void Work(TimeSpan planned, long token)
+    {
+        _world.OnAttempt(this, planned, token);
+        _running = (planned, token);
+        var fails = !_world.Healed && _random.Chance(_world.Plan.Failing);
+        var hangs = !_world.Healed && _world.Plan.Hanging > 0 && _random.Chance(_world.Plan.Hanging);
+        After(hangs ? _random.Spread(TimeSpan.FromMinutes(1), TimeSpan.FromHours(9)) : _world.Plan.WorkMost * _random.NextDouble(), () =>
+        {
+            if (_running?.Token == token)
+                End(planned, token, fails ? "It fails." : null);
+            else if (!fails)
+                Tell(planned, token, error: null, () => _world.Count("late results"));
+        });
+        if (_world.Plan.TimeLimit is { } limit)
+            After(limit, () => Abandon(token, "It takes too long."));
+    }
+
+    /// <summary>Ends an attempt, although its job goes on.</summary>
+    private void Abandon(long token, string error)
+    {
+        if (IsEarlier || _running is not { } running || running.Token != token)
+            return;
+        _world.Count("abandoned jobs");
+        _running = null;
+        Tell(running.Planned, token, error, _world.Boundary.ReleasesAbandoned ? () => Release(token) : () => { });
+    }
 
     private void End(TimeSpan planned, long token, string? error)
     {
-        var end = new AttemptEnd(planned, token, Now, AttemptsMax, error);
-        Execute(new(ScheduleWorld.Name, Name) { Ends = end }, isRepeated: true, _ => Release(token));
+        _running = null;
+        Tell(planned, token, error, () => Release(token));
     }
+
+    private void Tell(TimeSpan planned, long token, string? error, Action then) =>
+        Execute(new(ScheduleWorld.Name, Name) { Ends = new(planned, token, Now, AttemptsMax, error) }, isRepeated: true, _ => then());
 
     private void Renew(long token) => After(_world.Plan.Lease / 3, () =>
         {
