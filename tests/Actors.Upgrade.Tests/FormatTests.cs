@@ -5,11 +5,11 @@ using Actors.Upgrade.Tests.Stored;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>Format 4, beside real processes of 0.4.</summary>
+/// <summary>Format 5, beside real processes of 0.4.</summary>
 public sealed class FormatTests
 {
     private const string Guest = UpgradeCluster.Guest,
-        Refusal = "The cluster works in format 4, and this version reads formats 3 to 3. Install a later version here.";
+        Refusal = "The cluster works in format 5, and this version reads formats 3 to 3. Install a later version here.";
 
     [Fact(Explicit = true)]
     public async Task It_waits_for_the_last_node_and_guest_of_the_release_and_then_keeps_them_out_also_of_a_restored_cluster()
@@ -34,7 +34,7 @@ public sealed class FormatTests
 
             await nodes.ChangeAsync(Build.Present, Guest);
 
-            await Eventually.IsAsync("the way back is closed", async () => await StatusAsync(nodes) is { CanGoBack: false, Format: 4 });
+            await Eventually.IsAsync("the way back is closed", async () => await StatusAsync(nodes) is { CanGoBack: false, Format: 5 });
             await load.EndAsync();
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
             Assert.Equal(Refusal, await RunClientAsync(nodes, release));

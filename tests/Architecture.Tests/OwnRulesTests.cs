@@ -10,10 +10,10 @@ public sealed partial class OwnRulesTests
     [Fact]
     public void No_machine_of_the_library_has_rules_that_wait_for_no_format() => Assert.Empty(FilesWith(LaterRules()));
 
-    /// <summary>0.4 reads format 3, and knows exactly these.</summary>
+    /// <summary>0.4 reads format 3, and knows exactly these. Format 4 has no others.</summary>
     [Fact]
     public void No_rules_are_added_to_a_format_that_a_release_reads() =>
-        Assert.Equal(["DirectoryMachine.cs", "KeyValueMachine.cs", "WriteOnceReminderTable.cs"], FilesWith(FirstFormat()));
+        Assert.Equal(["DirectoryMachine.cs", "KeyValueMachine.cs", "WriteOnceReminderTable.cs"], FilesWith(ClosedFormats()));
 
     private static IEnumerable<string> FilesWith(Regex code) =>
         from file in Repository.Files("*.cs")
@@ -26,6 +26,6 @@ public sealed partial class OwnRulesTests
     [GeneratedRegex(@"^(?!\s*///).*\bLaterRules =", RegexOptions.Multiline)]
     private static partial Regex LaterRules();
 
-    [GeneratedRegex(@"\(\s*Format: (3|FormatRange\.First),")]
-    private static partial Regex FirstFormat();
+    [GeneratedRegex(@"\(\s*Format: (3|4|FormatRange\.First),")]
+    private static partial Regex ClosedFormats();
 }

@@ -21,6 +21,9 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
     // No machine gives out more numbers in a second. The result stays below 2^53 for a century, so JSON can represent it.
     private const int NumbersPerSecond = 1 << 20;
 
+    // Whatever the format of the backup: in an earlier one, a node may misread what a restore adds (RestoreHistory).
+    private const int FormatMin = 4;
+
     private static readonly TimeSpan FormatPause = TimeSpan.FromMilliseconds(100),
         FormatPatience = TimeSpan.FromSeconds(10);
 
@@ -40,7 +43,7 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
         // Before any node stops answering: the cluster may be in use, and the command a mistake.
         if (await FindOpenAsync(backup, cancellationToken) is { } open)
             return _attempt = new RestoreAttempt(open, null);
-        await RequireLatestFormatAsync(cancellationToken);
+        await RequireFormatAsync(Math.Max(format, FormatMin), cancellationToken);
         var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun);
         await requests.AskAllAsync(
             Wire.BeginRestore,
@@ -75,15 +78,14 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
         await requests.AskAllAsync(Wire.OpenRestored, id, cancellationToken);
     }
 
-    /// <summary>Whatever the format of the backup: an earlier release would misread what a restore adds (<see cref="RestoreHistory"/>). A
-    /// cluster whose last node has just started takes the format within seconds.</summary>
-    private async Task RequireLatestFormatAsync(CancellationToken cancellationToken)
+    /// <summary>A cluster whose last node has just started takes the format within seconds.</summary>
+    private async Task RequireFormatAsync(int format, CancellationToken cancellationToken)
     {
-        for (var began = time.GetTimestamp(); own.Layout.Format < FormatRange.Present.Max; )
+        for (var began = time.GetTimestamp(); own.Layout.Format < format; )
         {
             if (time.GetElapsedTime(began) >= FormatPatience)
                 throw new ClusteringException(
-                    $"A restore needs format {FormatRange.Present.Max}, and the cluster works in format {own.Layout.Format}. "
+                    $"A restore needs format {format}, and the cluster works in format {own.Layout.Format}. "
                         + (
                             earlier() is { Count: > 0 } silos
                                 ? $"Install this release on {string.Join(", ", silos)}, and run the same command again."

@@ -74,7 +74,7 @@ internal sealed class AutomaticChanges(
 
     /// <summary>The next configuration; null if there is nothing to do, or not yet. A node that is down may come back with an earlier
     /// version, and one that does not vote has not settled the present configuration. One that only waits for a backup has: the
-    /// restore needs the latest format.</summary>
+    /// restore may need a later format.</summary>
     internal static ClusterConfiguration? Next(
         ClusterConfiguration present,
         IReadOnlyList<NodeDescription> nodes,

@@ -63,13 +63,24 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
         Assert.True(_requests > 5 * Layout.Nodes.Count);
     }
 
-    [Fact]
-    public async Task A_cluster_in_which_an_earlier_release_may_run_takes_no_backup_and_goes_on()
+    [Theory]
+    [InlineData(3)]
+    [InlineData(4)]
+    public async Task A_restore_needs_only_format_4(int ofBackup)
     {
-        (_layout, _disks) = (new(Layout.Nodes, 3), Layout.Nodes.ToDictionary(node => node, _ => new MemoryDisk()));
-        await StartAsync();
+        await StartInAsync(format: 4);
+        Assert.Null(await RestoreAsync(int.MaxValue, ofBackup));
+        AssertWhole();
+    }
 
-        var restore = RestoreAsync(int.MaxValue);
+    [Theory]
+    [InlineData(3, 3, 4)]
+    [InlineData(4, 5, 5)]
+    public async Task A_cluster_in_which_an_earlier_release_may_run_takes_no_backup_and_goes_on(int format, int ofBackup, int needed)
+    {
+        await StartInAsync(format);
+
+        var restore = RestoreAsync(int.MaxValue, ofBackup);
         await Eventually.IsAsync("it gives up", () =>
         {
             if (_requests == Layout.Nodes.Count)
@@ -77,7 +88,10 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
             return Task.FromResult(restore.IsCompleted);
         });
 
-        Assert.EndsWith("works in format 3. Install this release on n3, and run the same command again.", await restore);
+        Assert.EndsWith(
+            $"needs format {needed}, and the cluster works in format {format}. Install this release on n3, and run the same command again.",
+            await restore
+        );
         Assert.All(_nodes.Values, node => Assert.Null(node.NotVotingReason));
     }
 
@@ -100,6 +114,12 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
         var held = _nodes.Values.Select(node => keys.Select(key => node.Inspect(key).Chosen).ToArray()).ToList();
         Assert.All(held, states => Assert.Equal(held[0], states));
         Assert.All(held[0], Assert.NotNull);
+    }
+
+    private Task StartInAsync(int format)
+    {
+        (_layout, _disks) = (new(Layout.Nodes, 3, format: format), Layout.Nodes.ToDictionary(node => node, _ => new MemoryDisk()));
+        return StartAsync();
     }
 
     /// <summary>Starts all nodes, again if they run: then they lose what was not synced.</summary>
@@ -128,15 +148,16 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     }
 
     /// <param name="requests">How many requests reach a node.</param>
+    /// <param name="format">That of the backup.</param>
     /// <returns>Why it did not complete; null if it did.</returns>
-    private async Task<string?> RestoreAsync(int requests)
+    private async Task<string?> RestoreAsync(int requests, int format = FormatRange.First)
     {
         _requests = 0;
         var asked = new NodeRequests("", AskAsync, _parts["n1"], _time);
         var restores = new ClusterRestores(asked, _parts["n1"], () => ["n3"], _time);
         try
         {
-            var attempt = await restores.BeginAsync(Backup, FormatRange.Present.Min, Token);
+            var attempt = await restores.BeginAsync(Backup, format, Token);
             if (attempt.Logs is not null)
                 foreach (var page in Pages)
                     await restores.RestoreAsync(attempt.Id, page, Token);

@@ -37,9 +37,11 @@ internal sealed class StoredApplication : IAsyncDisposable
 
     /// <param name="release">The one against which the application is written.</param>
     /// <param name="data">The directory that has the directory of each node.</param>
-    public static async Task<StoredApplication> StartAsync(Release release, string data)
+    /// <param name="prepare">Gets <see cref="Services"/> before the start.</param>
+    public static async Task<StoredApplication> StartAsync(Release release, string data, Action<IServiceProvider>? prepare = null)
     {
         var application = new StoredApplication(release, data, restored: false);
+        prepare?.Invoke(application.Services);
         await application.StartAsync();
         return application;
     }
