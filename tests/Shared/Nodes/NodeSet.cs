@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
+using Actors.Server.Node;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -39,7 +40,18 @@ internal sealed class NodeSet : IAsyncDisposable
     public Task StartAsync(Action<ISiloBuilder, string> configure) =>
         StartAsync(node => Build(builder => builder.UseOrleans(silo => configure(silo, node))));
 
-    public Task StartAsync(Func<string, IHost> build) => Task.WhenAll(Nodes.Keys.Select(node => StartAsync(node, build(node))));
+    /// <summary>Starts all nodes. If one came late, a new cluster changes its format afterwards, and no test expects that.</summary>
+    public async Task StartAsync(Func<string, IHost> build)
+    {
+        await Task.WhenAll(Nodes.Keys.Select(node => StartAsync(node, build(node))));
+        var nodes = Nodes.Keys.Select(node => Services(node).GetService<ClusterNode>()).OfType<ClusterNode>().ToList();
+        if (!nodes.TrueForAll(HasFormat))
+            await Eventually.IsAsync("all vote in their latest format", () =>
+                Task.FromResult(nodes.TrueForAll(node => HasFormat(node) && node.NotVotingReason is null))
+            );
+
+        bool HasFormat(ClusterNode node) => node.Configuration.Format >= nodes.Min(each => each.Formats.Max);
+    }
 
     /// <summary>Starts one node.</summary>
     public async Task StartAsync(string node, IHost host)

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
-using Actors.Server.Node;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
@@ -43,8 +42,6 @@ public sealed class TlsNodes : IAsyncLifetime
                 });
             }
         );
-        foreach (var node in Nodes.Nodes.Keys)
-            await Nodes.Services(node).GetRequiredService<ClusterNode>().InLatestFormatAsync();
     }
 
     /// <summary>The port for silos; the gateway is the one above it, and the cluster transport the next.</summary>
