@@ -29,6 +29,7 @@ internal sealed class StateCodec(
 
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);
 
+    private readonly SubscriptionLists _lists = new(bytesMax);
     private readonly ConcurrentDictionary<Type, bool> _readable = new();
     private readonly ConcurrentDictionary<(Problem, string State, GrainId Grain), long> _said = new();
 
@@ -61,12 +62,11 @@ internal sealed class StateCodec(
             var refusal = $"was not written to storage '{storage}', because it would not read back. {cause.Message}";
             throw new ArgumentException(Say(Problem.Refused, stateName, grainId, refusal, cause), Sendable(cause));
         }
-        if (bytes.Length < bytesMax * 0.8)
-            return bytes;
-        var size = $"has {bytes.Length} bytes; storage '{storage}' takes at most {bytesMax}. {SizeRemedy}";
-        if (bytes.Length > bytesMax)
-            throw new ArgumentException(Say(Problem.TooLarge, stateName, grainId, $"was not written: it {size}"), nameof(state));
-        Say(Problem.NearlyTooLarge, stateName, grainId, $"is nearly too large: it {size}");
+        var isList = stateName == SubscriptionLists.StateName;
+        if (bytes.Length >= bytesMax * 0.8)
+            CheckSize(stateName, grainId, bytes.Length, isList ? _lists.LimitOf(state) : (bytesMax, SizeRemedy));
+        if (isList)
+            _lists.OnStored(state);
         return bytes;
     }
 
@@ -75,7 +75,10 @@ internal sealed class StateCodec(
     {
         try
         {
-            return serializer.Deserialize<T>(new BinaryData(bytes))!;
+            var state = serializer.Deserialize<T>(new BinaryData(bytes))!;
+            if (stateName == SubscriptionLists.StateName)
+                _lists.OnStored(state);
+            return state;
         }
         catch (Exception cause)
         {
@@ -84,6 +87,14 @@ internal sealed class StateCodec(
                 + "and a serializer that read it, such as those that have written it.";
             throw new InvalidDataException(Say(Problem.Unreadable, stateName, grainId, failure, cause), Sendable(cause));
         }
+    }
+
+    private void CheckSize(string stateName, GrainId grainId, int state, (int BytesMax, string Remedy) limit)
+    {
+        var size = $"has {state} bytes; storage '{storage}' takes at most {bytesMax}. {limit.Remedy}";
+        if (state > limit.BytesMax)
+            throw new ArgumentException(Say(Problem.TooLarge, stateName, grainId, $"was not written: it {size}"), nameof(state));
+        Say(Problem.NearlyTooLarge, stateName, grainId, $"is nearly too large: it {size}");
     }
 
     /// <summary>Refuses a class of which the serializer reads nothing back. This is all that can be asked of the application's own
