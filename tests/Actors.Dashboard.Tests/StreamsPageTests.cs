@@ -19,10 +19,14 @@ public sealed class StreamsPageTests(Application application)
                 Id = 4096,
                 Stream = "payments/<b>ada",
                 Events = 3,
+                Subscriber = "total/ada",
+                Exception = "IOException: <i>",
+                Event = "Paid <u>",
             },
         ];
         var page = await application.Http.GetStringAsync("/cluster/streams", Token);
-        Assert.Contains("payments/&lt;b&gt;ada", page, StringComparison.Ordinal);
+        foreach (var shown in new[] { "payments/&lt;b&gt;ada", "total/ada", "IOException: &lt;i&gt;", "Paid &lt;u&gt;" })
+            Assert.Contains(shown, page, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, await PressAsync("send", "4096"));
         Assert.Equal(HttpStatusCode.Conflict, await PressAsync("remove", "8192"));
         Assert.Equal(HttpStatusCode.BadRequest, await PressAsync("send", "all"));

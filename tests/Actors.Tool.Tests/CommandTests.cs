@@ -183,17 +183,25 @@ public sealed class CommandTests : IAsyncLifetime
                 return Task.CompletedTask;
             };
         Assert.Equal(0, await _tool.RunAsync("stream", "failures"));
-        Assert.Contains("payments/ada", _tool.Output, StringComparison.Ordinal);
+        foreach (var shown in new[] { "payments/ada", "total/ada", "System.IO.IOException: No disk.", "Paid {" })
+            Assert.Contains(shown, _tool.Output, StringComparison.Ordinal);
+        Assert.Equal(0, await _tool.RunAsync("stream", "failures", "--json"));
+        foreach (var shown in new[] { "subscription", "subscriber", "exception", "events", "event" })
+            Assert.Contains($"\"{shown}\":", _tool.Output, StringComparison.Ordinal);
         Assert.Equal(0, await _tool.RunAsync("stream", "resend", "events"));
         Assert.Equal(0, await _tool.RunAsync("stream", "resend", "events", "3"));
+        Assert.Equal(0, await _tool.RunAsync("stream", "resend", "events", "--stream", "payments/bob"));
         Assert.Equal(["1", "3", "3"], sent);
+        Assert.Equal(0, await _tool.RunAsync("stream", "resend", "events", "--stream", "payments/ada"));
+        Assert.Equal(["1", "3", "3", "1", "3"], sent);
+        Assert.Equal(2, await _tool.RunAsync("stream", "remove", "events", "3", "--stream", "payments/ada"));
         Assert.Equal(1, await _tool.RunAsync("stream", "remove", "events", "9"));
         // Removed events do not come back, so the id must be given.
         Assert.Equal(2, await _tool.RunAsync("stream", "remove", "events"));
         _node.Answers.TryRemove("POST streams/events/failures/1/send", out _);
         Assert.Equal(1, await _tool.RunAsync("stream", "resend", "events"));
         Assert.EndsWith("1 sent again.\n", _tool.Error, StringComparison.Ordinal);
-        Assert.Equal(["1", "3", "3", "3"], sent);
+        Assert.Equal(["1", "3", "3", "1", "3", "3"], sent);
         _node.Answers["GET streams/failures"] = context =>
             FakeNode.Problem(StatusCodes.Status404NotFound, "not-found", $"No provider '{context.Request.Query["provider"]}'.")(context);
         Assert.Equal(1, await _tool.RunAsync("stream", "resend", "evnets"));
@@ -205,6 +213,9 @@ public sealed class CommandTests : IAsyncLifetime
                 Provider = provider,
                 Id = id,
                 Stream = "payments/ada",
+                Subscriber = "total/ada",
+                Exception = "System.IO.IOException: No disk.",
+                Event = """Paid {"Euros":5}""",
             };
     }
 

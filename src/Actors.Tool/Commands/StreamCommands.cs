@@ -39,18 +39,25 @@ internal static class StreamCommands
 
     private static void Print(IReadOnlyList<StreamFailureStatus> failures, Terminal terminal)
     {
-        var table = Tables.Create("provider", "id", "stream", "subscription", "recorded (UTC)", "events");
+        if (failures.Count == 0)
+            terminal.Output.WriteLine("There are no failures.");
         foreach (var failure in failures)
-            Tables.Row(
-                table,
-                failure.Provider,
-                $"{failure.Id}",
-                failure.Stream,
-                $"{failure.Subscription}",
-                $"{failure.At.UtcDateTime:yyyy-MM-dd HH:mm:ss}",
-                $"{failure.Events}"
-            );
-        terminal.Console.Write(table);
+        {
+            var count = failure.Events == 1 ? "1 event" : $"{failure.Events} events";
+            Line($"{failure.Provider} {failure.Id}: {count} of {failure.Stream}, at {failure.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC");
+            Detail("subscriber", failure.Subscriber);
+            Detail("subscription", failure.Subscription == Guid.Empty ? "all of the stream" : $"{failure.Subscription}");
+            Detail("exception", failure.Exception);
+            Detail("event", failure.Event);
+        }
+
+        void Detail(string name, string? text)
+        {
+            if (text is not null)
+                Line($"  {name, -14}{text}");
+        }
+
+        void Line(string text) => terminal.Output.WriteLine(VisibleText.Of(text));
     }
 
     private static ToolCommand Steer(
@@ -70,21 +77,32 @@ internal static class StreamCommands
         };
         var id = new Argument<long?>("ID")
         {
-            Description = $"One line of '{program.CommandOf("stream failures")}'.{(mayBeAll ? " Default: all of the provider." : "")}",
+            Description = $"Its number in '{program.CommandOf("stream failures")}'.{(mayBeAll ? " Default: all of the provider." : "")}",
             CustomParser = result => Parsers.Number(result),
-            Arity = mayBeAll ? ArgumentArity.ZeroOrOne : ArgumentArity.ExactlyOne,
+            Arity = ArgumentArity.ZeroOrOne,
         };
-        var steer = new ToolCommand(name, description, $"{program.Prefix}stream {name} events 4096") { provider, id };
+        var stream = new Option<string>("--stream")
+        {
+            Description = "All failures of this stream, in place of an ID.",
+            HelpName = "NAMESPACE/KEY",
+        };
+        var steer = new ToolCommand(name, description, $"{program.Prefix}stream {name} events 4096") { provider, id, stream };
+        steer.Validators.Add(result =>
+        {
+            var (hasId, hasStream) = (result.GetResult(id)?.Tokens.Count > 0, result.GetResult(stream) is not null);
+            if (hasId ? hasStream : !hasStream && !mayBeAll)
+                result.AddError("Give either an ID or --stream.");
+        });
         steer.Advice = $"'{program.CommandOf("stream failures")}' shows what is left.";
         runner.Handle(steer, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
-            var (of, one) = (parsed.GetRequiredValue(provider), parsed.GetValue(id));
+            var (of, one, only) = (parsed.GetRequiredValue(provider), parsed.GetValue(id), parsed.GetValue(stream));
             var all = one is { } given
                 ? [given]
                 : from failure in await cluster.AskAsync(node => node.GetStreamFailuresAsync(of, cancellationToken), cancellationToken)
                 // A node of an earlier build lists those of all providers.
-                where failure.Provider == of
+                where failure.Provider == of && (only is null || failure.Stream == only)
                 select failure.Id;
             var (count, refusal) = (0, (string?)null);
             // Another operator may have sent or removed one of them meanwhile: the others still wait.
