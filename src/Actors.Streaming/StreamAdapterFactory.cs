@@ -4,6 +4,10 @@ using Actors.Log;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
+using Actors.Streaming.Agents;
+using Actors.Streaming.Failures;
+using Actors.Streaming.Orleans10;
+using Actors.Streaming.Queues;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -47,6 +51,12 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     /// <summary>What subscriptions did not take.</summary>
     public FailureLog Failures => _failures.Value;
 
+    /// <summary>The number of each queue, and what delivers it here; null if nothing does.</summary>
+    public IEnumerable<(uint Number, StreamQueue? Here)> Queues =>
+        _mapper
+            .GetAllQueues()
+            .Select(id => (id.GetNumericId(), _delivered.GetValueOrDefault(id) is { IsRunning: true } here ? here : null));
+
     public bool IsRewindable => true;
 
     public StreamProviderDirection Direction => StreamProviderDirection.ReadWrite;
@@ -69,7 +79,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         if (_hasQueues)
             return;
         var own = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes($"{_options.Queues}"), "text/plain"));
-        var queues = new LogSlots(Registers, $"{Prefix}/queues");
+        var queues = SlotsOf("queues");
         var winner = await queues.DecideAsync(0, own, cancellationToken).ConfigureAwait(false);
         if (!winner.Value.Equals(own.Value))
             throw new OrleansConfigurationException(
@@ -86,7 +96,12 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
 
     public Task<IStreamFailureHandler> GetDeliveryFailureHandler(QueueId queueId) =>
         Task.FromResult<IStreamFailureHandler>(
-            new FailureHandler(_failures.Value, () => _delivered[queueId], _time, _services.GetRequiredService<ILogger<FailureHandler>>())
+            new FailureHandler(
+                _failures.Value,
+                () => _delivered[queueId].Cache,
+                _time,
+                _services.GetRequiredService<ILogger<FailureHandler>>()
+            )
         );
 
     public Task<object?> ExecuteCommand(int command, object? arg)
@@ -114,9 +129,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         return LogOf(_mapper.GetQueueForStream(stream));
     }
 
-    /// <summary>An agent asks a new subscription for that time. Its last question and the report of the failure may take longer.</summary>
-    internal static TimeSpan JoinsWithin(TimeSpan deliveryMax) =>
-        deliveryMax < TimeSpan.Zero || deliveryMax > TimeSpan.FromDays(1) ? TimeSpan.MaxValue : deliveryMax + TimeSpan.FromMinutes(10);
+    public LogSlots SlotsOf(string name) => new(Registers, $"{Prefix}/{name}");
 
     private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry) =>
         await (await FindLogAsync(stream).ConfigureAwait(false)).AppendAsync(entry).ConfigureAwait(false);
@@ -138,6 +151,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         var log = LogOf(queueId);
         var agents = _services.GetRequiredService<IOptionsMonitor<StreamPullingAgentOptions>>().Get(Name);
         var cache = new EventCache(_options.CacheBytes, agents.BatchContainerBatchSize, _time);
+        var logger = _services.GetRequiredService<ILogger<StreamQueue>>();
         var recorder = new ProgressRecorder(
             log,
             new ProgressLog(new LogSlots(Registers, $"{log.Name}/progress")),
@@ -145,9 +159,11 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             cache,
             _options,
             _time,
-            _services.GetRequiredService<ILogger<StreamQueue>>()
+            logger
         );
-        _delivered[queueId] = new StreamQueue(log, recorder, cache, JoinsWithin(agents.MaxEventDeliveryTime), _serializer, _time);
+        var overdue = new OverdueEvents(log, cache, Failures, agents.MaxEventDeliveryTime, _serializer, _time, logger);
+        _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time);
+        PullingAgent.TakeOver(_services, Name, cache);
         return cache;
     }
 

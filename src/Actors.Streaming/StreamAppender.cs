@@ -1,4 +1,5 @@
 using Actors.Protocol.Log;
+using Actors.Streaming.Orleans10;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Concurrency;
 using Orleans.Streams;
@@ -20,13 +21,14 @@ internal interface IStreamAppender : IGrainWithStringKey
 }
 
 /// <inheritdoc cref="IStreamAppender"/>
-[StatelessWorker(1), Reentrant, GrainType("actors.stream-appender")]
-internal sealed class StreamAppender(IServiceProvider services) : Grain, IStreamAppender
+[StatelessWorker(1), Reentrant, GrainType(SiloProviders.Appender)]
+internal sealed class StreamAppender(SiloProviders providers, IServiceProvider services) : Grain, IStreamAppender
 {
     private StreamAdapterFactory Queues =>
         services.GetKeyedService<IQueueAdapterFactory>(this.GetPrimaryKeyString()) as StreamAdapterFactory
         ?? throw new InvalidOperationException(
-            $"This silo has no stream provider '{this.GetPrimaryKeyString()}'. Call silo.AddWriteOnceStreams with this name."
+            $"This silo has no stream provider '{this.GetPrimaryKeyString()}', only {string.Join(", ", providers.Names)}. Call "
+                + "silo.AddWriteOnceStreams with this name."
         );
 
     public async Task<long> NextAsync(StreamId stream) => await (await Queues.FindLogAsync(stream)).NextAsync();

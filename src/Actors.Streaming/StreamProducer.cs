@@ -1,4 +1,6 @@
 using Actors.Protocol.Log;
+using Actors.Streaming.Failures;
+using Actors.Streaming.Queues;
 using Orleans.Serialization;
 
 namespace Actors.Streaming;

@@ -1,10 +1,14 @@
 using Actors.ClusterClient.Orleans10;
+using Actors.Infrastructure;
 using Actors.Server.Node;
 using Actors.Server.Streaming;
 using Actors.Streaming;
+using Actors.Streaming.Failures;
+using Actors.Streaming.Orleans10;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.Configuration;
+using Orleans.Metadata;
 using Orleans.Providers;
 using Orleans.Serialization;
 using Orleans.Storage;
@@ -46,6 +50,10 @@ public static class WriteOnceStreamsExtensions
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new QueuesCheck(services, name));
         builder.Services.AddKeyedSingleton<IStreamFailures>(name, static (services, name) => FailuresOf(services, name));
         builder.Services.AddSingleton<IFailedDeliveries>(services => FailuresOf(services, name));
+        builder.Services.AddSingleton<IProblemSource>(services => new StreamProblems(FactoryOf(services, name), services));
+        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new LagGauge(services, name));
+        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
+        AddBalancer(builder.Services, name);
         // The queue itself waits for events. The agent's timer only delays what comes between two waits.
         builder.Services.Configure<StreamPullingAgentOptions>(name, static options =>
             options.GetQueueMsgsTimerPeriod = TimeSpan.FromMilliseconds(10)
@@ -82,8 +90,20 @@ public static class WriteOnceStreamsExtensions
         );
     }
 
-    private static FailureLog FailuresOf(IServiceProvider services, object? provider) =>
-        ((StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider)).Failures;
+    private static void AddBalancer(IServiceCollection services, string name)
+    {
+        services.AddSingleton(new SiloProviders.Name(name)).TryAddSingleton<SiloProviders>();
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IGrainPropertiesProvider, SiloProviders>(static all => all.GetRequiredService<SiloProviders>())
+        );
+        services.AddKeyedSingleton(name, (all, _) => ActivatorUtilities.CreateInstance<QueueBalancer>(all, name));
+        services.TryAddKeyedSingleton(name, QueueBalancer.For);
+    }
+
+    private static StreamAdapterFactory FactoryOf(IServiceProvider services, object? provider) =>
+        (StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider);
+
+    private static FailureLog FailuresOf(IServiceProvider services, object? provider) => FactoryOf(services, provider).Failures;
 
     private static bool HasKeyed<T>(this IServiceCollection services, string name) =>
         services.Any(service => service.ServiceType == typeof(T) && name.Equals(service.ServiceKey));

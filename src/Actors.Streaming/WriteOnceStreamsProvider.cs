@@ -22,6 +22,7 @@ internal sealed class WriteOnceStreamsProvider : IProviderBuilder<ISiloBuilder>,
             options.Retention = section.Time(nameof(options.Retention)) ?? options.Retention;
             options.RetentionBytes = section.Number<long>(nameof(options.RetentionBytes)) ?? options.RetentionBytes;
             options.FailuresMax = section.Number(nameof(options.FailuresMax)) ?? options.FailuresMax;
+            options.DelayedAfter = section.Time(nameof(options.DelayedAfter)) ?? options.DelayedAfter;
             options.CacheBytes = section.Number(nameof(options.CacheBytes)) ?? options.CacheBytes;
         });
     }

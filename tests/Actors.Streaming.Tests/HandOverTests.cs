@@ -39,8 +39,8 @@ public sealed class HandOverTests
         await using var next = Start();
         Assert.Single(await next.NextAsync());
         Assert.Equal(0, next.Cache.FindDelivery().Position);
-        await SendAsync(next, B, 0, 1);
-        await next.ReadAsync(1);
+        next.Cache.Subscriptions.OnRegistering(A);
+        next.Cache.Subscriptions.OnRegistered(A, new HashSet<Guid>());
         Assert.Equal(next.Cache.End, next.Cache.FindDelivery().Position);
     }
 

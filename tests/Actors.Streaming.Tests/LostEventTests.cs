@@ -56,7 +56,7 @@ public sealed class LostEventTests
         Assert.Equal([0], Take(Attach(cache, A, Guid.NewGuid(), Token(0)), 9));
         Fill(cache, 1, 3);
         Assert.Equal([0, 1, 2], Take(Attach(cache, A, _subscription, Token(0)), 3));
-        Assert.Equal(3, cache.Subscriptions.TakeFailed(A, _subscription, Token(0)).Count);
+        Assert.Equal(3, cache.Subscriptions.TakeFailed(A, _subscription, Token(0)).Events.Count);
     }
 
     /// <summary>Orleans found no route to a client, and then could not remove its subscription.</summary>
@@ -69,7 +69,7 @@ public sealed class LostEventTests
         cursor.RecordDeliveryFailure();
         Assert.Equal([1], Take(cursor, 1));
         cursor.RecordDeliveryFailure();
-        Assert.Single(cache.Subscriptions.TakeFailed(A, _subscription, Token(1)));
+        Assert.Single(cache.Subscriptions.TakeFailed(A, _subscription, Token(1)).Events);
         Assert.Equal([2], Take(cursor, 9));
     }
 
@@ -85,7 +85,7 @@ public sealed class LostEventTests
         node.Fault = (_, next) => Interlocked.Increment(ref calls) == 1 ? throw new SiloUnavailableException() : next();
         await using var log = new QueueLog(node, "failures", TimeSpan.FromSeconds(10), TimeProvider.System);
         var failures = new FailureLog("events", log, 100, QueueAgent.Serializer, TimeProvider.System, (_, _, _) => Task.CompletedTask);
-        await new FailureHandler(failures, () => agent.Queue, TimeProvider.System, NullLogger.Instance).OnDeliveryFailure(
+        await new FailureHandler(failures, () => agent.Cache, TimeProvider.System, NullLogger.Instance).OnDeliveryFailure(
             GuidId.GetGuidId(_subscription),
             "events",
             A,
@@ -132,13 +132,6 @@ public sealed class LostEventTests
         var log = await factory.FindLogAsync(A);
         var (slots, _) = await log.ReadAsync(0, default);
         Assert.Single(log.EventsIn(slots, QueueAgent.Serializer));
-    }
-
-    [Fact]
-    public void Orleans_asks_a_new_subscription_at_least_as_long_as_it_sends_an_event()
-    {
-        Assert.True(StreamAdapterFactory.JoinsWithin(TimeSpan.FromHours(1)) > TimeSpan.FromHours(1));
-        Assert.Equal(TimeSpan.MaxValue, StreamAdapterFactory.JoinsWithin(Timeout.InfiniteTimeSpan));
     }
 
     [Fact]

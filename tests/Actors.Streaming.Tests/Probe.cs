@@ -16,6 +16,12 @@ public sealed class Probe : IAsyncObserver<int>, IAsyncBatchObserver<int>
     /// <summary>Called before an event is taken.</summary>
     public Func<int, Task> Taking { get; set; } = _ => Task.CompletedTask;
 
+    /// <summary>Called when its grain is activated.</summary>
+    public Action Activating { get; set; } = () => { };
+
+    /// <summary>Ends the call that keeps its grain busy.</summary>
+    public TaskCompletionSource Released { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <summary>The token with which its grain resumes.</summary>
     public StreamSequenceToken? Checkpoint { get; set; }
 

@@ -1,3 +1,4 @@
+using Orleans.Concurrency;
 using Orleans.Streams;
 using Orleans.Streams.Core;
 
@@ -11,14 +12,23 @@ public interface IProbeGrain : IGrainWithStringKey
 
     Task SubscribeToEarliestAsync(string provider, StreamId stream);
 
+    Task WakeAsync();
+
     Task LeaveAsync();
+
+    /// <summary>Takes no other call until its probe is released.</summary>
+    [OneWay]
+    Task KeepBusyAsync();
 }
 
 /// <summary>Hands its events to the <see cref="Probe"/> of its key: those of the stream of its key, and of others on demand.</summary>
-[ImplicitStreamSubscription(Implicit)]
+[ImplicitStreamSubscription(Implicit), ImplicitStreamSubscription(Numbered.Space)]
 public sealed class ProbeGrain : Grain, IProbeGrain, IStreamSubscriptionObserver
 {
     public const string Implicit = "probed";
+
+    /// <summary>What its probe hears when it begins to be busy.</summary>
+    public const int Busy = -2;
 
     private Probe Probe => Probe.Of(this.GetPrimaryKeyString());
 
@@ -33,6 +43,20 @@ public sealed class ProbeGrain : Grain, IProbeGrain, IStreamSubscriptionObserver
             .GetStream<int>(stream)
             .SubscribeAsync((IAsyncObserver<int>)Probe, StreamSubscriptionStartPosition.EarliestAvailable);
 
+    public override Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        Probe.Activating();
+        return Task.CompletedTask;
+    }
+
+    public async Task KeepBusyAsync()
+    {
+        await Probe.OnNextAsync(Busy);
+        await Probe.Released.Task;
+    }
+
+    public Task WakeAsync() => Task.CompletedTask;
+
     public Task LeaveAsync()
     {
         DeactivateOnIdle();
@@ -41,4 +65,11 @@ public sealed class ProbeGrain : Grain, IProbeGrain, IStreamSubscriptionObserver
 
     public Task OnSubscribed(IStreamSubscriptionHandleFactory handleFactory) =>
         handleFactory.Create<int>().ResumeAsync((IAsyncObserver<int>)Probe, Probe.Checkpoint);
+}
+
+/// <summary>Has no grain for a stream whose key is no number.</summary>
+[ImplicitStreamSubscription(Space)]
+public sealed class Numbered : Grain, IGrainWithIntegerKey
+{
+    public const string Space = "numbered";
 }

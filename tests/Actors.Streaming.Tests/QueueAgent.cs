@@ -18,11 +18,15 @@ internal sealed class QueueAgent : IAsyncDisposable
     public const string Name = "streams/queue";
 
     private readonly CancellationTokenSource _timer = new();
+    private readonly QueueLog _failures;
 
-    public QueueAgent(IRegisters registers, WriteOnceStreamOptions options, TimeProvider? recordsBy = null)
+    public QueueAgent(IRegisters registers, WriteOnceStreamOptions options, TimeProvider? recordsBy = null, TimeProvider? waitsBy = null)
     {
         Log = new QueueLog(registers, Name, TimeSpan.FromSeconds(10), TimeProvider.System);
-        var cache = new EventCache(options.CacheBytes, 1, TimeProvider.System);
+        _failures = new QueueLog(registers, "streams/failures", TimeSpan.FromSeconds(10), TimeProvider.System);
+        Failures = new("events", _failures, options.FailuresMax, Serializer, TimeProvider.System, (_, _, _) => Task.CompletedTask);
+        waitsBy ??= TimeProvider.System;
+        var cache = new EventCache(options.CacheBytes, 1, waitsBy);
         var lastEvents = new LastEventsLog(new LogSlots(registers, $"{Name}/last"), Log, Serializer);
         var recorder = new ProgressRecorder(
             Log,
@@ -33,12 +37,17 @@ internal sealed class QueueAgent : IAsyncDisposable
             recordsBy ?? TimeProvider.System,
             NullLogger.Instance
         );
-        Queue = new StreamQueue(Log, recorder, cache, TimeSpan.FromMinutes(2), Serializer, TimeProvider.System);
+        var overdue = new OverdueEvents(Log, cache, Failures, TimeSpan.FromMinutes(1), Serializer, waitsBy, NullLogger.Instance);
+        Queue = new StreamQueue(Log, recorder, cache, overdue, Serializer, waitsBy);
     }
 
     public static StreamId A { get; } = StreamId.Create("tests", "a");
 
     public static StreamId B { get; } = StreamId.Create("tests", "b");
+
+    public static GrainId Subscriber { get; } = GrainId.Create("subscriber", "1");
+
+    public FailureLog Failures { get; }
 
     public QueueLog Log { get; }
 
@@ -65,9 +74,9 @@ internal sealed class QueueAgent : IAsyncDisposable
     /// <summary>Attaches a subscription as Orleans does, without the skip that follows a subscriber's own token.</summary>
     public static IQueueCacheCursor Attach(EventCache cache, StreamId stream, Guid subscription, StreamSequenceToken? token)
     {
-        cache.Subscriptions.OnJoining(stream, subscription);
+        cache.Subscriptions.OnJoining(stream, subscription, Subscriber);
         var cursor = cache.GetCacheCursor(stream, token);
-        cache.Subscriptions.OnJoined(stream, subscription);
+        cache.Subscriptions.OnJoined(stream, subscription, Subscriber);
         return cursor;
     }
 
@@ -123,6 +132,7 @@ internal sealed class QueueAgent : IAsyncDisposable
     {
         await EndAsync();
         await Log.DisposeAsync();
+        await _failures.DisposeAsync();
         _timer.Dispose();
     }
 }

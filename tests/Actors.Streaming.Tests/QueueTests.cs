@@ -45,12 +45,12 @@ public sealed class QueueTests
         await SendAsync(one, A, 0, 1);
         await one.ReadAsync(1);
         var subscription = Guid.NewGuid();
-        one.Cache.Subscriptions.OnJoining(A, subscription);
+        one.Cache.Subscriptions.OnJoining(A, subscription, QueueAgent.Subscriber);
         await SendAsync(one, A, 1, 3);
         await one.ReadAsync(2);
         Assert.InRange(one.Cache.FindDelivery().Position, 0, Token(1).SequenceNumber);
         var cursor = one.Cache.GetCacheCursor(A, Token(1));
-        one.Cache.Subscriptions.OnJoined(A, subscription);
+        one.Cache.Subscriptions.OnJoined(A, subscription, QueueAgent.Subscriber);
         Assert.Equal([1, 2], Take(cursor, 9));
         Assert.Equal(one.Cache.End, one.Cache.FindDelivery().Position);
     }

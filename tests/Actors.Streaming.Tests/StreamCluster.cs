@@ -17,7 +17,10 @@ public sealed class StreamCluster : IAsyncLifetime
         Brief = "brief",
         BriefGrouped = "brief-grouped";
 
-    private static readonly string[] Providers = [Kept, KeptGrouped, Brief, BriefGrouped];
+    /// <summary>A provider that never gives up on an event, and has little memory and little room for subscriptions.</summary>
+    public const string Patient = "patient";
+
+    private static readonly string[] Providers = [Kept, KeptGrouped, Brief, BriefGrouped, Patient];
 
     private IHost _client = null!;
 
@@ -84,6 +87,9 @@ public sealed class StreamCluster : IAsyncLifetime
 
     private static void Configure(ISiloBuilder silo)
     {
+        silo.AddWriteOnceGrainStorage(Patient, options => options.StateBytesMax = 4096)
+            .AddWriteOnceStreams(Patient, options => (options.CacheBytes, options.DelayedAfter) = (1 << 20, TimeSpan.FromMilliseconds(1)))
+            .Services.Configure<StreamPullingAgentOptions>(Patient, options => options.MaxEventDeliveryTime = TimeSpan.FromHours(1));
         foreach (var provider in Providers)
             silo.AddWriteOnceStreams(provider, options =>
                 (options.Queues, options.Retention) = (1, TimeSpan.FromHours(provider is Kept or KeptGrouped ? 1 : 0))

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Server.Streaming;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
@@ -136,16 +137,22 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         await Eventually.IsAsync("the others have come", () => Task.FromResult(Heard().SequenceEqual([0, 2])));
         var failure = Assert.Single(await failures.ListAsync(), failure => failure.Stream == stream.StreamId);
         Assert.Equal([1], failure.GetEvents<int>().Select(each => each.Event));
+        Assert.Equal(GrainId.Create("refuser", _id), failure.Subscriber);
+        Assert.Equal("System.InvalidOperationException: Not yet.", failure.Exception);
         // As operators see and steer it.
         var board = Cluster.Services("n2").GetServices<IFailedDeliveries>().Single(board => board.Provider == Impatient);
         var shown = Assert.Single(await board.ListAsync(Token), shown => shown.Stream == $"{stream.StreamId}");
         Assert.Equal((failure.Subscription, 1), (shown.Subscription, shown.Events));
+        Assert.Equal(($"refuser/{_id}", failure.Exception, "Int32 1"), (shown.Subscriber, shown.Exception, shown.Event));
+        var subject = $"{Impatient}/{stream.StreamId}";
+        await StreamProblem.FindAsync(Cluster, ProblemNames.StreamFailures, subject);
         Refuser.Takes.TryAdd(_id, true);
         Assert.True(await board.SendAgainAsync(shown.Id, Token));
         Assert.False(await board.RemoveAsync(shown.Id, Token));
         await Eventually.IsAsync("it has come", () => Task.FromResult(Heard().SequenceEqual([0, 2, 1])));
         Assert.DoesNotContain(await failures.ListAsync(), left => left.Stream == stream.StreamId);
         Assert.DoesNotContain(await board.ListAsync(Token), left => left.Id == shown.Id);
+        await StreamProblem.WaitUntilOverAsync(Cluster, ProblemNames.StreamFailures, subject);
 
         IEnumerable<int> Heard() => Refuser.Heard.TryGetValue(_id, out var heard) ? heard.Distinct() : [];
     }

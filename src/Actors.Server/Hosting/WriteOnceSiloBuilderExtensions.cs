@@ -75,6 +75,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ServingWait>();
         FailedStart.Add(builder.Services);
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, NodeGrains>();
+        builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, StreamGrains>();
         builder.Services.AddSingleton(services =>
             Votes(services) ? Of(services.GetRequiredService<SiloNode>().Registers) : Of(GuestRegisters(services))
         );

@@ -1,7 +1,7 @@
 using System.Collections;
-using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Streams;
+using static Actors.Streaming.Orleans10.Internals;
 
 namespace Actors.Streaming.Orleans10;
 
@@ -9,10 +9,6 @@ namespace Actors.Streaming.Orleans10;
 /// its id, so that the application's handle stays valid.</summary>
 internal sealed class ClientSubscription
 {
-    private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
-
-    private static readonly Assembly Streaming = typeof(IStreamPubSub).Assembly;
-
     private readonly IDictionary _handles;
     private readonly GuidId _id;
     private readonly object _handle;
@@ -76,15 +72,4 @@ internal sealed class ClientSubscription
 
     /// <summary>Calls the subscriber's <c>OnErrorAsync</c>.</summary>
     public Task TellAsync(Exception exception) => (Task)_handle.GetType().GetMethod("ErrorInStream")!.Invoke(_handle, [exception])!;
-
-    private static Type TypeOf(string name) =>
-        Streaming.GetType($"Orleans.Streams.{name}") ?? throw new MissingMemberException("Orleans.Streams", name);
-
-    private static object? Get(object target, string name) =>
-        target.GetType().GetMember(name, Members) switch
-        {
-            [FieldInfo field] => field.GetValue(target),
-            [PropertyInfo property] => property.GetValue(target),
-            _ => throw new MissingMemberException(target.GetType().Name, name),
-        };
 }

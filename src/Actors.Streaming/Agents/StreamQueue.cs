@@ -1,0 +1,146 @@
+using Actors.Streaming.Orleans10;
+using Actors.Streaming.Queues;
+using Orleans.Serialization;
+using Orleans.Streams;
+
+namespace Actors.Streaming.Agents;
+
+/// <summary>
+/// A queue that an agent of this silo delivers: reads its log into the cache, and records how far all subscriptions are. Orleans calls it
+/// in the turns of the agent.
+/// </summary>
+/// <param name="log">The events.</param>
+/// <param name="recorder">Records how far they were delivered.</param>
+/// <param name="cache">The events in memory, and where the subscriptions are.</param>
+/// <param name="overdue">Moves events to the failures.</param>
+/// <param name="serializer">Reads the events.</param>
+/// <param name="time">The clock.</param>
+internal sealed class StreamQueue(
+    QueueLog log,
+    ProgressRecorder recorder,
+    EventCache cache,
+    OverdueEvents overdue,
+    Serializer serializer,
+    TimeProvider time
+) : IQueueAdapterReceiver
+{
+    /// <summary>How long to wait for events if the next turn has work to do.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
+    private static readonly TimeSpan WatchEvery = TimeSpan.FromSeconds(1);
+
+    private Task _beside = Task.CompletedTask;
+    private CancellationTokenRegistration _ending;
+    private volatile bool _isOpen;
+    private long _next;
+
+    public EventCache Cache => cache;
+
+    /// <summary>Whether it is being delivered.</summary>
+    public bool IsRunning => _isOpen && !cache.Ended.IsCancellationRequested;
+
+    /// <summary>The first read opens the queue, because Orleans calls this method only once.</summary>
+    public Task Initialize(TimeSpan timeout) => Task.CompletedTask;
+
+    /// <summary>Waits for events for up to a second, so that they do not wait for the agent's next turn.</summary>
+    public async Task<IList<IBatchContainer>> GetQueueMessagesAsync(int maxCount, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (!_isOpen)
+                await OpenAsync(cancellationToken).ConfigureAwait(true);
+        }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            return [];
+        }
+        cache.OnRead(log.Positions.Of(_next));
+        recorder.RecordWhenDue();
+        cache.MakeRoom();
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        over.CancelAfter(cache.Subscriptions.HasNewReplay ? Pause : ProgressRecorder.Every);
+        try
+        {
+            while (true)
+            {
+                // Both at once: wakes may never cease. An event comes first, because the agent takes up a stream at its first batch.
+                var events = await ReadAsync(cancellationToken).ConfigureAwait(false);
+                if (cache.Subscriptions.TakeWakes() is var wakes && events.Count + wakes.Count > 0)
+                    return wakes.Count == 0 ? events : [.. events, .. wakes];
+                await WaitAsync(over.Token).ConfigureAwait(false);
+            }
+        }
+        catch (Exception exception)
+            when (over.IsCancellationRequested || exception is RegisterException or TimeoutException or OrleansException)
+        {
+            // Nothing came, or too few nodes answer. The agent asks again at its next turn.
+            return [];
+        }
+        finally
+        {
+            await over.CancelAsync().ConfigureAwait(false);
+        }
+    }
+
+    [Obsolete("Orleans calls the other overload.")]
+    public Task<IList<IBatchContainer>> GetQueueMessagesAsync(int maxCount) => GetQueueMessagesAsync(maxCount, CancellationToken.None);
+
+    /// <summary>The cache never asks for this: it knows what was delivered from its cursors.</summary>
+    [Obsolete("Orleans calls the other overload.")]
+    public Task MessagesDeliveredAsync(IList<IBatchContainer> messages) => Task.CompletedTask;
+
+    public async Task Shutdown(TimeSpan timeout)
+    {
+        log.Follow(false);
+        await _ending.DisposeAsync().ConfigureAwait(false);
+        cache.OnEnding();
+        await _beside.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await recorder.CloseAsync(timeout).ConfigureAwait(false);
+    }
+
+    private async Task OpenAsync(CancellationToken cancellationToken)
+    {
+        var (progress, lastEvents) = await RegisterRetry
+            .UntilKnownAsync(recorder.OpenAsync, time, cancellationToken, static exception => exception is not OperationCanceledException)
+            .ConfigureAwait(true);
+        _next = log.Positions.SlotOf(progress.Begin);
+        cache.Begin(progress, lastEvents);
+        log.Follow(true);
+        var history = new HistoryReader(log, cache, serializer);
+        _beside = Task.Run(() => Task.WhenAll(history.RunAsync(), WatchAsync()), CancellationToken.None);
+        _ending = cancellationToken.UnsafeRegister(static cache => ((EventCache)cache!).OnEnding(), cache);
+        _isOpen = true;
+    }
+
+    private async Task<IList<IBatchContainer>> ReadAsync(CancellationToken cancellationToken)
+    {
+        var read = await log.ReadAsync(_next, cancellationToken).ConfigureAwait(false);
+        if (read.AreTrimmed)
+            lock (cache.Lock)
+                cache.LastEvents.OnMissed(log.Positions.Of(read.Next));
+        // The queue may begin in the middle of a slot.
+        IList<IBatchContainer> events = [.. log.EventsIn(read.Slots, serializer).Where(each => each.Position >= cache.End)];
+        _next = read.Next;
+        return events;
+    }
+
+    private async Task WaitAsync(CancellationToken cancellationToken)
+    {
+        var first = await Task.WhenAny(cache.Subscriptions.WaitAsync(cancellationToken), log.WaitForAsync(_next, cancellationToken))
+            .ConfigureAwait(false);
+        await first.ConfigureAwait(false);
+    }
+
+    /// <summary>Looks after the events that wait, whatever the agent does.</summary>
+    private async Task WatchAsync()
+    {
+        using var timer = new PeriodicTimer(WatchEvery, time);
+        for (var moving = Task.CompletedTask; await timer.WaitForNextTickAsync(cache.Ended).ConfigureAwait(false); )
+        {
+            cache.Ages.Note(cache.FindOldest(), log.Positions.Of(log.Known));
+            cache.Subscriptions.WakeExpected();
+            if (moving.IsCompleted)
+                moving = overdue.MoveAsync();
+        }
+    }
+}

@@ -1,0 +1,155 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
+using Actors.Operations;
+using Actors.Runtime.Metrics;
+using Actors.Server.Streaming;
+using Actors.Streaming.Queues;
+using Orleans.Serialization;
+
+namespace Actors.Streaming.Failures;
+
+/// <summary>The failures of a provider, in a log. An entry is a failure, or the end of an earlier one. Only entries before the oldest
+/// failure that is left are trimmed.</summary>
+/// <param name="provider">The provider.</param>
+/// <param name="log">The log.</param>
+/// <param name="ofStreamMax">See <see cref="WriteOnceStreamOptions.FailuresMax"/>.</param>
+/// <param name="serializer">Reads the events.</param>
+/// <param name="time">The clock.</param>
+/// <param name="send">Appends an entry of a stream to its queue, once for its id.</param>
+internal sealed class FailureLog(
+    string provider,
+    QueueLog log,
+    int ofStreamMax,
+    Serializer serializer,
+    TimeProvider time,
+    Func<StreamId, Guid, ReadOnlyMemory<byte>, Task> send
+) : IStreamFailures, IFailedDeliveries
+{
+    /// <summary>The most bytes that a failure takes besides its events.</summary>
+    public const int OverheadBytes = 1024;
+
+    /// <summary>Before this format, a silo may run that trims all but the last slots, as many as a stream may have failures.</summary>
+    private const int KeepsAllFormat = 5;
+
+    private const int TrimEvery = 64;
+
+    private static readonly Counter<long> Failures = new Meter(WriteOnceMeter.Name).CreateCounter<long>(
+        "write_once.stream.failures",
+        "{failure}",
+        "How often a subscription did not take events in time."
+    );
+
+    private readonly FailureIndex _index = new(log, serializer);
+    private readonly ConcurrentDictionary<FailureKey, Lazy<Task>> _adding = new();
+
+    /// <summary>Without their events, because a page asks every second.</summary>
+    private readonly FailureList<StreamFailureStatus> _shown = new(log, serializer, failure => new()
+        {
+            Provider = provider,
+            Id = failure.Id,
+            Stream = $"{failure.Stream}",
+            Subscription = failure.Subscription,
+            Subscriber = failure.Subscriber?.ToString(),
+            Exception = failure.Exception,
+            At = failure.At,
+            Events = failure.Events.Count,
+            Event = EventText.Of(failure.Events),
+        });
+
+    private long _trimAt;
+
+    public string Provider => provider;
+
+    /// <summary>Whether events of a stream may be recorded.</summary>
+    /// <param name="stream">Their stream.</param>
+    /// <param name="wasOffered">Whether the subscriber has had its time for these very events. Such failures come slowly.</param>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<bool> HasRoomAsync(StreamId stream, bool wasOffered)
+    {
+        var next = await log.NextAsync().ConfigureAwait(false);
+        var (all, own, oldest) = await _index
+            .LookAsync(left => (left.Count, left.CountOf(stream), left.Oldest), default)
+            .ConfigureAwait(false);
+        var slotsAtRisk = log.Format < KeepsAllFormat && oldest is { } first ? next - log.Positions.SlotOf(first) : 0;
+        return new FailureRoom(ofStreamMax).Takes(all, own, slotsAtRisk, wasOffered);
+    }
+
+    /// <summary>Records that a subscription did not take some events, unless that is on the list: the next agent may try them
+    /// again.</summary>
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public async Task AddAsync(Guid subscription, EventBatch events, FailureCause? cause = null)
+    {
+        var key = FailureKey.Of(subscription, events);
+        var adding = _adding.GetOrAdd(key, _ => new(AppendOnceAsync));
+        try
+        {
+            await adding.Value.ConfigureAwait(false);
+        }
+        finally
+        {
+            _adding.TryRemove(KeyValuePair.Create(key, adding));
+        }
+
+        async Task AppendOnceAsync()
+        {
+            if (await _index.LookAsync(left => left.Has(key), default).ConfigureAwait(false))
+                return;
+            await log.AppendAsync(FailureEntry.Encode(subscription, time.GetUtcNow(), events, cause)).ConfigureAwait(false);
+            Failures.Add(1, new KeyValuePair<string, object?>("write_once.stream.provider", provider));
+        }
+    }
+
+    /// <summary>The streams that have failures.</summary>
+    public Task<IReadOnlyList<FailedStream>> FindStreamsAsync(CancellationToken cancellationToken) =>
+        _index.LookAsync(static left => left.Streams, cancellationToken);
+
+    public Task<IReadOnlyList<StreamFailure>> ListAsync(CancellationToken cancellationToken) =>
+        new FailureList<StreamFailure>(log, serializer, static failure => failure).ReadAsync(cancellationToken);
+
+    Task<IReadOnlyList<StreamFailureStatus>> IFailedDeliveries.ListAsync(CancellationToken cancellationToken) =>
+        _shown.ReadAsync(cancellationToken);
+
+    public async Task<bool> SendAgainAsync(long id, CancellationToken cancellationToken)
+    {
+        // Only this one is read: all of them may take more memory than there is.
+        if (
+            !await IsLeftAsync(id, cancellationToken).ConfigureAwait(false)
+            || await log.FindAsync(id, cancellationToken).ConfigureAwait(false) is not { } entry
+            || FailureEntry.Decode(serializer, entry, id)?.Failure is not { } failure
+        )
+            return false;
+        await SendAgainAsync(failure).ConfigureAwait(false);
+        return true;
+    }
+
+    public async Task<bool> RemoveAsync(long id, CancellationToken cancellationToken)
+    {
+        if (!await IsLeftAsync(id, cancellationToken).ConfigureAwait(false))
+            return false;
+        await EndAsync(id).ConfigureAwait(false);
+        return true;
+    }
+
+    public async Task SendAgainAsync(StreamFailure failure)
+    {
+        await send(failure.Stream, failure.SendId, failure.Events.Encode()).ConfigureAwait(false);
+        await RemoveAsync(failure).ConfigureAwait(false);
+    }
+
+    public Task RemoveAsync(StreamFailure failure) => EndAsync(failure.Id);
+
+    private async Task EndAsync(long id)
+    {
+        await log.AppendAsync(FailureEntry.EncodeEnd(id)).ConfigureAwait(false);
+        var next = await log.NextAsync().ConfigureAwait(false);
+        if (next < Volatile.Read(ref _trimAt))
+            return;
+        Volatile.Write(ref _trimAt, next + TrimEvery);
+        var oldest = await _index.LookAsync(static left => left.Oldest, default).ConfigureAwait(false);
+        // 0.4 finds the first slot that is kept only to so many.
+        log.Trim(Math.Min(next, oldest is { } first ? log.Positions.SlotOf(first) : next) - TrimEvery);
+    }
+
+    private Task<bool> IsLeftAsync(long id, CancellationToken cancellationToken) =>
+        _index.LookAsync(left => left.Has(id), cancellationToken);
+}

@@ -1,0 +1,53 @@
+namespace Actors.Streaming.Orleans10;
+
+/// <summary>
+/// Watches the calls of our agents to subscribers. It notes their exceptions, and ends the wait for them when the agent ends: until then,
+/// the silo would take no other queue, and would not stop.
+/// </summary>
+/// <param name="services">Those of the silo.</param>
+/// <param name="time">The clock.</param>
+internal sealed class AgentCalls(IServiceProvider services, TimeProvider time) : IOutgoingGrainCallFilter
+{
+    private const string Deliver = "DeliverBatch",
+        Ask = "GetSequenceToken",
+        Tell = "ErrorInStream";
+
+    private static readonly GrainType Rendezvous = GrainType.Create("pubsubrendezvous");
+
+    private readonly SubscriberPlacement _placement = new(services, time);
+
+    public Task Invoke(IOutgoingGrainCallContext context) =>
+        context.TargetId.Type == Rendezvous ? _placement.InvokeAsync(context, $"{context.TargetId.Key}".Split('/')[0], mayMove: false)
+        : PullingAgent.Of(context.SourceContext) is { } agent && context.MethodName is Deliver or Ask or Tell ? WatchAsync(context, agent)
+        : context.Invoke();
+
+    private async Task WatchAsync(IOutgoingGrainCallContext context, PullingAgent agent)
+    {
+        var (cache, subscription) = (agent.Cache, ((GuidId)context.Request.GetArgument(0)!).Guid);
+        try
+        {
+            cache.Ended.ThrowIfCancellationRequested();
+            await _placement.InvokeAsync(context, agent.Provider, mayMove: true).WaitAsync(cache.Ended).ConfigureAwait(false);
+            // Otherwise the subscriber has not taken the events, but asks for others.
+            if (context.MethodName == Deliver && context.Result is null)
+                cache.Troubles.Forget(subscription, context.TargetId);
+        }
+        catch (Exception exception) when (context.MethodName != Tell && !cache.Ended.IsCancellationRequested)
+        {
+            var rest = agent.RestOfPause(cache.Troubles.OnFailed(subscription, context.TargetId, exception).Attempts);
+            if (rest > TimeSpan.Zero && exception is not ClientNotAvailableException)
+                await Task.Delay(rest, time, cache.Ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!cache.Ended.IsCancellationRequested)
+                throw;
+            Abandon(context);
+        }
+        catch (Exception) when (cache.Ended.IsCancellationRequested)
+        {
+            Abandon(context);
+        }
+    }
+
+    /// <summary>The progress was taken when the agent began to end, so the next agent delivers the events. After an exception, this one
+    /// would tell the subscriber that they have failed.</summary>
+    private static void Abandon(IOutgoingGrainCallContext context) => context.Result = null;
+}

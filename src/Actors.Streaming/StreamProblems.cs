@@ -1,0 +1,103 @@
+using System.Collections.Concurrent;
+using Actors.Infrastructure;
+using Actors.Streaming.Agents;
+using Actors.Streaming.Failures;
+using Actors.Streaming.Orleans10;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Streaming;
+
+/// <summary>Reports the streams and queues of a provider whose events wait, and the streams that have failures. No text has the message
+/// of an exception, which may have anything of the application.</summary>
+internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProvider services) : IProblemSource
+{
+    /// <summary>More streams of a kind are one problem together.</summary>
+    private const int StreamsMax = 50;
+
+    private readonly TimeProvider _time = services.GetRequiredService<TimeProvider>();
+    private readonly TimeSpan _bound = services.GetOptionsByName<WriteOnceStreamOptions>(provider.Name).DelayedAfter;
+    private readonly ConcurrentDictionary<uint, QueueWatch> _watches = new();
+
+    public async Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
+    {
+        var failed = provider.Failures.FindStreamsAsync(cancellationToken);
+        var queues = Task.WhenAll(provider.Queues.Select(queue => LookAsync(queue.Number, queue.Here, cancellationToken)));
+        await Task.WhenAll(failed, queues).ConfigureAwait(false);
+        var delays = provider.Queues.SelectMany(queue => queue.Here is { } here ? StreamDelay.FindAll(here.Cache, _bound) : []);
+        return
+        [
+            .. (await queues.ConfigureAwait(false)).OfType<Finding>(),
+            .. Limit(delays.OrderByDescending(static delay => delay.Age).Select(Describe), "have events that wait"),
+            .. Limit((await failed.ConfigureAwait(false)).Select(Describe), "have failures"),
+        ];
+    }
+
+    private async Task<Finding?> LookAsync(uint number, StreamQueue? here, CancellationToken cancellationToken)
+    {
+        var age = here?.Cache.Ages.Of(here.Cache.End)
+            ?? await _watches
+                .GetOrAdd(number, _ => new(provider.SlotsOf($"{number}"), provider.SlotsOf($"{number}/progress"), _time))
+                .LookAsync(cancellationToken)
+                .ConfigureAwait(false);
+        return age < _bound
+            ? null
+            : new(
+                ProblemNames.StreamDelayed,
+                $"{provider.Name}, queue {number}",
+                $"The queue has not got past an event for {Seconds(age)} s. Any of its streams may wait.",
+                "Read the logs of the silos: its agent may be stopped or overloaded. In a silo of 0.4, one stream can hold a queue.",
+                _time.GetUtcNow() - age
+            );
+    }
+
+    private Finding Describe(StreamDelay delay)
+    {
+        var subscriber = delay.Subscriber is { } known ? $"Subscriber {known}" : "A subscriber";
+        var (cause, remedy) = delay switch
+        {
+            { State: HoldState.Impossible } => (
+                $"The class '{delay.Subscriber?.Type}' subscribes to it, but has no grain for its key.",
+                "Correct the key at the producer, or the class. The events go to the failures."
+            ),
+            { State: HoldState.Registering or HoldState.Expected } => (
+                $"Its subscriptions cannot be looked up{(delay.Exception is null ? "" : $": {delay.Exception}")}.",
+                "Bring the grain storage of the subscriptions back, usually PubSubStore. The log of this silo has the exception."
+            ),
+            { Exception: { } exception } => (
+                $"{subscriber} fails with {exception}.",
+                "Correct the subscriber. The log of this silo has the exception."
+            ),
+            _ => ($"{subscriber} is slow, or does not answer.", "Make the subscriber faster, or spread the events over more streams."),
+        };
+        var detail = $"An event has waited for {Seconds(delay.Age)} s. {cause}";
+        return new(ProblemNames.StreamDelayed, $"{provider.Name}/{delay.Stream}", detail, remedy, _time.GetUtcNow() - delay.Age);
+    }
+
+    private Finding Describe(FailedStream failed) =>
+        new(
+            ProblemNames.StreamFailures,
+            $"{provider.Name}/{failed.Stream}",
+            failed.Count == 1 ? "It has 1 failure: a subscriber did not take an event." : $"It has {failed.Count} failures.",
+            $"'actors stream failures' shows the causes. Correct them, then run 'actors stream resend {provider.Name} --stream "
+                + $"{failed.Stream}'; 'remove' in place of 'resend' drops the events.",
+            failed.Since
+        );
+
+    private static long Seconds(TimeSpan age) => (long)age.TotalSeconds;
+
+    private IEnumerable<Finding> Limit(IEnumerable<Finding> findings, string what)
+    {
+        List<Finding> all = [.. findings];
+        return all.Count <= StreamsMax
+            ? all
+            :
+            [
+                .. all[..StreamsMax],
+                all[StreamsMax] with
+                {
+                    Subject = provider.Name,
+                    Detail = $"{all.Count - StreamsMax} more streams {what}.",
+                },
+            ];
+    }
+}
