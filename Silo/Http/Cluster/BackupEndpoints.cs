@@ -29,6 +29,12 @@ internal static class BackupEndpoints
             .Produces(StatusCodes.Status200OK, contentType: Binary)
             .ProducesProblem(StatusCodes.Status404NotFound);
         operators
+            .MapPost("/backups/{id}/end", (OperatorCalls calls, Guid id, CancellationToken cancellationToken) =>
+                calls.EndBackupAsync(id, cancellationToken)
+            )
+            .WithSummary("Says that a backup is whole and stored")
+            .WithDescription("The node then reports its time as a metric.");
+        operators
             .MapPost("/restores", BeginRestoreAsync)
             .WithSummary("Prepares a new cluster for a backup")
             .WithDescription("All nodes must run, and nothing may have been decided. From now on no register answers.");

@@ -23,17 +23,20 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     /// <exception cref="BackupException">There is no whole backup.</exception>
     /// <exception cref="UnreachableException">The node does not answer.</exception>
     public async Task<BackupSummary> WriteAsync(Stream backup, CancellationToken cancellationToken) =>
-        await CopyAsync(await BeginAsync(backup, cancellationToken), cancellationToken);
+        await EndAsync(await CopyAsync(await BeginAsync(backup, cancellationToken), cancellationToken), cancellationToken);
 
     /// <summary>Backs the cluster up into a file, which has its name only once it is whole. Goes on with what an interrupted run has
     /// left, if the cluster still keeps that backup.</summary>
     /// <param name="path">The file. It must not exist.</param>
     /// <param name="cancellationToken">Interrupts it.</param>
     /// <inheritdoc cref="WriteAsync" path="/exception"/>
-    public Task<BackupSummary> WriteFileAsync(string path, CancellationToken cancellationToken) =>
-        new WholeFile(path) { Resumes = true }.WriteAsync(async file =>
+    public async Task<BackupSummary> WriteFileAsync(string path, CancellationToken cancellationToken)
+    {
+        var written = await new WholeFile(path) { Resumes = true }.WriteAsync(async file =>
             await CopyAsync(await GoOnAsync(file, cancellationToken) ?? await BeginAsync(file, cancellationToken), cancellationToken)
         );
+        return await EndAsync(written, cancellationToken);
+    }
 
     /// <summary>Restores a backup into the cluster, which must be new. If the stream can be read twice, nothing begins before the backup is
     /// known to be whole.</summary>
@@ -87,7 +90,7 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
         return found;
     }
 
-    private async Task<BackupSummary> CopyAsync(Written written, CancellationToken cancellationToken)
+    private async Task<Written> CopyAsync(Written written, CancellationToken cancellationToken)
     {
         while (!written.IsWhole)
         {
@@ -99,6 +102,19 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
             Tell(written, page.Total);
             var (took, due) = (time.GetElapsedTime(began), TimeSpan.FromSeconds((double)part.Length / BytesPerSecond));
             await Task.Delay(due - took > RestMin * took ? due - took : RestMin * took, time, cancellationToken);
+        }
+        return written;
+    }
+
+    private async Task<BackupSummary> EndAsync(Written written, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await node.EndBackupAsync(written.File.Header.Id, cancellationToken);
+        }
+        catch (Exception exception) when (exception is BackupException or UnreachableException or OperationCanceledException)
+        {
+            // The backup is good all the same. At worst, an alert says that it is missing.
         }
         return written.Summary;
     }

@@ -13,6 +13,11 @@ internal interface IBackupNode
     /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
     Task<byte[]?> ReadBackupAsync(Guid backup, string? after, CancellationToken cancellationToken);
 
+    /// <summary>Tells the node that the backup is whole and stored, for its metrics. Nothing happens if the node has dropped the backup, or
+    /// runs 0.4.</summary>
+    /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
+    Task EndBackupAsync(Guid backup, CancellationToken cancellationToken);
+
     /// <summary>Prepares the cluster, which must be new, for a backup.</summary>
     /// <param name="backup">The id of the backup.</param>
     /// <param name="format">The format in which it is written.</param>

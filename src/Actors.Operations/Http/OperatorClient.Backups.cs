@@ -18,6 +18,9 @@ internal sealed partial class OperatorClient : IBackupNode
         return answer.StatusCode == HttpStatusCode.NotFound ? null : await answer.Content.ReadAsByteArrayAsync(cancellationToken);
     }
 
+    public async Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) =>
+        (await SendAsync(HttpMethod.Post, $"cluster/backups/{backup}/end", null, cancellationToken)).Dispose();
+
     public async Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken)
     {
         var path = $"cluster/restores?backup={backup}&format={format}";

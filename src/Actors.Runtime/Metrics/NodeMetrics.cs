@@ -26,6 +26,7 @@ internal sealed class NodeMetrics : IObservedNode, IDisposable
         _peerBatches,
         _peerMessages,
         _decided,
+        _backupUnixSeconds,
         _storeWrites,
         _storeWriteUs;
 
@@ -86,6 +87,8 @@ internal sealed class NodeMetrics : IObservedNode, IDisposable
             AcceptorBatchSize.Record(messages, _name);
     }
 
+    public void OnBackup() => Volatile.Write(ref _backupUnixSeconds, _time.GetUtcNow().ToUnixTimeSeconds());
+
     public void OnPeerBatch(int messages)
     {
         Interlocked.Increment(ref _peerBatches);
@@ -112,4 +115,6 @@ internal sealed class NodeMetrics : IObservedNode, IDisposable
     public IEnumerable<Measurement<long>> ObserveStoreSize() => _store.SizeBytes is { } bytes ? [new(bytes, _name)] : [];
 
     public IEnumerable<Measurement<long>> ObserveDecided() => [new(Volatile.Read(ref _decided), _name)];
+
+    public IEnumerable<Measurement<long>> ObserveBackupTime() => [new(Volatile.Read(ref _backupUnixSeconds), _name)];
 }

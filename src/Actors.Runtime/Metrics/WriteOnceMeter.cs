@@ -97,6 +97,12 @@ public static class WriteOnceMeter
             "{register}",
             "Registers whose decision a node has learned since it started."
         );
+        Shared.CreateObservableGauge(
+            "write_once.backup.time",
+            () => All(node => node.ObserveBackupTime()),
+            "s",
+            "Unix time at which the latest backup through a node was whole and stored; 0 if none was since it started."
+        );
     }
 
     internal static void Add(IObservedNode node) => Nodes[node] = 0;
@@ -119,4 +125,6 @@ internal interface IObservedNode
     IEnumerable<Measurement<long>> ObserveStoreSize();
 
     IEnumerable<Measurement<long>> ObserveDecided();
+
+    IEnumerable<Measurement<long>> ObserveBackupTime();
 }

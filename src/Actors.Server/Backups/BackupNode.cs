@@ -3,6 +3,7 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
+using Actors.Runtime.Metrics;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
 
@@ -26,6 +27,9 @@ internal sealed class BackupNode(Func<RegisterNode> registers, TimeProvider time
 
     /// <summary>The nodes and acceptors of the registers.</summary>
     public ClusterLayout Layout => registers().Layout;
+
+    /// <summary>Those of the registers; null if they are not measured.</summary>
+    public NodeMetrics? Metrics => registers().Metrics;
 
     /// <summary>What this node's acceptor of a register has stored.</summary>
     public AcceptorState Read(RegisterKey key) => registers().Inspect(key);

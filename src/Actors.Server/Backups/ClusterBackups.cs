@@ -73,6 +73,16 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         return BackupPages.Merge(backup.Layout, answers.ToDictionary(answer => answer.Key, answer => PageCodec.Decode(answer.Value)));
     }
 
+    /// <summary>The caller has stored the whole backup. Only the caller knows that: its disk may refuse the last page.</summary>
+    /// <returns>Whether it is the backup that this node makes.</returns>
+    public bool End(Guid id)
+    {
+        if (_backup?.Id != id)
+            return false;
+        own.Metrics?.OnBackup();
+        return true;
+    }
+
     private static byte[] Encode(Guid id) => JsonSerializer.SerializeToUtf8Bytes(id, WireJson.Default.Guid);
 
     private static ClusteringException TooFew(IReadOnlyList<string> problems) =>

@@ -102,6 +102,9 @@ internal sealed class NodeOperator(ClusterNode node, ClusterProblems problems, I
                 : null
         );
 
+    public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) =>
+        UnlessRefused(() => Task.FromResult(node.Backups.End(backup)));
+
     public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken) =>
         UnlessRefused(async () =>
         {

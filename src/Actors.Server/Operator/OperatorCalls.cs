@@ -60,25 +60,21 @@ internal sealed class OperatorCalls(Func<NodeOperator> find)
             "This node does not keep that backup. Begin a new one."
         );
 
+    /// <inheritdoc cref="IBackupNode.EndBackupAsync"/>
+    public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) =>
+        BackUpAsync(node => node.EndBackupAsync(backup, cancellationToken));
+
     /// <inheritdoc cref="IBackupNode.BeginRestoreAsync"/>
     public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken) =>
         BackUpAsync(node => node.BeginRestoreAsync(backup, format, cancellationToken));
 
     /// <inheritdoc cref="IBackupNode.RestoreAsync"/>
     public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken) =>
-        BackUpAsync(async node =>
-        {
-            await node.RestoreAsync(restore, page, cancellationToken);
-            return true;
-        });
+        BackUpAsync(node => node.RestoreAsync(restore, page, cancellationToken));
 
     /// <inheritdoc cref="IBackupNode.EndRestoreAsync"/>
     public Task EndRestoreAsync(Guid restore, CancellationToken cancellationToken) =>
-        BackUpAsync(async node =>
-        {
-            await node.EndRestoreAsync(restore, cancellationToken);
-            return true;
-        });
+        BackUpAsync(node => node.EndRestoreAsync(restore, cancellationToken));
 
     /// <param name="title">What is not done if the cluster refuses.</param>
     /// <param name="type">The type of that problem.</param>
@@ -98,6 +94,13 @@ internal sealed class OperatorCalls(Func<NodeOperator> find)
         if (refusal is not null)
             throw new OperatorException(StatusCodes.Status409Conflict, type, title, refusal);
     }
+
+    private async Task BackUpAsync(Func<IBackupNode, Task> call) =>
+        await BackUpAsync(async node =>
+        {
+            await call(node);
+            return true;
+        });
 
     private async Task<T> BackUpAsync<T>(Func<IBackupNode, Task<T>> call)
     {

@@ -81,6 +81,7 @@ internal sealed partial class OperatorEndpoints(
             ),
             ("POST", ["cluster", "backups"]) => context.WriteAsync(_calls.BeginBackupAsync(end)),
             ("GET", ["cluster", "backups", var id]) when Guid.TryParse(id, out var backup) => ReadBackupAsync(context, backup),
+            ("POST", ["cluster", "backups", var id, "end"]) when Guid.TryParse(id, out var backup) => _calls.EndBackupAsync(backup, end),
             ("POST", ["cluster", "restores"])
                 when Guid.TryParse(query["backup"], out var backup) && int.TryParse(query["format"], out var format) => context.WriteAsync(
                 _calls.BeginRestoreAsync(backup, format, end)

@@ -33,6 +33,8 @@ internal sealed class BackupRoute(IClusterAccess cluster) : IBackupNode
         return null;
     }
 
+    public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) => _node!.EndBackupAsync(backup, cancellationToken);
+
     public async Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken) =>
         await (_node = (await cluster.FindAsync(cancellationToken))[0]).BeginRestoreAsync(backup, format, cancellationToken);
 

@@ -7,6 +7,7 @@ using Actors.Log.Locks;
 using Actors.Operations;
 using Actors.Protocol.Scheduling;
 using Actors.Server.Clustering;
+using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -202,6 +203,9 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
         Assert.Equal("n3 votes: its stores are not lost.", await guest.ReplaceAsync("n3", cancellationToken: Token));
         using var backup = new MemoryStream();
         var written = await guest.BackUpAsync(backup, cancellationToken: Token);
+        var nodes = cluster.Nodes.Nodes.Keys.Select(name => cluster.Nodes.Services(name).GetRequiredService<ClusterNode>());
+        var measured = nodes.Max(node => node.OwnBackups.Metrics!.ObserveBackupTime().Single().Value);
+        Assert.InRange(measured, written.TakenAt.ToUnixTimeSeconds(), long.MaxValue);
         backup.Position = 0;
         Assert.Equal(written, await BackupFiles.VerifyAsync(backup, cancellationToken: Token));
         backup.Position = 0;

@@ -98,6 +98,8 @@ public sealed class BackupJobTests : IDisposable
             return Task.FromResult<byte[]?>(PageCodec.Encode(page));
         }
 
+        public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) => Task.CompletedTask;
+
         public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken) =>
             Task.FromResult(new BegunRestore(Guid.NewGuid(), IsWhole: false));
 

@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 
 namespace Actors.Silo.Tests;
@@ -37,6 +39,21 @@ public sealed partial class PrometheusTests(SharedSilo silo)
             Assert.True(Sum(after, name, $"write_once_node=\"{node}\"") > 0, $"{name} of {node}");
         Assert.Equal(6, after.Count(line => line.StartsWith("write_once_peer_suspected", StringComparison.Ordinal)));
         Assert.Contains(after, line => line.StartsWith("dotnet_gc_", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_backup_counts_when_its_caller_has_stored_it()
+    {
+        const string time = "write_once_backup_time_seconds";
+        var before = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+        using var begun = await silo.Client.PostAsync("/cluster/backups", null);
+        var backup = (await begun.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetGuid();
+        (await silo.Client.GetAsync($"/cluster/backups/{backup}")).EnsureSuccessStatusCode();
+        (await silo.Client.PostAsync($"/cluster/backups/{Guid.NewGuid()}/end", null)).EnsureSuccessStatusCode();
+        Assert.Equal(0, Sum(await ReadAsync(), time));
+        (await silo.Client.PostAsync($"/cluster/backups/{backup}/end", null)).EnsureSuccessStatusCode();
+        await Eventually.IsAsync("the backup counts", async () => Sum(await ReadAsync(), time) > 0);
+        Assert.InRange(Sum(await ReadAsync(), time), before, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
     }
 
     [Theory]

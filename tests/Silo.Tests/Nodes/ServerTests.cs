@@ -102,6 +102,7 @@ public sealed partial class ServerTests(SharedSilo silo)
             "/cluster/add/{name}",
             "/cluster/backups",
             "/cluster/backups/{id}",
+            "/cluster/backups/{id}/end",
             "/cluster/remove/{name}",
             "/cluster/replace/{name}",
             "/cluster/restores",
