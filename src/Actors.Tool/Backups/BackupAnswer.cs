@@ -6,6 +6,9 @@ namespace Actors.Tool;
 /// <summary>What a command says of the file of a backup.</summary>
 internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Registers, long Bytes, string? Losses)
 {
+    /// <summary>What <c>--keep</c> did; null without it.</summary>
+    public Pruned? Directory { get; init; }
+
     public static BackupAnswer Of(string file, BackupSummary summary) =>
         new(file, summary.TakenAt, summary.Registers, summary.Bytes, summary.Losses);
 
@@ -25,12 +28,33 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
         return Answer.Line(ExitCode.Done, Of(file, summary!), $"{file}: {summary}.");
     }
 
+    /// <summary>The answer of <see cref="ShowAsync"/>, and what became of the other backups.</summary>
+    public static Answer With(Answer answer, Pruned pruned) =>
+        answer with
+        {
+            Json = (BackupAnswer)answer.Json! with { Directory = pruned },
+            Print = terminal =>
+            {
+                answer.Print(terminal);
+                terminal.Output.WriteLine($"Kept: {string.Join(", ", pruned.Kept)}.");
+                if (pruned.Deleted.Count > 0)
+                    terminal.Output.WriteLine($"Deleted: {string.Join(", ", pruned.Deleted)}.");
+                foreach (var warning in pruned.Warnings)
+                    terminal.Error.WriteLine(warning);
+            },
+        };
+
     /// <summary>Opens a backup to read it.</summary>
     /// <exception cref="UsageException">That is not possible.</exception>
-    public static Stream Open(Terminal terminal, string file) =>
-        file == FileArguments.Standard && terminal.IsInputTerminal
-            ? throw new UsageException("'-' reads the backup from the standard input, which is a terminal. Redirect it, as in < FILE.")
-            : FileArguments.Open(terminal, file);
+    public static Stream Open(Terminal terminal, string file)
+    {
+        if (file == FileArguments.Standard && terminal.IsInputTerminal)
+            throw new UsageException("'-' reads the backup from the standard input, which is a terminal. Redirect it, as in < FILE.");
+        // The image of the tool may have no other program that lists a directory.
+        if (file != FileArguments.Standard && new BackupDirectory(file).Names() is [_, ..] names)
+            throw new UsageException($"'{file}' is a directory. Name a backup in it: {string.Join(", ", names)}.");
+        return FileArguments.Open(terminal, file);
+    }
 
     /// <summary>Where a backup is to be written.</summary>
     /// <exception cref="UsageException">It is a terminal.</exception>

@@ -6,6 +6,7 @@ namespace Actors.Tool;
 internal static class BackupCommand
 {
     private const double MegabytesPerSecond = 8;
+    private const int KeptMax = 100_000;
 
     public static Command Create(Runner runner, OperatorProgram program)
     {
@@ -21,17 +22,27 @@ internal static class BackupCommand
             if (result.GetValueOrDefault<double>() is not (> 0 and <= 10_000))
                 result.AddError("--rate is more than 0 and at most 10000.");
         });
+        var keep = new Option<int?>("--keep")
+        {
+            Description =
+                "Name a directory instead of a file. The backup is called backup-DATE-TIME. Once it is whole, this many undamaged backups "
+                + "stay, the new one among them, and older ones that are called backup- and digits are deleted.",
+            HelpName = "COUNT",
+            CustomParser = result => Parsers.Count(result, KeptMax),
+        };
         var command = new ToolCommand(
             "backup",
             "Write all registers, logs and grain state into a file, while callers go on. Everything that was decided before the command "
                 + "began is in it. If you interrupt the command, run it again within 10 minutes: it goes on.",
             $"{program.Prefix}backup /backups/monday",
+            $"{program.Prefix}backup /backups --keep 7",
             $"{program.Prefix}backup - | gzip > monday.gz",
             $"{program.Prefix}backup verify /backups/monday"
         )
         {
             file,
             rate,
+            keep,
             CreateVerify(runner, program),
         };
         foreach (var option in program.Options)
@@ -39,17 +50,25 @@ internal static class BackupCommand
         command.Advice = "Run the same command again: it goes on, or begins anew.";
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
-            var path = BackupAnswer.Target(runner.Terminal, parsed.GetRequiredValue(file));
-            var output = path == FileArguments.Standard ? runner.Terminal.TakeOutput() : null;
-            using var cluster = program.Open(parsed);
-            var bytesPerSecond = (long)(parsed.GetValue(rate) * 1e6);
-            return await BackupAnswer.ShowAsync(runner, parsed, path, "The backup begins.", progress =>
+            var path = parsed.GetRequiredValue(file);
+            if (parsed.GetValue(keep) is not { } count)
+                return await WriteAsync(BackupAnswer.Target(runner.Terminal, path));
+            var (answer, pruned) = await new BackupDirectory(path).AddAsync(runner.Time.GetUtcNow(), count, WriteAsync, cancellationToken);
+            return BackupAnswer.With(answer, pruned);
+
+            async Task<Answer> WriteAsync(string target)
             {
-                var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time) { BytesPerSecond = bytesPerSecond };
-                return output is null
-                    ? job.WriteFileAsync(FileArguments.New(path), cancellationToken)
-                    : job.WriteAsync(output, cancellationToken);
-            });
+                var output = target == FileArguments.Standard ? runner.Terminal.TakeOutput() : null;
+                using var cluster = program.Open(parsed);
+                var bytesPerSecond = (long)(parsed.GetValue(rate) * 1e6);
+                return await BackupAnswer.ShowAsync(runner, parsed, target, "The backup begins.", progress =>
+                {
+                    var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time) { BytesPerSecond = bytesPerSecond };
+                    return output is null
+                        ? job.WriteFileAsync(FileArguments.New(target), cancellationToken)
+                        : job.WriteAsync(output, cancellationToken);
+                });
+            }
         });
         return command;
     }

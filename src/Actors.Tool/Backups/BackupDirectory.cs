@@ -1,0 +1,133 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>A directory that keeps the latest backups. They are the files called <c>backup-</c> and digits; no other file is
+/// touched.</summary>
+internal sealed partial class BackupDirectory(string path)
+{
+    private const string Unfinished = ".part";
+
+    /// <summary>The names of the backups; none if there is no such directory, or it cannot be read.</summary>
+    public IReadOnlyList<string> Names() => Names(ending: "");
+
+    /// <summary>Adds a backup, and then deletes those that are older than <paramref name="count"/> undamaged ones.</summary>
+    /// <param name="now">Gives the backup its name.</param>
+    /// <param name="count">How many undamaged backups stay. The new one is among them, whatever the clocks said at the others.</param>
+    /// <param name="write">Writes a backup to a path, or throws.</param>
+    /// <param name="cancellationToken">Interrupts it.</param>
+    /// <exception cref="UsageException">There is no such directory.</exception>
+    /// <exception cref="BackupException">The new backup does not read back. No backup is deleted.</exception>
+    public async Task<(T Written, Pruned Pruned)> AddAsync<T>(
+        DateTimeOffset now,
+        int count,
+        Func<string, Task<T>> write,
+        CancellationToken cancellationToken
+    )
+    {
+        if (path == FileArguments.Standard || !Directory.Exists(path))
+            throw new UsageException($"'{path}' is no directory. With --keep, name a directory that exists: the command names the file.");
+        // Listed now: two runs that overlap would otherwise delete each other's backups.
+        var earlier = Names();
+        var next = PathOf(string.Create(CultureInfo.InvariantCulture, $"backup-{now.UtcDateTime:yyyy-MM-dd-HHmmss}"));
+        await InheritAsync(next + Unfinished, cancellationToken);
+        return (await write(next), await PruneAsync(next, earlier, count, cancellationToken));
+    }
+
+    /// <summary>Takes over what the latest interrupted run has left, and deletes what earlier ones have: no run can go on with that, and it
+    /// may have filled the disk.</summary>
+    private async Task InheritAsync(string heir, CancellationToken cancellationToken)
+    {
+        foreach (var left in Names(Unfinished).Select(PathOf).OrderBy(File.GetLastWriteTimeUtc))
+        {
+            try
+            {
+                // A run that still writes has locked its file.
+                await using (var file = File.Open(left, FileMode.Open, FileAccess.ReadWrite, FileShare.None))
+                    await BackupFile.OpenAsync(file, cancellationToken);
+                File.Move(left, heir, overwrite: true);
+            }
+            catch (Exception exception) when (exception is BackupException or IOException or UnauthorizedAccessException)
+            {
+                // It is no backup, or belongs to another run or user.
+            }
+        }
+    }
+
+    private async Task<Pruned> PruneAsync(string latest, IReadOnlyList<string> earlier, int count, CancellationToken cancellationToken)
+    {
+        await VerifyAsync(latest, cancellationToken);
+        var pruned = new Pruned([Path.GetFileName(latest)], [], []);
+        List<(string Name, DateTimeOffset TakenAt)> others = [];
+        foreach (var name in earlier.Except(pruned.Kept))
+            await TryAsync($"{name} stays, and does not count", async () =>
+            {
+                await using var file = File.OpenRead(PathOf(name));
+                others.Add((name, (await BackupFile.OpenAsync(file, cancellationToken)).Header.TakenAt));
+            });
+        foreach (var (name, _) in others.OrderByDescending(other => other.TakenAt))
+        {
+            if (pruned.Kept.Count < count)
+                await TryAsync($"{name} does not count", async () =>
+                {
+                    await VerifyAsync(PathOf(name), cancellationToken);
+                    pruned.Kept.Add(name);
+                });
+            else
+                await TryAsync($"{name} cannot be deleted", () =>
+                {
+                    File.Delete(PathOf(name));
+                    pruned.Deleted.Add(name);
+                    return Task.CompletedTask;
+                });
+        }
+        return pruned;
+
+        // If the command failed for an old file, it would be repeated, and each new backup would push an older one out.
+        async Task TryAsync(string otherwise, Func<Task> step)
+        {
+            try
+            {
+                await step();
+            }
+            catch (Exception exception) when (exception is BackupException or IOException or UnauthorizedAccessException)
+            {
+                pruned.Warnings.Add($"{otherwise}: {exception.Message}");
+            }
+        }
+    }
+
+    private static async Task VerifyAsync(string backup, CancellationToken cancellationToken)
+    {
+        await using var file = File.OpenRead(backup);
+        await BackupFiles.VerifyAsync(file, progress: null, cancellationToken);
+    }
+
+    /// <summary>A link is left out: it would count a backup twice, and the file behind it could be the one that is deleted. So is
+    /// what has no length: opening a named pipe would wait without end.</summary>
+    private List<string> Names(string ending) =>
+        Directory.Exists(path)
+            ?
+            [
+                .. new DirectoryInfo(path)
+                    .EnumerateFiles($"*{ending}", new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint })
+                    .Where(file => file.Length > 0)
+                    .Select(file => file.Name)
+                    .Where(name => Name().IsMatch(name[..^ending.Length]))
+                    .Order(StringComparer.Ordinal),
+            ]
+            : [];
+
+    private string PathOf(string name) => Path.Combine(path, name);
+
+    [GeneratedRegex(@"^backup-[0-9][0-9-]*\z")]
+    private static partial Regex Name();
+}
+
+/// <summary>What became of the backups of a directory, by name, the latest first.</summary>
+/// <param name="Kept">The undamaged ones that stay.</param>
+/// <param name="Deleted">Those that were older.</param>
+/// <param name="Warnings">A sentence for each file that is damaged, or cannot be read or deleted.</param>
+internal sealed record Pruned(List<string> Kept, List<string> Deleted, List<string> Warnings);
