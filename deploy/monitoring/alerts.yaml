@@ -1,4 +1,4 @@
-# Rules for Prometheus, which reads /metrics of every node. docs/recovery.md says what to do about each.
+# Rules for Prometheus, which gets the metrics of one cluster: from /metrics of every node, or by OTLP. docs/recovery.md says what to do about each.
 groups:
   - name: write-once
     rules:
@@ -16,8 +16,9 @@ groups:
         annotations:
           summary: No node reports to Prometheus.
           runbook: docs/recovery.md#alerts
+      # By OTLP, Prometheus appends _ratio to this gauge.
       - alert: WriteOnceNodeSkipped
-        expr: max by (write_once_peer) (write_once_peer_suspected) == 1
+        expr: max by (write_once_peer) ({__name__=~"write_once_peer_suspected(_ratio)?"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -40,9 +41,17 @@ groups:
       - alert: WriteOnceContention
         expr: >-
           sum(rate(write_once_decisions_total{write_once_round="classic"}[10m])) / sum(rate(write_once_decisions_total[10m])) > 0.5
-          unless on () max(write_once_peer_suspected) == 1
+          unless on () max({__name__=~"write_once_peer_suspected(_ratio)?"}) == 1
         for: 15m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanizePercentage }} of all decisions take more than one round trip, although no node is skipped."
+          runbook: docs/recovery.md#alerts
+      # A node forgets its latest backup when it restarts, and Prometheus does not. Without any backup, the time is 0.
+      - alert: WriteOnceNoBackup
+        expr: time() - max(max_over_time(write_once_backup_time_seconds[1d])) > 24 * 3600
+        for: 2h
+        labels: { severity: warning }
+        annotations:
+          summary: No backup has been completed for more than a day, or none at all.
           runbook: docs/recovery.md#alerts
