@@ -4,6 +4,7 @@ metadata:
   name: backups
 spec:
   accessModes: [ReadWriteOnce]
+  # Room for one backup more than --keep.
   resources: { requests: { storage: 50Gi } }
 ---
 apiVersion: batch/v1
@@ -12,9 +13,11 @@ metadata:
   name: backup
 spec:
   schedule: "0 3 * * *"
-  concurrencyPolicy: Forbid
+  # With Forbid, a pod on a machine that does not answer would hold back all later backups, even past its deadline.
+  concurrencyPolicy: Replace
   jobTemplate:
     spec:
+      activeDeadlineSeconds: 21600
       backoffLimit: 3
       template:
         metadata:
@@ -27,19 +30,18 @@ spec:
             runAsUser: 1654
             runAsGroup: 1654
             fsGroup: 1654
+            # Otherwise each mount opens all backups to the group.
+            fsGroupChangePolicy: OnRootMismatch
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
               image: actors-tool
               env:
-                # A job that is tried again goes on with its file.
-                - name: JOB
-                  valueFrom: { fieldRef: { fieldPath: "metadata.labels['batch.kubernetes.io/job-name']" } }
                 - { name: ACTORS_NODE, value: "node-0.nodes:7100,node-1.nodes:7100,node-2.nodes:7100" }
                 - { name: ACTORS_TLS_CA, value: /certificates/ca.pem }
                 - { name: ACTORS_TLS_CERT, value: /certificates/backup.pem }
                 - { name: ACTORS_TLS_KEY, value: /certificates/backup.key }
-              args: [backup, /backups/$(JOB)]
+              args: [backup, /backups, --keep=7]
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

@@ -34,7 +34,7 @@ spec:
   replicas: 3
   # One node alone is never ready: all start at once. Updates still take one after the other.
   podManagementPolicy: Parallel
-  # By then the other nodes count on this one again.
+  # An update stops at a version that fails this soon. Before 1.34, Kubernetes ignores this with Parallel: see preStop.
   minReadySeconds: 10
   selector: { matchLabels: { role: node } }
   template:
@@ -51,11 +51,13 @@ spec:
         fsGroup: 1654
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
+      affinity:
+        # A machine with two nodes takes the quorum with it. A node rather waits for one of its own.
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector: { matchLabels: { role: node } }
       topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
-          labelSelector: { matchLabels: { role: node } }
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
@@ -73,8 +75,9 @@ spec:
           livenessProbe: { httpGet: { path: /health/live, port: http }, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 }
           readinessProbe: { httpGet: { path: /health/ready, port: http }, periodSeconds: 5, timeoutSeconds: 5 }
           lifecycle:
-            # Callers of the service http stop coming first.
-            preStop: { sleep: { seconds: 5 } }
+            # The node still votes meanwhile. Callers of the service http stop coming, and the other nodes count again on the one that
+            # was updated or evicted just before.
+            preStop: { sleep: { seconds: 10 } }
           resources:
             requests: { cpu: 500m, memory: 1Gi }
             limits: { memory: 2Gi }
