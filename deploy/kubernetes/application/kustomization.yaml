@@ -18,8 +18,13 @@ configMapGenerator:
       - Orleans__Clustering__Nodes__node-0=node-0.nodes.shop.svc.cluster.local:7100
       - Orleans__Clustering__Nodes__node-1=node-1.nodes.shop.svc.cluster.local:7100
       - Orleans__Clustering__Nodes__node-2=node-2.nodes.shop.svc.cluster.local:7100
-      # "true" once the cluster runs: a node that is added later then waits for the cluster.
-      - Orleans__Clustering__Join=false
       # A pod that is too early waits instead of failing.
       - Orleans__Clustering__StartTimeout=00:00:00
       - Orleans__Clustering__Tls__CaFile=/certificates/ca.pem
+  # A guest refuses these.
+  - name: nodes
+    literals:
+      # "true" once the cluster runs: a node that is added later then waits for the cluster.
+      - Orleans__Clustering__Join=false
+      # "true" while a new cluster is to wait for a backup.
+      - Orleans__Clustering__Restore=false

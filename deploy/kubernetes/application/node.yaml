@@ -7,7 +7,7 @@ spec:
     spec:
       containers:
         - name: silo
-          envFrom: [{ configMapRef: { name: cluster } }]
+          envFrom: [{ configMapRef: { name: cluster } }, { configMapRef: { name: nodes } }]
           env:
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: CERTIFICATE, value: $(POD) }
