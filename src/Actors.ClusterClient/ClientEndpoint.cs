@@ -1,4 +1,6 @@
 using Actors.ClusterClient.Direct;
+using Actors.ClusterClient.Relay;
+using Actors.Protocol.Register;
 
 namespace Actors.ClusterClient;
 
@@ -6,15 +8,29 @@ namespace Actors.ClusterClient;
 /// <param name="HandshakeAsync">See <see cref="IClientEndpointGrain.HandshakeAsync"/>.</param>
 /// <param name="ProcessAsync">See <see cref="IClientEndpointGrain.ProcessAsync"/>.</param>
 /// <param name="LinkTo">Makes a direct link to the node that answered the handshake; null if there are none from here.</param>
+/// <param name="Waits">How to wait for decisions there; null if the proposer never waits.</param>
 internal sealed record ClientEndpoint(
     Func<Task<Handshake>> HandshakeAsync,
     Func<string, string, byte[], Task<BatchAnswer>> ProcessAsync,
-    Func<Handshake, DirectLink?>? LinkTo = null
+    Func<Handshake, DirectLink?>? LinkTo = null,
+    EndpointWaits? Waits = null
 )
 {
-    public static ClientEndpoint Of(IClientEndpointGrain grain, Func<Handshake, DirectLink?>? linkTo) =>
-        new(grain.HandshakeAsync, grain.ProcessAsync, linkTo);
+    public static ClientEndpoint Of(IGrainFactory client, long route, Func<Handshake, DirectLink?>? linkTo)
+    {
+        var grain = client.GetGrain<IClientEndpointGrain>(route);
+        var waits = new EndpointWaits(grain.RelayAsync, (key, token) => client.GetGrain<IWriteOnceGrain>(key.Value).WaitAsync(token));
+        return new(grain.HandshakeAsync, grain.ProcessAsync, linkTo, waits);
+    }
 }
+
+/// <summary>How a client waits for decisions.</summary>
+/// <param name="RelayAsync">See <see cref="IClientEndpointGrain.RelayAsync"/>.</param>
+/// <param name="WaitAsync">Waits for one register at any node: see <see cref="IWriteOnceGrain.WaitAsync"/>.</param>
+internal sealed record EndpointWaits(
+    Func<string, RelayRequest, Task<RelayAnswer>> RelayAsync,
+    Func<RegisterKey, CancellationToken, Task<Proposal?>> WaitAsync
+);
 
 /// <summary>An endpoint of the cluster, and the node that answered the handshake there.</summary>
 internal sealed record Route(ClientEndpoint Endpoint, string Node);

@@ -32,12 +32,14 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         Func<Handshake, DirectLink?>? linkTo = client is IClusterClient { ServiceProvider: var services }
             ? node => LinkTo(node, services)
             : null;
-        _proposers = new ClusterProposers(route => ClientEndpoint.Of(client.GetGrain<IClientEndpointGrain>(route), linkTo), _time);
+        _proposers = new ClusterProposers(route => ClientEndpoint.Of(client, route, linkTo), _time);
     }
 
     int ILogRegisters.Format => _proposers.Format;
 
     StoppedMachines ILogRegisters.Stopped { get; } = new();
+
+    bool ILogRegisters.IsRelayed(SlotKey slot) => _proposers.Current?.IsRelayed(slot) == true;
 
     /// <inheritdoc/>
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
@@ -67,9 +69,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
                 return known;
             try
             {
-                var winner = await WaitAsync(key, proposer, cancellationToken).ConfigureAwait(false);
-                proposer.Remember(key, winner);
-                return winner;
+                return await proposer.WaitAsync(key, cancellationToken).ConfigureAwait(false);
             }
             catch (NodeStoppedException)
             {
@@ -104,16 +104,6 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     /// <summary>Whether a node must read the register: to finish a decision, a reader must propose, and nodes accept no client's proposal
     /// for such a register.</summary>
     private static bool IsOfNodes(RegisterKey key) => KeySpace.KindOfAny(key) == KeyKind.Identity;
-
-    /// <summary>Reads the register itself now and then, and also waits at a node, which its acceptors tell at once.</summary>
-    private Task<Proposal> WaitAsync(RegisterKey key, ClusterProposer proposer, CancellationToken cancellationToken) =>
-        WaitRace.RunAsync(
-            ended => proposer.WaitAsync(key, ended),
-            ended => _client.GetGrain<IWriteOnceGrain>(key.Value).WaitAsync(ended),
-            PauseAfterLoss,
-            _time,
-            cancellationToken
-        );
 
     /// <summary>Asks one node after the other, beginning with a random one.</summary>
     private async Task<TResult> AskAsync<TResult>(Func<IClientEndpointGrain, Task<TResult>> question, CancellationToken cancellationToken)

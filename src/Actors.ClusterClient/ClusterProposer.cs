@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
@@ -14,11 +15,16 @@ internal sealed class ClusterProposer : IDisposable
     /// <summary>Another proposer has begun meanwhile.</summary>
     public static readonly Outcome Abandoned = new(OutcomeKind.Unknown, null, 0, 0);
 
-    private static readonly TimeSpan MessageTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MessageTimeout = TimeSpan.FromSeconds(1),
+        PauseAfterLoss = TimeSpan.FromMilliseconds(20);
 
     private readonly Routes _routes;
     private readonly ProposerLoop _proposer;
-    private readonly SharedDecisions _decided = new();
+    private readonly SharedDecisions _decided;
+    private readonly EndpointWaits? _waits;
+    private readonly RelayListener? _relayed;
+    private readonly TimeProvider _time;
+    private readonly string _name = ClientName.New();
     private volatile bool _isBroken;
 
     /// <param name="endpoint">The endpoint at which a node answered the handshake.</param>
@@ -27,14 +33,19 @@ internal sealed class ClusterProposer : IDisposable
     /// <param name="time">The clock.</param>
     public ClusterProposer(ClientEndpoint endpoint, Handshake handshake, Func<long, ClientEndpoint> routes, TimeProvider time)
     {
-        // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
-        var name = ClientName.New();
+        (_waits, _time, _decided) = (endpoint.Waits, time, new SharedDecisions((key, winner) => _relayed?.OnDecided(key, winner)));
+        if (_waits is not null && handshake.Format >= RelayRequest.Format)
+        {
+            var nodes = new RelayNodes(route => GreetAsync(routes(route), handshake.Fingerprint), time);
+            _relayed = new RelayListener(nodes, _decided, LookAsync, End, time);
+        }
         var layout = new ClusterLayout(handshake.Nodes, handshake.Acceptors, handshake.Epoch, handshake.Format, handshake.Remaining);
         (Cluster, Format) = (handshake.Fingerprint.Split('@')[0], handshake.Format);
-        var ids = new ProposerIds(name, incarnation: 1, Random.Shared);
+        // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
+        var ids = new ProposerIds(_name, incarnation: 1, Random.Shared);
         var engine = new ProposerEngine(layout, ids, new ProposerOptions(), Random.Shared, _decided);
         _proposer = new ProposerLoop(
-            name,
+            _name,
             engine,
             (node, request, token) => _routes!.SendAsync(node, request, token),
             MessageTimeout,
@@ -60,15 +71,23 @@ internal sealed class ClusterProposer : IDisposable
     /// proposer.</summary>
     public Proposal? Find(RegisterKey key) => _decided.Find(key);
 
-    /// <summary>Remembers a decision that a node has told.</summary>
-    public void Remember(RegisterKey key, Proposal decided) => _decided.Add(key, decided);
-
     /// <summary>Proposes, or reads if there is no proposal.</summary>
     public Task<Outcome> CallAsync(RegisterKey key, Proposal? own, TimeSpan timeout, CancellationToken cancellationToken) =>
         own is null ? _proposer.ReadAsync(key, timeout, cancellationToken) : _proposer.ProposeAsync(key, own, timeout, cancellationToken);
 
-    /// <summary>Reads now and then until there is a winner.</summary>
-    public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) => _proposer.WaitAsync(key, cancellationToken);
+    /// <summary>Completes with the winner as soon as there is one.</summary>
+    public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken)
+    {
+        if (_relayed is null)
+            return LookAsync(key, cancellationToken);
+        // A register that is decided already must not wait for a node that has just failed. A follower's next slot hardly ever is.
+        if (!SlotKey.TryParse(key, out _))
+            _proposer.ReadAsync(key, MessageTimeout, cancellationToken).Ignore();
+        return _relayed.WaitAsync(key, cancellationToken);
+    }
+
+    /// <inheritdoc cref="Infrastructure.ILogRegisters.IsRelayed"/>
+    public bool IsRelayed(SlotKey slot) => _relayed?.IsRelayed(slot) == true;
 
     /// <summary>Makes all nodes forget the slots of a log below one, with the next messages to them.</summary>
     public void Trim(SlotKey below) => _proposer.Trim(below);
@@ -77,6 +96,35 @@ internal sealed class ClusterProposer : IDisposable
     public void Dispose()
     {
         _proposer.Dispose();
+        _relayed?.Stop(() => new NodeStoppedException(_name));
         _routes?.Dispose();
+    }
+
+    private static async Task<RelayNode?> GreetAsync(ClientEndpoint endpoint, string fingerprint) =>
+        await endpoint.HandshakeAsync().ConfigureAwait(false) is var handshake && handshake.Fingerprint == fingerprint
+            ? new RelayNode(handshake.Node, request => endpoint.Waits!.RelayAsync(fingerprint, request))
+            : null;
+
+    private void End()
+    {
+        _isBroken = true;
+        Dispose();
+    }
+
+    /// <summary>Waits without a relay: reads the register now and then, and also waits at a node, which its acceptors tell at
+    /// once.</summary>
+    private async Task<Proposal> LookAsync(RegisterKey key, CancellationToken cancellationToken)
+    {
+        var winner = await WaitRace
+            .RunAsync(
+                ended => _proposer.WaitAsync(key, ended),
+                ended => _waits!.WaitAsync(key, ended),
+                PauseAfterLoss,
+                _time,
+                cancellationToken
+            )
+            .ConfigureAwait(false);
+        _decided.Add(key, winner);
+        return winner;
     }
 }

@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node.Identity;
 
 namespace Actors.ClusterClient;
@@ -20,6 +21,12 @@ internal interface IClientEndpointGrain : IGrainWithIntegerKey
     /// <param name="batch">A request in the wire format of the engine.</param>
     [Alias("process")]
     Task<BatchAnswer> ProcessAsync(string fingerprint, string to, [Immutable] byte[] batch);
+
+    /// <summary>Waits for decisions at this node. Only from <see cref="RelayRequest.Format"/> on: earlier nodes lack the method.</summary>
+    /// <param name="fingerprint">See <see cref="Handshake.Fingerprint"/>.</param>
+    /// <param name="request">What the client waits for.</param>
+    [Alias("relay"), ResponseTimeout("00:00:30")]
+    Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request);
 
     /// <inheritdoc cref="IClusterInspector.GetAcceptorsAsync"/>
     [Alias("inspect")]

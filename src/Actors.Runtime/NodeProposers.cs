@@ -70,6 +70,9 @@ internal sealed class NodeProposers : IDisposable
         _suspicions = new SuspicionLog(settings.Node, votes, logger, settings.Time);
     }
 
+    /// <summary>The decisions that the node has in memory.</summary>
+    public KnownDecisions Decided => _decided;
+
     /// <summary>Makes one more.</summary>
     public NodeProposer Add()
     {

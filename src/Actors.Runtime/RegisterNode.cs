@@ -136,6 +136,9 @@ internal sealed class RegisterNode : IDisposable
     /// <summary>What this node knows of the stores of all nodes, in the order of the layout.</summary>
     public IReadOnlyList<StoreMark> Marks => _rules.Marks.All;
 
+    /// <inheritdoc cref="NodeProposers.Decided"/>
+    public KnownDecisions Decided => _proposers.Decided;
+
     /// <summary>Makes one more proposer, for what must not wait behind anything else.</summary>
     public NodeProposer AddProposer() => _proposers.Add();
 

@@ -4,7 +4,8 @@ using Actors.Protocol.Register;
 namespace Actors.Runtime;
 
 /// <summary><see cref="KnownDecisions"/> that several threads and proposers use at the same time.</summary>
-internal sealed class SharedDecisions : KnownDecisions
+/// <param name="onAdded">Called after each <see cref="Add"/>, outside the lock.</param>
+internal sealed class SharedDecisions(Action<RegisterKey, Proposal>? onAdded = null) : KnownDecisions
 {
     private readonly Lock _lock = new();
 
@@ -24,5 +25,6 @@ internal sealed class SharedDecisions : KnownDecisions
     {
         lock (_lock)
             base.Add(key, winner);
+        onAdded?.Invoke(key, winner);
     }
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
@@ -260,6 +261,18 @@ public sealed class ClientRegistersTests
         var wait = Registers.WaitAsync(Key, Cancel);
         await new ClientRegisters(_nodes.Client, timeProvider: _time).ProposeAsync(Key, Own, Cancel);
         Assert.Equal(Own, await AdvanceAsync(wait));
+    }
+
+    [Theory, InlineData(RelayRequest.Format - 1, "waited"), InlineData(RelayRequest.Format, "relayed")]
+    public async Task Nodes_are_asked_to_relay_only_in_a_format_in_which_all_can(int format, string told)
+    {
+        _nodes.Format = format;
+        _nodes.Waits = () => Task.FromResult<Proposal?>(Propose("waited"));
+        _nodes.Relays = request =>
+            request.Added is [var key]
+                ? Task.FromResult(new RelayAnswer(RelayState.Open, [new RelayedDecision(key, Propose("relayed"))]))
+                : new TaskCompletionSource<RelayAnswer>().Task;
+        Assert.Equal(told, Encoding.UTF8.GetString((await Registers.WaitAsync(Key, Cancel)).Value.Bytes.Span));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
@@ -39,6 +40,9 @@ internal sealed class FakeNodes
 
     /// <summary>What a node that is asked to wait answers with.</summary>
     public Func<Task<Proposal?>> Waits { get; set; } = () => new TaskCompletionSource<Proposal?>().Task;
+
+    /// <summary>What a node answers to a request for its relay.</summary>
+    public Func<RelayRequest, Task<RelayAnswer>> Relays { get; set; } = _ => new TaskCompletionSource<RelayAnswer>().Task;
 
     /// <summary>All batches so far: the node that was asked, the one that the batch came in at, and what it said.</summary>
     public IReadOnlyList<(string Node, string Endpoint, AcceptorRequest Request)> Batches
@@ -93,6 +97,8 @@ internal sealed class FakeNodes
         Fake<IClientEndpointGrain>(
             (method, arguments) =>
             {
+                if (method.Name == nameof(IClientEndpointGrain.RelayAsync))
+                    return Relays((RelayRequest)arguments[1]!);
                 var endpoint = NodeOf(route);
                 lock (_lock)
                 {

@@ -1,5 +1,7 @@
 using Actors.Operations;
+using Actors.Protocol.Register;
 using Actors.Upgrade.Tests.Stored;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using static Actors.Upgrade.Tests.UpgradeClient;
 
@@ -62,10 +64,15 @@ public sealed class UpgradeTests
         await load.EndAsync();
     }
 
-    /// <summary>Demands that the client decides, and that a node finds all that was stored.</summary>
+    /// <summary>Demands that the client decides and learns what a node decides, and that the node finds all that was stored.</summary>
     private static async Task WorksAsync(UpgradeCluster nodes, IHost client, string name)
     {
         await DecideAsync(client);
+        var key = $"awaited-{Guid.NewGuid()}";
+        var awaited = client.Services.GetRequiredService<IRegisters>().WaitAsync(new RegisterKey(key));
+        await nodes.AskAsync(name, HttpMethod.Put, $"/registers/{key}/late");
+        await Eventually.IsAsync("the client learns of the decision", () => Task.FromResult(awaited.IsCompleted));
+        Assert.Equal("late"u8.ToArray(), (await awaited).Value.Bytes.ToArray());
         await nodes.AskAsync(name, HttpMethod.Get, "/stored");
     }
 }

@@ -27,6 +27,10 @@ public interface ILogRegisters : IRegisters
     /// <summary>Where machines note that this process cannot follow them; null if no health check asks.</summary>
     internal StoppedMachines? Stopped => null;
 
+    /// <summary>Whether a node tells this process when a slot is decided, and has shown no gap at it. Then a follower that waits for the
+    /// slot need not read. Asks no other node.</summary>
+    internal bool IsRelayed(SlotKey slot) => false;
+
     /// <summary>A format that the cluster is known to have reached. Asks no other node. New rules of maps and locks wait for their
     /// format.</summary>
     /// <value>Default: 3, the first one, which is always right.</value>

@@ -38,6 +38,9 @@ internal static class WireSize
             }
         );
 
+    /// <summary>A register with its winner.</summary>
+    public static int Of(RegisterKey key, Proposal? winner) => Overhead + key.Value.Length + Of(winner);
+
     /// <summary>How many of the replies, counted from the first, fit into one answer: at least one.</summary>
     public static int Fitting(IReadOnlyList<AcceptorReply> replies, int bytesMax)
     {

@@ -70,6 +70,13 @@ public readonly record struct SlotKey
         return true;
     }
 
+    /// <summary>The registers of all later slots, in order.</summary>
+    internal IEnumerable<RegisterKey> Later()
+    {
+        for (var later = Slot + 1; later <= SlotMax; later++)
+            yield return new SlotKey(Log, later).Key;
+    }
+
     /// <summary>Makes the UTF-8 of the key of a slot that of another slot of the same log.</summary>
     internal static void Renumber(Span<byte> key, long slot) => slot.TryFormat(key[^Digits..], out _, "D16", CultureInfo.InvariantCulture);
 

@@ -1,4 +1,5 @@
 using Actors.ClusterClient;
+using Actors.ClusterClient.Relay;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Orleans.Concurrency;
@@ -12,6 +13,8 @@ internal sealed class ClientEndpointGrain(SiloNode node) : Grain, IClientEndpoin
     public Task<Handshake> HandshakeAsync() => node.HandshakeAsync();
 
     public Task<BatchAnswer> ProcessAsync(string fingerprint, string to, byte[] batch) => node.ProcessAsync(fingerprint, to, batch);
+
+    public Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request) => node.RelayAsync(fingerprint, request);
 
     public Task<IReadOnlyList<AcceptorView>> InspectAsync(string key) => node.Registers.GetAcceptorsAsync(new RegisterKey(key));
 

@@ -87,16 +87,20 @@ internal sealed class NodeRegisters(SiloNode silo, IGrainFactory grains, LiveNod
 
     /// <summary>Hints go only to the acceptors of a register. So another node waits at an acceptor, and also reads the register
     /// itself now and then.</summary>
-    private Task<Proposal> WaitElsewhereAsync(RegisterKey key, List<string> acceptors, CancellationToken cancellationToken)
+    private async Task<Proposal> WaitElsewhereAsync(RegisterKey key, List<string> acceptors, CancellationToken cancellationToken)
     {
-        var turn = 0;
-        return WaitRace.RunAsync(
-            ended => UnlessStopped(Node.WaitAsync(key, ended)),
-            _ => AskAsync(acceptors[turn++ % acceptors.Count]),
-            messageTimeout / 10,
-            time,
-            cancellationToken
-        );
+        var (turn, decided) = (0, Node.Decided);
+        var winner = await WaitRace
+            .RunAsync(
+                ended => UnlessStopped(Node.WaitAsync(key, ended)),
+                _ => AskAsync(acceptors[turn++ % acceptors.Count]),
+                messageTimeout / 10,
+                time,
+                cancellationToken
+            )
+            .ConfigureAwait(false);
+        decided.Add(key, winner);
+        return winner;
 
         async Task<Proposal?> AskAsync(string acceptor)
         {

@@ -1,5 +1,6 @@
 using Actors.ClusterClient;
 using Actors.ClusterClient.Direct;
+using Actors.ClusterClient.Relay;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -7,6 +8,7 @@ using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Tracing;
 using Actors.Server.Hosting;
+using Actors.Server.Relay;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -58,6 +60,9 @@ internal sealed partial class SiloNode(
     /// <summary>The direct connections to other nodes; null if there can be none.</summary>
     public DirectTransport? Direct => _direct;
 
+    /// <summary>Tells guests and clients of decisions; null before the node starts.</summary>
+    public DecisionRelay? Relay { get; private set; }
+
     public NodeRegisters Registers => field ??= new NodeRegisters(this, grains, nodes, options.Value.MessageTimeout, time);
 
     // Not in the grains, where everything after an await would wait for the grain's turn, which nothing here needs.
@@ -81,13 +86,7 @@ internal sealed partial class SiloNode(
     {
         if (observer?.IsCut(Name, node) == true)
             throw new TimeoutException($"Between '{Name}' and '{node}' the way is cut off.");
-        var own = await FingerprintAsync().ConfigureAwait(false);
-        // Another node has told the client of a change that this one is about to follow. A client of another cluster hears so at once: it
-        // would not wait as long.
-        if (fingerprint.StartsWith(own, StringComparison.Ordinal))
-            await Node.Epochs.ReachAsync(EpochOf(fingerprint)).ConfigureAwait(false);
-        var layout = Node.Layout;
-        if (fingerprint != In(own, layout))
+        if (await LayoutOfAsync(fingerprint).ConfigureAwait(false) is not { } layout)
             return default;
         var request = DecodeOfClient(batch, layout);
         RequireNoIdentity(request);
@@ -96,6 +95,23 @@ internal sealed partial class SiloNode(
         nodes.Require(node);
         var answer = await grains.GetGrain<IAcceptorBatchGrain>(node).ProcessAsync(batch.ToArray()).ConfigureAwait(false);
         return new BatchAnswer(answer, Forwarded: true);
+    }
+
+    /// <inheritdoc cref="IClientEndpointGrain.RelayAsync"/>
+    public async Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request) =>
+        await LayoutOfAsync(fingerprint).ConfigureAwait(false) is null ? RelayAnswer.Foreign
+        : Relay is { } relay ? await relay.AskAsync(request).ConfigureAwait(false)
+        : RelayAnswer.Ended;
+
+    /// <summary>The layout that a client means; null if the client is of another cluster or epoch.</summary>
+    private async ValueTask<ClusterLayout?> LayoutOfAsync(string fingerprint)
+    {
+        var own = await FingerprintAsync().ConfigureAwait(false);
+        // Another node has told the client of a change that this one is about to follow. A client of another cluster hears so at once: it
+        // would not wait as long.
+        if (fingerprint.StartsWith(own, StringComparison.Ordinal))
+            await Node.Epochs.ReachAsync(EpochOf(fingerprint)).ConfigureAwait(false);
+        return Node.Layout is var layout && fingerprint == In(own, layout) ? layout : null;
     }
 
     /// <summary>A build without epochs repeats the fingerprint of the handshake, but makes its batches for epoch 0.</summary>
@@ -208,8 +224,18 @@ internal sealed partial class SiloNode(
         return fingerprint;
     }
 
-    public void Participate(ISiloLifecycle lifecycle) =>
+    public void Participate(ISiloLifecycle lifecycle)
+    {
         lifecycle.Subscribe(nameof(SiloNode), ServiceLifecycleStage.RuntimeStorageServices, Start, Stop);
+        // Before the grains stop, which would wait for the requests that the relay holds.
+        lifecycle.Subscribe(nameof(DecisionRelay), ServiceLifecycleStage.Active, static _ => Task.CompletedTask, CloseRelay);
+    }
+
+    private Task CloseRelay(CancellationToken cancellationToken)
+    {
+        Relay?.Close();
+        return Task.CompletedTask;
+    }
 
     private async Task Start(CancellationToken cancellationToken)
     {
@@ -234,7 +260,8 @@ internal sealed partial class SiloNode(
             observer
         );
         _fingerprint = null;
-        _node = RegisterNode.Start(settings, store.Take(), logger, gate, memory);
+        var node = _node = RegisterNode.Start(settings, store.Take(), logger, gate, memory);
+        Relay = new DecisionRelay(new RelaySource(Registers, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time);
         if (cluster is null)
             return;
         cluster.Welcome = Welcome;

@@ -1,0 +1,47 @@
+using Actors.Log;
+using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Server.Tests;
+
+/// <summary>The relay between real silos.</summary>
+public sealed class RelayClusterTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_guest_follows_a_log_through_a_node_and_then_through_another()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartAsync((silo, name) => silo.UseWriteOnce(o => nodes.Fill(o, name)));
+        await nodes.StartGuestAsync("guest");
+        await using var followed = nodes.Services("guest").GetRequiredService<IRegisters>().Log<string>("orders");
+        await using var tail = followed.TailAsync(0, Token).SelectMany(slot => slot.Entries).GetAsyncEnumerator(Token);
+        var running = nodes.Nodes.Keys.ToList();
+
+        var next = tail.MoveNextAsync();
+        var first = await RelayingAsync();
+        running.Remove(first);
+        await nodes.KillAsync(first);
+        await RelayingAsync();
+        await using var log = nodes.Services(running[0]).GetRequiredService<IRegisters>().Log<string>("orders");
+        await Eventually.IsAsync("an entry is appended", async () =>
+        {
+            Task append = log.AppendAsync("shipped", Token);
+            await append.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            return append.IsCompletedSuccessfully;
+        });
+
+        Assert.True(await next);
+        Assert.Equal("shipped", tail.Current);
+
+        async Task<string> RelayingAsync()
+        {
+            string? found = null;
+            await Eventually.IsAsync("a node relays", () => Task.FromResult((found = running.Find(Relays)) is not null));
+            return found!;
+        }
+
+        bool Relays(string node) => nodes.Services(node).GetRequiredService<SiloNode>().Relay!.Counts.Keys > 0;
+    }
+}
