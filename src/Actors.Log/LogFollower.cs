@@ -8,12 +8,15 @@ namespace Actors.Log;
 /// slots, and if both are decided, it has fallen behind and reads on in blocks. If no slot has come for a while, it looks beyond the next
 /// slot for a gap. It outlasts failures. While this node appends, the follower pauses, because the driver learns the decisions anyway.
 /// </summary>
+/// <remarks>If a node relays the slots, that node looks for gaps, and the follower reads only when it is far behind: a read brings a copy
+/// from each acceptor.</remarks>
 internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions options, TimeProvider time)
 {
     private const int SlotsBetweenLooks = 32;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20),
         PauseMax = TimeSpan.FromMilliseconds(80),
+        RelayCheck = TimeSpan.FromSeconds(2),
         GapCheckMax = TimeSpan.FromSeconds(10);
 
     private TimeSpan _gapCheck = options.GapCheck,
@@ -57,10 +60,14 @@ internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions o
         try
         {
             var first = await Task.WhenAny(decided, moved, Task.Delay(_gapCheck, time, over.Token)).ConfigureAwait(false);
+            while (first != decided && first != moved && !over.IsCancellationRequested && slots.IsRelayed(next))
+                first = await Task.WhenAny(decided, moved, Task.Delay(RelayCheck, time, over.Token)).ConfigureAwait(false);
             if (first == decided)
             {
                 driver.OnDecided(next, await decided.ConfigureAwait(false));
-                (_block, _gapCheck, _pause) = (next % SlotsBetweenLooks == 0 ? 2 : 1, options.GapCheck, Pause);
+                (_gapCheck, _pause) = (options.GapCheck, Pause);
+                if (next % SlotsBetweenLooks == 0 && await MayBeBehindAsync(next, cancellationToken).ConfigureAwait(false))
+                    _block = 2;
             }
             // This node has appended before another one did.
             else if (first == moved)
@@ -79,6 +86,10 @@ internal sealed class LogFollower(LogSlots slots, LogDriver driver, LogOptions o
             );
         }
     }
+
+    /// <summary>Whether reading in blocks may pay. A relay brings several slots at once, unless its node has to read them too.</summary>
+    private async Task<bool> MayBeBehindAsync(long slot, CancellationToken cancellationToken) =>
+        !slots.IsRelayed(slot) || await slots.ReadAsync(slot + SlotsBetweenLooks, cancellationToken).ConfigureAwait(false) is not null;
 
     /// <summary>A node may have died with a slot under way, after a later slot was decided; or this node was not told
     /// of the next slot.</summary>

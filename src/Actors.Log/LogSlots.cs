@@ -70,6 +70,9 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <summary>The winner of a slot once there is one.</summary>
     public Task<Proposal> WaitAsync(long slot, CancellationToken cancellationToken) => _registers.WaitAsync(Key(slot), cancellationToken);
 
+    /// <inheritdoc cref="ILogRegisters.IsRelayed"/>
+    public bool IsRelayed(long slot) => _registers.IsRelayed(new SlotKey(Name, slot));
+
     /// <summary>The first undecided slot. All slots below <paramref name="known"/> are known to be decided. Linearizable.</summary>
     public async Task<long> FindEndAsync(long known, CancellationToken cancellationToken)
     {
