@@ -13,6 +13,7 @@ namespace Actors.Log.GrainStorage;
 /// <param name="serializer">Serializes the states.</param>
 /// <param name="bytesMax">The greatest size of a serialized state.</param>
 /// <param name="activators">Makes the state of a grain that has none.</param>
+/// <param name="problems">Keeps what is wrong with states, for the list of problems.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">Hears of states that are refused, unreadable or nearly too large.</param>
 internal sealed class StateCodec(
@@ -20,6 +21,7 @@ internal sealed class StateCodec(
     IGrainStorageSerializer serializer,
     int bytesMax,
     IActivatorProvider activators,
+    StateProblems problems,
     TimeProvider time,
     ILogger<StateCodec> logger
 )
@@ -31,15 +33,10 @@ internal sealed class StateCodec(
 
     private readonly SubscriptionLists _lists = new(bytesMax);
     private readonly ConcurrentDictionary<Type, bool> _readable = new();
-    private readonly ConcurrentDictionary<(Problem, string State, GrainId Grain), long> _said = new();
+    private readonly ConcurrentDictionary<(StateProblem, string State, GrainId Grain), long> _said = new();
 
-    private enum Problem
-    {
-        NearlyTooLarge = 1,
-        TooLarge,
-        Refused,
-        Unreadable,
-    }
+    /// <summary>What is wrong with states.</summary>
+    public StateProblems Problems => problems;
 
     /// <summary>The state of a grain that has none.</summary>
     public T Empty<T>() => activators.GetActivator<T>().Create();
@@ -50,6 +47,7 @@ internal sealed class StateCodec(
     /// <exception cref="ArgumentException">The state is too large, or would not read back.</exception>
     public ReadOnlyMemory<byte> Encode<T>(string stateName, GrainId grainId, T? state)
     {
+        var id = new StateId(storage, stateName, grainId);
         BinaryData bytes;
         try
         {
@@ -59,12 +57,15 @@ internal sealed class StateCodec(
         }
         catch (Exception cause)
         {
+            problems.Note(id, StateProblem.Refused, $"{typeof(T)}");
             var refusal = $"was not written to storage '{storage}', because it would not read back. {cause.Message}";
-            throw new ArgumentException(Say(Problem.Refused, stateName, grainId, refusal, cause), Sendable(cause));
+            throw new ArgumentException(Say(StateProblem.Refused, stateName, grainId, refusal, cause), Sendable(cause));
         }
         var isList = stateName == SubscriptionLists.StateName;
         if (bytes.Length >= bytesMax * 0.8)
-            CheckSize(stateName, grainId, bytes.Length, isList ? _lists.LimitOf(state) : (bytesMax, SizeRemedy));
+            CheckSize(id, bytes.Length, isList ? _lists.LimitOf(state) : (bytesMax, SizeRemedy));
+        else
+            problems.OnWritten(id);
         if (isList)
             _lists.OnStored(state);
         return bytes;
@@ -78,23 +79,27 @@ internal sealed class StateCodec(
             var state = serializer.Deserialize<T>(new BinaryData(bytes))!;
             if (stateName == SubscriptionLists.StateName)
                 _lists.OnStored(state);
+            problems.OnRead(new(storage, stateName, grainId));
             return state;
         }
         catch (Exception cause)
         {
+            problems.Note(new(storage, stateName, grainId), StateProblem.Unreadable, $"{typeof(T)}");
             var failure =
                 $"in storage '{storage}' cannot be read as {typeof(T)}. {cause.Message} The stored state is unchanged: deploy a class "
                 + "and a serializer that read it, such as those that have written it.";
-            throw new InvalidDataException(Say(Problem.Unreadable, stateName, grainId, failure, cause), Sendable(cause));
+            throw new InvalidDataException(Say(StateProblem.Unreadable, stateName, grainId, failure, cause), Sendable(cause));
         }
     }
 
-    private void CheckSize(string stateName, GrainId grainId, int state, (int BytesMax, string Remedy) limit)
+    private void CheckSize(StateId id, int state, (int BytesMax, string Remedy) limit)
     {
+        var problem = state > limit.BytesMax ? StateProblem.TooLarge : StateProblem.NearlyTooLarge;
+        problems.Note(id, problem, $"{state} bytes, and the storage takes at most {bytesMax}", limit.Remedy);
         var size = $"has {state} bytes; storage '{storage}' takes at most {bytesMax}. {limit.Remedy}";
-        if (state > limit.BytesMax)
-            throw new ArgumentException(Say(Problem.TooLarge, stateName, grainId, $"was not written: it {size}"), nameof(state));
-        Say(Problem.NearlyTooLarge, stateName, grainId, $"is nearly too large: it {size}");
+        if (problem is StateProblem.TooLarge)
+            throw new ArgumentException(Say(problem, id.State, id.Grain, $"was not written: it {size}"), nameof(state));
+        Say(problem, id.State, id.Grain, $"is nearly too large: it {size}");
     }
 
     /// <summary>Refuses a class of which the serializer reads nothing back. This is all that can be asked of the application's own
@@ -128,14 +133,14 @@ internal sealed class StateCodec(
     }
 
     /// <summary>Logs the problem of a state, unless it has just done so, and returns the text.</summary>
-    private string Say(Problem problem, string stateName, GrainId grainId, string what, Exception? cause = null)
+    private string Say(StateProblem problem, string stateName, GrainId grainId, string what, Exception? cause = null)
     {
         if (_said.Count >= SaidMax)
             _said.Clear();
         if (!_said.TryGetValue((problem, stateName, grainId), out var at) || time.GetElapsedTime(at) >= RepeatAfter)
         {
             _said[(problem, stateName, grainId)] = time.GetTimestamp();
-            var level = problem is Problem.NearlyTooLarge ? LogLevel.Warning : LogLevel.Error;
+            var level = problem is StateProblem.NearlyTooLarge ? LogLevel.Warning : LogLevel.Error;
             logger.Log(
                 level,
                 new((int)problem, problem.ToString()),

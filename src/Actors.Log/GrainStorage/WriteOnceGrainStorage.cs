@@ -27,7 +27,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         // An activation whose fence was taken over must not take the state back when it reads it again.
         if (fence is not null && !_positions.TryGetValue(grainState, out _))
             latest = await log.TakeAsync(latest).ConfigureAwait(false);
-        (latest, var state) = await log.LoadAsync(latest).ConfigureAwait(false);
+        (latest, var state) = await LoadAsync(new(name, stateName, grainId), log, latest).ConfigureAwait(false);
         if (fence is not null)
             await fence.RequireCurrentAsync().ConfigureAwait(false);
         if (state is { } bytes)
@@ -63,6 +63,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
             && !StateRecord.IsState((await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).Record);
         if (!isClear)
             await log.ClearAsync(position).ConfigureAwait(false);
+        codec.Problems.OnWritten(new(name, stateName, grainId));
         Forget(grainState);
     }
 
@@ -78,7 +79,8 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
     public async Task<GrainState<T>?> FindAsync<T>(string stateName, GrainId grainId)
     {
         var log = NewLog(stateName, grainId);
-        var (latest, state) = await log.LoadAsync(await log.FindAsync(0).ConfigureAwait(false)).ConfigureAwait(false);
+        var latest = await log.FindAsync(0).ConfigureAwait(false);
+        (latest, var state) = await LoadAsync(new(name, stateName, grainId), log, latest).ConfigureAwait(false);
         return latest.Record is null ? null
             : state is { } bytes ? new(codec.Decode<T>(stateName, grainId, bytes)) { RecordExists = true }
             : Empty<T>();
@@ -100,6 +102,23 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
 
     /// <summary>Whether both are the same when they are serialized.</summary>
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
+
+    /// <inheritdoc cref="StateLog.LoadAsync"/>
+    private async Task<(StateVersion Version, ReadOnlyMemory<byte>? State)> LoadAsync(StateId id, StateLog log, StateVersion latest)
+    {
+        try
+        {
+            var loaded = await log.LoadAsync(latest).ConfigureAwait(false);
+            if (loaded.State is null)
+                codec.Problems.OnRead(id);
+            return loaded;
+        }
+        catch (InvalidDataException)
+        {
+            codec.Problems.Note(id, StateProblem.Damaged);
+            throw;
+        }
+    }
 
     /// <summary>Where the activation stands: known from an earlier call of its own, or found by its ETag.</summary>
     /// <exception cref="InconsistentStateException">The activation has no ETag but there is a state, or the ETag names no present

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Log.GrainStorage;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,6 +17,10 @@ internal static class GrainLogServices
             services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
             services.GetRequiredService<TimeProvider>()
         ));
+        services.TryAddSingleton<StateProblems>();
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IProblemSource, StateProblems>(static services => services.GetRequiredService<StateProblems>())
+        );
         services.TryAddSingleton<IAttributeToFactoryMapper<FenceAttribute>, FenceMapper>();
     }
 }

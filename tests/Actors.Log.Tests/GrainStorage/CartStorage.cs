@@ -23,9 +23,14 @@ internal sealed class CartStorage(IRegisters registers, TimeProvider? time = nul
 
     public GrainLogs Logs { get; } = new(() => registers, Timeout, time ?? TimeProvider.System);
 
+    public StateProblems Problems { get; init; } = new(TimeProvider.System);
+
     public WriteOnceGrainStorage Open(string name = "registers", int stateBytesMax = 1024 * 1024, ActivationFence? fence = null) =>
-        new(name, Logs, new(name, new JsonStates(), stateBytesMax, Activators, TimeProvider.System, NullLogger<StateCodec>.Instance), () =>
-            fence
+        new(
+            name,
+            Logs,
+            new(name, new JsonStates(), stateBytesMax, Activators, Problems, TimeProvider.System, NullLogger<StateCodec>.Instance),
+            () => fence
         );
 
     private sealed class JsonStates : IGrainStorageSerializer

@@ -1,0 +1,97 @@
+using System.Collections.Concurrent;
+using Actors.Infrastructure;
+
+namespace Actors.Log.GrainStorage;
+
+/// <summary>What can be wrong with a state. The numbers are ids of events in the log.</summary>
+internal enum StateProblem
+{
+    NearlyTooLarge = 1,
+    TooLarge,
+    Refused,
+    Unreadable,
+    Damaged,
+}
+
+/// <summary>Names one state of one grain.</summary>
+internal readonly record struct StateId(string Storage, string State, GrainId Grain);
+
+/// <summary>The states that a silo has lately refused or could not read. It keeps no message of an exception, which may have their
+/// content.</summary>
+internal sealed class StateProblems(TimeProvider time) : IProblemSource
+{
+    /// <summary>The grain may never be called again, or on another silo.</summary>
+    public static readonly TimeSpan KeptFor = TimeSpan.FromHours(1);
+
+    public const int KeptMax = 10_000;
+
+    private readonly ConcurrentDictionary<StateId, Entry> _entries = new();
+
+    /// <param name="state">Which one.</param>
+    /// <param name="problem">Takes the place of its earlier one.</param>
+    /// <param name="fact">Its class, or its size and the limit.</param>
+    /// <param name="sizeRemedy">What to do about its size.</param>
+    public void Note(StateId state, StateProblem problem, string fact = "", string sizeRemedy = "")
+    {
+        var now = time.GetTimestamp();
+        var isKnown = _entries.TryGetValue(state, out var known);
+        if (!isKnown && _entries.Count >= KeptMax)
+            foreach (var oldest in _entries.ToArray().OrderBy(entry => entry.Value.SeenAt).Take(KeptMax / 10))
+                _entries.TryRemove(oldest);
+        var since = known?.Problem == problem && !IsOver(known) ? known.Since : time.GetUtcNow();
+        _entries[state] = new(problem, fact, sizeRemedy, since, now);
+    }
+
+    /// <summary>The state is fit to be written, or is cleared.</summary>
+    public void OnWritten(StateId state)
+    {
+        if (_entries.ContainsKey(state))
+            _entries.TryRemove(state, out _);
+    }
+
+    /// <summary>A write that was refused would be refused again.</summary>
+    public void OnRead(StateId state)
+    {
+        if (_entries.TryGetValue(state, out var known) && known.Problem is StateProblem.Unreadable or StateProblem.Damaged)
+            _entries.TryRemove(state, out _);
+    }
+
+    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
+    {
+        foreach (var over in _entries.Where(entry => IsOver(entry.Value)))
+            _entries.TryRemove(over);
+        return Task.FromResult<IReadOnlyList<Finding>>([
+            .. _entries.Select(entry => entry.Value.ToFinding($"state '{entry.Key.State}' of {entry.Key.Grain} in '{entry.Key.Storage}'")),
+        ]);
+    }
+
+    private bool IsOver(Entry entry) => time.GetElapsedTime(entry.SeenAt) >= KeptFor;
+
+    private sealed record Entry(StateProblem Problem, string Fact, string SizeRemedy, DateTimeOffset Since, long SeenAt)
+    {
+        public Finding ToFinding(string subject)
+        {
+            var (kind, detail, remedy) = Problem switch
+            {
+                StateProblem.NearlyTooLarge => (ProblemNames.QuotaNearlyFull, $"It has {Fact}.", SizeRemedy),
+                StateProblem.TooLarge => (ProblemNames.StateRefused, $"A write was refused: it has {Fact}.", SizeRemedy),
+                StateProblem.Refused => (
+                    ProblemNames.StateRefused,
+                    $"A write was refused, because this {Fact} would not read back.",
+                    "Correct the class. The log of the silo names the member and the cause."
+                ),
+                StateProblem.Damaged => (
+                    ProblemNames.StateUnreadable,
+                    "Some of its parts are lost or were changed.",
+                    "Restore it from a backup."
+                ),
+                _ => (
+                    ProblemNames.StateUnreadable,
+                    $"It cannot be read as {Fact}. What is stored is unchanged.",
+                    "Deploy a class and a serializer that read it. The log of the silo names the member and the cause."
+                ),
+            };
+            return new(kind, subject, detail, remedy, Since);
+        }
+    }
+}
