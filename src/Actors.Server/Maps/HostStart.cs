@@ -13,8 +13,6 @@ internal sealed partial class HostStart(
     ILogger<HostStart> logger
 ) : IDisposable
 {
-    private const int NamesMax = 20;
-
     /// <summary>The host does not wait for background services. So a failure this soon after its start is one of the start.</summary>
     private static readonly TimeSpan Probation = TimeSpan.FromSeconds(10);
 
@@ -32,7 +30,7 @@ internal sealed partial class HostStart(
             return;
         }
         if (start.FallsBackBecause is { } problem)
-            LogFallback(start.Copy.Prefix, problem, Differences(), $"{start.Notes}");
+            LogFallback(start.Copy.Prefix, problem, SettingProblems.Some(start.Differences), $"{start.Notes}");
         lifetime.ApplicationStopping.Register(OnStopping);
     }
 
@@ -71,14 +69,6 @@ internal sealed partial class HostStart(
     {
         _isOver = true;
         start.End();
-    }
-
-    /// <summary>Only names: values may be passwords.</summary>
-    private string Differences()
-    {
-        var (newest, good) = (start.Newest.Settings, start.Good.Settings);
-        var names = newest.Except(good).Concat(good.Except(newest)).Select(setting => setting.Key).Distinct().ToList();
-        return string.Join(", ", names.Take(NamesMax)) + (names.Count > NamesMax ? ", …" : "");
     }
 
     [LoggerMessage(

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,7 +11,8 @@ namespace Actors.Server.Maps;
 /// stops.</remarks>
 internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed.Cluster cluster, IConfiguration? configuration = null)
     : BackgroundService,
-        IHostedLifecycleService
+        IHostedLifecycleService,
+        IProblemSource
 {
     private readonly (MapSettingsFollower Follower, HostStart Start)[] _parts =
     [
@@ -33,8 +35,14 @@ internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed
         SettingWarnings.Add(services);
         services.AddSingleton<IConfigurationValidator, CopyPathCheck>();
         services.AddSingleton(provider => new Cluster([.. nodes(provider)]));
-        services.AddHostedService<MapSettingsFeed>();
+        services.AddSingleton(provider => new OptionsCheck(services, provider));
+        services.AddSingleton<MapSettingsFeed>();
+        services.AddHostedService(provider => provider.GetRequiredService<MapSettingsFeed>());
+        services.AddSingleton<IProblemSource>(provider => provider.GetRequiredService<MapSettingsFeed>());
     }
+
+    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<Finding>>([.. _parts.SelectMany(part => part.Follower.Problems.Find())]);
 
     public override Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

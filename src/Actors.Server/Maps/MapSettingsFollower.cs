@@ -8,6 +8,7 @@ internal sealed partial class MapSettingsFollower(
     MapSettingsProvider provider,
     MapSettingsFeed.Cluster cluster,
     ApplicationMap application,
+    OptionsCheck options,
     TimeProvider time,
     ILogger<MapSettingsFollower> logger
 )
@@ -25,8 +26,10 @@ internal sealed partial class MapSettingsFollower(
     private bool _hasNoCopy,
         _isOfOthers;
 
-    // Whether no part of the application has thrown since the settings last changed.
-    private bool _areUsable = true;
+    // What a part of the application has thrown when the settings last changed.
+    private Exception? _thrown;
+
+    public SettingProblems Problems { get; } = new(provider, options, time);
 
     private string Prefix => _copy.Prefix;
 
@@ -41,6 +44,8 @@ internal sealed partial class MapSettingsFollower(
             LogOthers(Prefix, $"{_copy}", string.Join(", ", _known.Nodes!));
             Show(new MapSettings(Prefix));
         }
+        else
+            Problems.OnStarting();
         return !_isOfOthers;
     }
 
@@ -89,16 +94,18 @@ internal sealed partial class MapSettingsFollower(
         _known = new KeptSettings(Prefix, settings.Values, cluster.Nodes, settings.Sections);
         try
         {
-            _areUsable |= provider.Set(_known.Settings);
+            if (provider.Set(_known.Settings))
+                _thrown = null;
         }
         catch (Exception exception)
         {
             // What watches the configuration has thrown.
             LogUnusable(Prefix, exception.GetBaseException().Message);
-            _areUsable = false;
+            _thrown = exception;
         }
+        Problems.OnShown(settings, _known, _thrown);
         // The next start could fail with others, and would never learn that they were corrected.
-        if (_areUsable && !_isOfOthers)
+        if (_thrown is null && !_isOfOthers)
             Keep();
     }
 

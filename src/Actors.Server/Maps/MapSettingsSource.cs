@@ -12,6 +12,8 @@ internal sealed class MapSettingsSource(SettingsCopy copy) : IConfigurationSourc
 /// <summary>Has the settings of the last run until <see cref="Set"/> brings those of the map.</summary>
 internal sealed class MapSettingsProvider : ConfigurationProvider
 {
+    private readonly AsyncLocal<ISet<string>?> _read = new();
+
     public MapSettingsProvider(SettingsStart start) =>
         (Start, Data) = (start, new Dictionary<string, string?>(start.Chosen.Settings, StringComparer.OrdinalIgnoreCase));
 
@@ -30,6 +32,34 @@ internal sealed class MapSettingsProvider : ConfigurationProvider
                     _ => [],
                 }
             );
+
+    public override bool TryGet(string key, out string? value)
+    {
+        var has = base.TryGet(key, out value);
+        if (has)
+            _read.Value?.Add(key);
+        return has;
+    }
+
+    /// <summary>Runs code of the application, and notes which of these settings it reads.</summary>
+    /// <returns>What it throws; null if nothing.</returns>
+    public Exception? Trace(ISet<string> read, Action code)
+    {
+        _read.Value = read;
+        try
+        {
+            code();
+            return null;
+        }
+        catch (Exception exception)
+        {
+            return exception;
+        }
+        finally
+        {
+            _read.Value = null;
+        }
+    }
 
     /// <summary>Has the settings of the map from now on, and raises a change of the configuration if there is one.</summary>
     /// <returns>Whether there was a change.</returns>

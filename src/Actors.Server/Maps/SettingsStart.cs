@@ -63,6 +63,10 @@ internal sealed class SettingsStart
     /// <summary>The settings with which the process starts.</summary>
     public KeptSettings Chosen => FallsBackBecause is null ? Newest : Good;
 
+    /// <summary>In which settings the newest and the good ones differ. Only names: values may be passwords.</summary>
+    public IReadOnlyList<string> Differences =>
+        [.. Newest.Settings.Except(Good.Settings).Concat(Good.Settings.Except(Newest.Settings)).Select(setting => setting.Key).Distinct()];
+
     /// <summary>The host has started. Until <see cref="End"/>, a failure still takes that back.</summary>
     public void Succeed()
     {
