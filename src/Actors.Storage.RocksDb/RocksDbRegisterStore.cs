@@ -55,6 +55,9 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     /// <summary>Completes when all registers are verified, or damage is found.</summary>
     internal Task Verifying => _verification!.Running;
 
+    /// <summary>Its directory.</summary>
+    internal string Location => _directory.Path;
+
     internal string Statistics => _database!.Statistics;
 
     /// <summary>Opens the store in <paramref name="directory"/>. A missing or empty directory becomes a new store.</summary>

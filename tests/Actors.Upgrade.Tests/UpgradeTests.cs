@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Upgrade.Tests.Stored;
@@ -27,6 +28,11 @@ public sealed class UpgradeTests
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await WorksAsync(nodes, client, "n1");
             await HungJob.CancelBesideAsync(nodes);
+            await Eventually.IsAsync("the list says whose problems it lacks", async () =>
+                (await nodes.Clients["n1"].GetFromJsonAsync<ClusterStatus>("/status"))!.Problems.Any(problem =>
+                    problem is { Name: "earlier-release", Subject: "n3" }
+                )
+            );
             counted = load.Counted;
             await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
             await nodes.AskAsync("n3", HttpMethod.Post, $"/backup?file={backup}-by-release");

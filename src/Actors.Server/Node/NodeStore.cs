@@ -1,6 +1,7 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Hosting;
+using Actors.Storage.RocksDb;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
@@ -17,6 +18,8 @@ internal sealed class NodeStore(RegisterStoreFactory open, IOptions<SiloOptions>
     private bool _taken;
 
     public string Name => StoreIds.Registers;
+
+    public string? Directory => (_store as RocksDbRegisterStore)?.Location;
 
     public Guid Open() => Opened().StoreId;
 

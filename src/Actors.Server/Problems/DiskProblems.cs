@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering.Hosting;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -8,23 +9,32 @@ namespace Actors.Server.Problems;
 /// <summary>Tells how many bytes the disk of a directory holds, and how many more this process may write.</summary>
 internal delegate (long Used, long Free) DiskSpace(string directory);
 
-/// <summary>Reports the disk of a node from 80 % on, counted as <c>df</c> does.</summary>
-internal sealed class DiskProblems(IOptions<WriteOnceClusteringOptions> options, IOptions<SiloOptions> silo, DiskSpace? space = null)
-    : IProblemSource
+/// <summary>Reports the fullest disk of a node's stores from 80 % on, counted as <c>df</c> does.</summary>
+internal sealed class DiskProblems(
+    IOptions<WriteOnceClusteringOptions> options,
+    IEnumerable<IBoundStore> stores,
+    IOptions<SiloOptions> silo,
+    DiskSpace? space = null
+) : IProblemSource
 {
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Finding>>(options.Value.Votes && Find() is { } finding ? [finding] : []);
 
     private Finding? Find()
     {
-        var (used, free) = (space ?? SpaceAt)(options.Value.DataDirectory);
+        var (directory, (used, free)) = stores
+            .Select(store => store.Directory)
+            .OfType<string>()
+            .Append(options.Value.DataDirectory)
+            .Select(directory => (directory, Space: (space ?? SpaceAt)(directory)))
+            .MaxBy(disk => disk.Space.Used / (disk.Space.Free + 1.0));
         if (used == 0 || used < 4.0 * free)
             return null;
         return new(
             ProblemNames.DiskNearlyFull,
             silo.Value.SiloName,
             FormattableString.Invariant(
-                $"The disk of its data directory is {Math.Floor(100.0 * used / (used + free))} % full; {free / 1e6:N0} MB are free."
+                $"The disk of '{directory}' is {Math.Floor(100.0 * used / (used + free))} % full; {free / 1e6:N0} MB are free."
             ) + " A node with a full disk does not vote.",
             "Give it a larger disk, or delete other files there. Never delete files of the data directory."
         );

@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Tls;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Membership;
@@ -17,6 +18,17 @@ internal sealed class NodeLists(
 ) : IDisposable
 {
     private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false);
+
+    /// <summary>The list of the node that all silos ask; null if no node has one.</summary>
+    /// <param name="before">Nodes that do not vote there come last: one that is paused would delay each answer.</param>
+    public Task<ProblemList?> FindAsync(ProblemList? before)
+    {
+        var silent = before?.Problems.Where(problem => problem.Name == ProblemNames.NodeNotVoting).Select(problem => problem.Subject) ?? [];
+        return FindAsync(
+            membership.Addresses.Keys.OrderBy(silent.Contains).ThenBy(node => node, StringComparer.Ordinal),
+            CancellationToken.None
+        );
+    }
 
     /// <summary>The list of the first of these nodes that has one; null if none has.</summary>
     public async Task<ProblemList?> FindAsync(IEnumerable<string> nodes, CancellationToken cancellationToken)

@@ -33,7 +33,7 @@ internal static class NodeProblems
             node.Name,
             node.Inherits is { } inherits ? $"It {inherits}".TrimEnd('.') + '.' : node.Problem ?? "It does not answer.",
             node.Inherits is not null ? "Wait until it has everything, and stop no other node meanwhile."
-                : node.Answers ? "See \"A node does not vote\" in docs/recovery.md. Never put an empty or an older store in its place."
+                : node.Answers ? "If that lasts, see \"A node does not vote\" in docs/recovery.md."
                 : $"Start it, or check the network. If its disk is lost, start it on an empty one, then run 'actors replace {node.Name}'.",
             status?.Details?.RefusesSince ?? status?.LastAlive
         );

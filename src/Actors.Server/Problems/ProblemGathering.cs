@@ -14,7 +14,8 @@ internal sealed record SiloAnswer(string Silo, ProblemReport Report, bool IsSile
 /// <summary>Asks all active silos for their problems, at once. It needs no quorum.</summary>
 internal sealed class ProblemGathering(
     ProblemServiceClient client,
-    LiveNodes silos,
+    IClusterMembershipService members,
+    LiveNodes nodes,
     IClusterManifestProvider manifests,
     GrainInterfaceTypeResolver interfaces,
     ISiloMembership membership,
@@ -30,7 +31,12 @@ internal sealed class ProblemGathering(
     /// <summary>One call at a time.</summary>
     public async Task<SiloAnswer[]> AskAsync()
     {
-        var active = silos.Names.Select(name => (Name: name, Address: silos.Find(name)!)).Where(silo => silo.Address is not null).ToList();
+        // Guests may share a name. Of the silos of a node, only the latest one runs.
+        var active = members
+            .CurrentSnapshot.Members.Values.Where(silo => silo.Status == SiloStatus.Active)
+            .Select(silo => (silo.Name, Address: silo.SiloAddress))
+            .Where(silo => !membership.Addresses.ContainsKey(silo.Name) || silo.Address.Equals(nodes.Find(silo.Name)))
+            .ToList();
         var answers = await Task.WhenAll(active.Select(silo => AskAsync(silo.Name, silo.Address)));
         _silentSince = active
             .Zip(answers)

@@ -28,7 +28,11 @@ internal static class ProblemServices
         services.AddSingleton<NodeLists>();
         services.AddSingleton<ClusterProblems>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static services => services.GetRequiredService<ClusterProblems>());
-        services.AddSingleton<WatchedProblems>();
+        services.AddSingleton(static services => new WatchedProblems(
+            services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
+            services.GetRequiredService<NodeLists>().FindAsync,
+            services.GetRequiredService<TimeProvider>()
+        ));
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ProblemGauge>();
         services.AddSingleton<IProblemSource, DiskProblems>();
     }

@@ -1,6 +1,5 @@
 using Actors.Infrastructure;
 using Actors.Operations;
-using Actors.Server.Membership;
 
 namespace Actors.Server.Problems;
 
@@ -11,37 +10,34 @@ internal sealed class WatchedProblems
     /// <summary>A silo fetches the list at most so often.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    private readonly ISiloMembership _membership;
-    private readonly NodeLists _nodes;
+    /// <summary>How long a list may stand for a later one that is late. OpenTelemetry asks once a minute.</summary>
+    public static readonly TimeSpan CountsFor = TimeSpan.FromSeconds(90);
+
     private readonly TimeProvider _time;
     private readonly SharedAnswer<ProblemList> _list;
-    private volatile ProblemList? _last;
+    private volatile Fetched? _last;
 
-    public WatchedProblems(ISiloMembership membership, NodeLists nodes, TimeProvider time)
+    /// <param name="silo">The name of this silo.</param>
+    /// <param name="fetch">Gets the list before, if there is one. Returns null if no node has a list.</param>
+    /// <param name="time">The clock.</param>
+    public WatchedProblems(string silo, Func<ProblemList?, Task<ProblemList?>> fetch, TimeProvider time)
     {
-        (_membership, _nodes, _time) = (membership, nodes, time);
-        _list = new(async () => _last = await FetchAsync(), Interval, time);
+        (Silo, _time) = (silo, time);
+        _list = new(async () => (_last = new(await fetch(_last?.List) ?? Unknown(), time.GetTimestamp())).List, Interval, time);
     }
 
     /// <summary>The name of this silo.</summary>
-    public string Silo => _membership.Name;
+    public string Silo { get; }
 
-    /// <summary>The list, for a caller that cannot wait for a slow node: then it is the one before. Never throws.</summary>
+    /// <summary>The list, for a caller that cannot wait for a slow node: then it is the one before, if that is recent. Never
+    /// throws.</summary>
     public async Task<ProblemList> GetAsync(TimeSpan patience)
     {
         var asked = _list.GetAsync();
         await ((Task)asked).WaitAsync(patience, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return asked.IsCompletedSuccessfully ? asked.Result
-            : asked.IsCompleted ? Unknown()
-            : _last ?? Unknown();
-    }
-
-    private async Task<ProblemList> FetchAsync()
-    {
-        // A node that is paused would delay each answer.
-        var silent = _last?.Problems.Where(problem => problem.Name == ProblemNames.NodeNotVoting).Select(problem => problem.Subject) ?? [];
-        var nodes = _membership.Addresses.Keys.OrderBy(silent.Contains).ThenBy(node => node, StringComparer.Ordinal);
-        return await _nodes.FindAsync(nodes, CancellationToken.None) ?? Unknown();
+            : !asked.IsCompleted && _last is { } last && _time.GetElapsedTime(last.At) < CountsFor ? last.List
+            : Unknown();
     }
 
     private ProblemList Unknown()
@@ -50,10 +46,12 @@ internal sealed class WatchedProblems
         var unknown = new Finding(
             ProblemNames.ProblemsUnknown,
             Subject,
-            $"No node has told {Silo} the list of problems.",
+            $"No node has told {Silo} the list of problems in time.",
             "'actors status' shows the nodes. At least one must run this release.",
-            _last?.Problems is [{ Subject: Subject } before] ? before.Since : null
+            _last?.List.Problems is [{ Subject: Subject } before] ? before.Since : null
         );
         return ProblemReport.Of(ProblemReport.ProblemOf(unknown, _time.GetUtcNow())).ToList();
     }
+
+    private sealed record Fetched(ProblemList List, long At);
 }

@@ -4,14 +4,16 @@ using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Runtime.Metrics;
 using Actors.Server.Clustering;
+using Actors.Server.Hosting;
 using Actors.Server.Problems;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Orleans.Configuration;
 using static Actors.Server.Tests.MadeUpSource;
 
 namespace Actors.Server.Tests;
 
-/// <summary>The list on three nodes and a guest.</summary>
+/// <summary>The list on three nodes and two guests of one name.</summary>
 public sealed class ClusterProblemsTests
 {
     private const string Guest = "guest-with-problems";
@@ -28,31 +30,48 @@ public sealed class ClusterProblemsTests
             ["n2"] = new(Delayed("all")),
             ["n3"] = new(),
             [Guest] = new(Delayed("all"), Delayed("web")),
+            ["namesake"] = new(Delayed("namesake")),
         };
         await nodes.StartAsync((silo, node) => Add(silo.UseWriteOnce(o => nodes.Fill(o, node)), node));
-        await nodes.StartGuestAsync(Guest, silo => Add(silo, Guest).Services.AddHealthChecks().AddWriteOnceProblems());
+        await Task.WhenAll(
+            nodes.StartGuestAsync(Guest, silo => Add(silo, Guest).Services.AddHealthChecks().AddWriteOnceProblems()),
+            nodes.StartGuestAsync("namesake", silo => Add(silo, "namesake").Configure<SiloOptions>(options => options.SiloName = Guest))
+        );
         Assert.All(sources.Values, source => Assert.Equal(0, source.Calls));
 
-        string[] all = ["disk-nearly-full n3 n3", $"stream-delayed all {Guest},n1,n2", $"stream-delayed web {Guest}"];
+        string[] all =
+        [
+            "disk-nearly-full n3 n3",
+            $"stream-delayed all {Guest},n1,n2",
+            $"stream-delayed namesake {Guest}",
+            $"stream-delayed web {Guest}",
+        ];
         var lists = await Task.WhenAll(sources.Keys.Select(silo => UntilAsync(silo, all)));
         Assert.Single(lists.Select(list => JsonSerializer.Serialize(list)).Distinct());
 
-        HealthReportEntry check = default;
-        await Eventually.IsAsync("the check has the list", async () => (check = (await HealthOf(Guest))["problems"]).Data.Count == 2);
-        Assert.Equal((HealthStatus.Degraded, 2), (check.Status, check.Data[ProblemNames.StreamDelayed]));
+        await Eventually.IsAsync("the check has the list", async () =>
+            (await HealthOf(Guest))["problems"] is { Status: HealthStatus.Degraded } check
+            && check.Data.GetValueOrDefault(ProblemNames.StreamDelayed) is 3
+        );
         Assert.DoesNotContain("problems", (await HealthOf("n1")).Keys);
-        var gauge = Scrape();
+        Dictionary<string, long> gauge = [];
+        await Eventually.IsAsync("the gauge has the list", () => Task.FromResult((gauge = Scrape())["stream-delayed warning"] == 3));
         Assert.Equal(ProblemNames.All.Count, gauge.Count);
-        Assert.Equal((2, 0, 0), (gauge["stream-delayed warning"], gauge["state-refused warning"], gauge["layout-fragile notice"]));
+        Assert.Equal((0, 0), (gauge["state-refused warning"], gauge["layout-fragile notice"]));
 
         await Task.WhenAll(nodes.KillAsync("n1"), nodes.KillAsync("n3"));
-        string[] rest = ["node-not-voting n1 n1", "node-not-voting n3 n3", $"stream-delayed all {Guest},n2", all[2]];
-        var killed = DateTimeOffset.UtcNow;
-        Assert.All(await UntilAsync(Guest, rest), problem => Assert.InRange(problem.Since, killed.AddMinutes(-10), killed));
+        string[] rest = ["node-not-voting n1 n1", "node-not-voting n3 n3", $"stream-delayed all {Guest},n2", .. all[2..]];
+        Assert.Equal(lists[0].Single(IsOfWeb).Since, (await UntilAsync(Guest, rest)).Single(IsOfWeb).Since);
+
+        static bool IsOfWeb(ClusterProblem problem) => problem.Subject == "web";
 
         ISiloBuilder Add(ISiloBuilder silo, string name)
         {
-            silo.Services.AddSingleton<IProblemSource>(sources[name]).AddSingleton<DiskSpace>(_ => name == "n3" ? (80, 20) : (79, 21));
+            // The registers have a disk of their own.
+            silo.Services.AddSingleton<IProblemSource>(sources[name])
+                .AddSingleton<DiskSpace>(directory =>
+                    name == "n3" && directory == NodeDirectory.RegistersOf(nodes.DataOf(name)) ? (80, 20) : (79, 21)
+                );
             return silo;
         }
 
@@ -87,7 +106,7 @@ public sealed class ClusterProblemsTests
     [Fact]
     public void The_service_keeps_its_name() => Assert.Equal("Actors.Server.Problems.IProblemService", typeof(IProblemService).FullName);
 
-    /// <summary>What the guest reports, by name and severity.</summary>
+    /// <summary>What a guest reports, by name and severity.</summary>
     private static Dictionary<string, long> Scrape()
     {
         var values = new Dictionary<string, long>();
@@ -101,7 +120,7 @@ public sealed class ClusterProblemsTests
             (_, value, tags, _) =>
             {
                 if (tags[0].Value is Guest)
-                    values.Add($"{tags[1].Value} {tags[2].Value}", value);
+                    values[$"{tags[1].Value} {tags[2].Value}"] = value;
             }
         );
         listener.Start();

@@ -7,6 +7,9 @@ internal interface IBoundStore
     /// <summary>Its name among the stores of the node: the same at every start, and not <see cref="StoreIds.Clustering"/>.</summary>
     string Name { get; }
 
+    /// <summary>Where its files are; null if that is not known.</summary>
+    string? Directory => null;
+
     /// <summary>Opens the store unless it is open, and returns its id.</summary>
     /// <exception cref="StoreException">It cannot be opened: the node does not start.</exception>
     Guid Open();
