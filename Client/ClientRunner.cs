@@ -45,7 +45,7 @@ internal sealed class ClientRunner(GlobalOptions options, IConnector connector, 
     /// <summary>A client of the HTTP of a node.</summary>
     public HttpClient HttpTo(ParseResult parsed, Uri address)
     {
-        var authority = options.Tls.Authority(parsed);
+        var authority = options.Tls.Authority(parsed, this);
         var certificates = authority is null ? CertificatesOf(parsed) : null;
         var handler = new NodeHandler(certificates, () =>
             new() { SslOptions = authority ?? certificates?.ForHttp(byName: false) ?? new() }
@@ -80,5 +80,5 @@ internal sealed class ClientRunner(GlobalOptions options, IConnector connector, 
 
     /// <summary>They are read again when they change, until the process ends.</summary>
     private ClusterCertificates? CertificatesOf(ParseResult parsed) =>
-        _certificates ??= options.Tls.Certificates(parsed, OrleansConnector.ClusterName, Time);
+        _certificates ??= options.Tls.Certificates(parsed, OrleansConnector.ClusterName, this);
 }

@@ -19,6 +19,14 @@ internal sealed class NodeHandler(ClusterCertificates? certificates, Func<Socket
         {
             return await Current().SendAsync(request, cancellationToken).ConfigureAwait(false);
         }
+        // A node that refuses the certificate of this process only closes the connection.
+        catch (HttpRequestException exception)
+            when (exception.HttpRequestError != HttpRequestError.ConnectionError
+                && ((exception.GetBaseException() as CertificateTimeException)?.Message ?? certificates?.TimeProblem) is { } problem
+            )
+        {
+            throw new HttpRequestException(HttpRequestError.SecureConnectionError, problem, new CertificateTimeException(problem));
+        }
         // .NET lets it through if the node resets the connection right after it was made, as one does that is killed.
         catch (SocketException exception)
         {

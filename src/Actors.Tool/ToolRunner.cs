@@ -19,7 +19,7 @@ internal sealed class ToolRunner(ToolOptions options, Terminal terminal, TimePro
     /// <exception cref="UsageException">The certificate cannot be used.</exception>
     public IClusterAccess Open(ParseResult parsed)
     {
-        var certificates = options.Tls.Certificates(parsed, cluster: null, Time);
+        var certificates = options.Tls.Certificates(parsed, cluster: null, this);
         if (certificates?.Self.ProblemAs(ClusterRole.Operator) is { } problem)
             throw new UsageException($"This certificate cannot be used here: {problem}");
         _hasTls = certificates is not null;

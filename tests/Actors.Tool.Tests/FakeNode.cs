@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Actors.Operations;
 using Actors.Protocol.Node;
@@ -11,7 +12,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Tool.Tests;
 
-/// <summary>Answers operators as the port of a node does: HTTP/2 in clear text. What it answers is up to the test.</summary>
+/// <summary>Answers operators as the port of a node does: HTTP/2. What it answers is up to the test.</summary>
 internal sealed class FakeNode : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -36,13 +37,18 @@ internal sealed class FakeNode : IAsyncDisposable
         set => Answers["GET cluster"] = context => context.Response.WriteAsJsonAsync(value, JsonSerializerOptions.Web);
     }
 
-    public static async Task<FakeNode> StartAsync()
+    /// <param name="certificate">What it shows; null for clear text.</param>
+    /// <param name="port">Where it listens; 0 for any port.</param>
+    public static async Task<FakeNode> StartAsync(X509Certificate2? certificate = null, int port = 0)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.ConfigureKestrel(kestrel =>
-            kestrel.Listen(IPAddress.Loopback, 0, listen => listen.Protocols = HttpProtocols.Http2)
-        );
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port, listen =>
+            {
+                listen.Protocols = HttpProtocols.Http2;
+                if (certificate is not null)
+                    listen.UseHttps(certificate);
+            }));
         var app = builder.Build();
         var node = new FakeNode(app);
         app.Run(node.AnswerAsync);

@@ -2,7 +2,6 @@ using System.Formats.Asn1;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 
 namespace Actors.ClusterClient.Tls;
 
@@ -16,6 +15,7 @@ internal sealed class CertificateFiles
         _own = [];
     private readonly ClusterTlsOptions _options;
     private readonly string _cluster;
+    private readonly (string, string, string) _texts;
 
     /// <summary>.NET looks in the home directory for certificates that the user distrusts, and throws if the user of a service has none.
     /// This tells it the directory that it takes elsewhere: "/".</summary>
@@ -36,10 +36,7 @@ internal sealed class CertificateFiles
     public CertificateFiles(ClusterTlsOptions options, string cluster)
     {
         (_options, _cluster) = (options, cluster);
-        var authorities = Read(options.CaFile, nameof(options.CaFile));
-        var certificate = Read(options.CertificateFile, nameof(options.CertificateFile));
-        var key = Read(options.KeyFile, nameof(options.KeyFile));
-        Hash = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(authorities + certificate + key)));
+        var (authorities, certificate, key) = _texts = Read(options);
         try
         {
             _authorities.ImportFromPem(authorities);
@@ -68,9 +65,6 @@ internal sealed class CertificateFiles
             ?? throw new InvalidDataException($"'{options.CertificateFile}' would be refused by the other processes: {problem}");
     }
 
-    /// <summary>Of all three files.</summary>
-    public string Hash { get; }
-
     /// <summary>The certificate of this process, with its key.</summary>
     public X509Certificate2 Own { get; }
 
@@ -79,6 +73,26 @@ internal sealed class CertificateFiles
 
     /// <summary>Whom it names.</summary>
     public CertifiedName Self { get; }
+
+    /// <summary>Whether a file has another content by now.</summary>
+    /// <exception cref="InvalidDataException">A file cannot be read.</exception>
+    public bool HaveChanged() => Read(_options) != _texts;
+
+    /// <summary>The certificates in the files that end within 30 days, or have expired.</summary>
+    public IReadOnlyList<CertificateEnd> EndsAt(DateTimeOffset now) =>
+        [
+            .. CertificateEnd.OfOwn([.. _own.Where((one, i) => i == 0 || !_authorities.Contains(one))], _options.CertificateFile, now),
+            .. CertificateEnd.OfAuthorities(_authorities, _options.CaFile, now),
+        ];
+
+    /// <summary>Why a certificate is not valid at this time; null if that is not what is wrong with it.</summary>
+    /// <param name="certificate">Of this process or of another one.</param>
+    /// <param name="others">Certificates that may be between it and an authority, beside those of this process.</param>
+    public string? TimeProblemOf(X509Certificate2 certificate, X509Certificate2Collection? others = null)
+    {
+        using var chain = NewChain([.. _own, .. others ?? []]);
+        return chain.Build(certificate) ? null : CertificateEnd.ProblemOf(chain);
+    }
 
     /// <summary>Whom a certificate names; null if it is refused.</summary>
     /// <param name="certificate">Of this process or of another one.</param>
@@ -93,15 +107,10 @@ internal sealed class CertificateFiles
     )
     {
         (problem, between) = ("", []);
-        using var chain = new X509Chain();
-        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.CustomTrustStore.AddRange(_authorities);
-        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.DisableCertificateDownloads = true;
-        chain.ChainPolicy.ApplicationPolicy.Add(s_clientAuthentication);
-        chain.ChainPolicy.ExtraStore.AddRange(others);
+        using var chain = NewChain(others);
         if (!chain.Build(certificate))
-            problem = string.Join(" ", chain.ChainStatus.Select(status => $"{status.StatusInformation.Trim().TrimEnd('.')}."));
+            problem = CertificateEnd.ProblemOf(chain)
+                ?? string.Join(" ", chain.ChainStatus.Select(status => $"{status.StatusInformation.Trim().TrimEnd('.')}."));
         else if (NameOf(certificate) is { } name)
         {
             between = [.. chain.ChainElements.Skip(1).SkipLast(1).Select(element => element.Certificate)];
@@ -114,6 +123,18 @@ internal sealed class CertificateFiles
                     + "commands 'node' and 'orleans-client' with the same --directory make its certificates."
                 : $"{nameof(ClusterTlsOptions)}.{nameof(ClusterTlsOptions.RoleOf)} gives it no role.";
         return null;
+    }
+
+    private X509Chain NewChain(X509Certificate2Collection others)
+    {
+        var chain = new X509Chain();
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.CustomTrustStore.AddRange(_authorities);
+        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
+        chain.ChainPolicy.DisableCertificateDownloads = true;
+        chain.ChainPolicy.ApplicationPolicy.Add(s_clientAuthentication);
+        chain.ChainPolicy.ExtraStore.AddRange(others);
+        return chain;
     }
 
     private CertifiedName? NameOf(X509Certificate2 certificate)
@@ -131,6 +152,13 @@ internal sealed class CertificateFiles
             return null;
         }
     }
+
+    private static (string Authorities, string Certificate, string Key) Read(ClusterTlsOptions options) =>
+        (
+            Read(options.CaFile, nameof(options.CaFile)),
+            Read(options.CertificateFile, nameof(options.CertificateFile)),
+            Read(options.KeyFile, nameof(options.KeyFile))
+        );
 
     private static string Read(string file, string option)
     {

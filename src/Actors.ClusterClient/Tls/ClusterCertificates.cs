@@ -12,6 +12,9 @@ internal sealed partial class ClusterCertificates : IDisposable
     /// <summary>How often the files are looked at.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan WarnsAgainAfter = TimeSpan.FromDays(1);
+
+    private readonly TimeProvider _time;
     private readonly ClusterTlsOptions _options;
     private readonly string _cluster;
     private readonly ILogger _logger;
@@ -22,18 +25,20 @@ internal sealed partial class ClusterCertificates : IDisposable
     private readonly ConcurrentDictionary<string, X509Certificate2> _between = new();
     private readonly ITimer _timer;
     private volatile CertificateFiles _files;
-    private string? _problem;
+    private volatile string? _problem;
+    private (IReadOnlyList<CertificateEnd> Ends, long At) _warned = ([], 0);
     private event Action? Changed;
 
     /// <param name="options">Where the files are.</param>
     /// <param name="cluster">The id of the cluster.</param>
-    /// <param name="logger">Told of changed files and refused callers.</param>
+    /// <param name="logger">Told of changed files, certificates that end, and refused callers.</param>
     /// <param name="time">The clock.</param>
     /// <exception cref="InvalidDataException">The files cannot be used; the message says why.</exception>
     public ClusterCertificates(ClusterTlsOptions options, string cluster, ILogger<ClusterCertificates> logger, TimeProvider time)
     {
         (_options, _cluster, _logger, _refused) = (options, cluster, new SafeLogger(logger), new LogThrottle(time));
-        _files = new CertificateFiles(options, cluster);
+        (_files, _time) = (new CertificateFiles(options, cluster), time);
+        WarnOfEnds();
         _timer = time.CreateTimer(_ => ReadAgain(), null, Interval, Timeout.InfiniteTimeSpan);
     }
 
@@ -45,6 +50,15 @@ internal sealed partial class ClusterCertificates : IDisposable
 
     /// <summary>Whom it names.</summary>
     public CertifiedName Self => _files.Self;
+
+    /// <summary>The certificates in its files that end within 30 days, or have expired.</summary>
+    public IReadOnlyList<CertificateEnd> Ends => _files.EndsAt(_time.GetUtcNow());
+
+    /// <summary>Why others refuse this process at this time; null if its certificate and those above it are valid.</summary>
+    public string? TimeProblem => Ends.Count == 0 ? null : _files.TimeProblemOf(Own);
+
+    /// <summary>Why the files that are there now cannot be used; null if they count.</summary>
+    public string? FilesProblem => _problem;
 
     /// <summary>Why the last certificate of another process was refused; null if none was.</summary>
     public string? LastRefusal { get; private set; }
@@ -84,7 +98,11 @@ internal sealed partial class ClusterCertificates : IDisposable
             ClientCertificateContext = Shown,
             RemoteCertificateValidationCallback = (stream, certificate, chain, _) =>
                 Identify(certificate, [ClusterRole.Node], "A call over HTTP", chain) is { } node
-                && (!byName || node.Name == ((SslStream)stream).TargetHostName),
+                    ? !byName || node.Name == ((SslStream)stream).TargetHostName
+                // To return false would leave the caller without the cause.
+                : certificate is X509Certificate2 shown && _files.TimeProblemOf(shown, chain?.ChainPolicy.ExtraStore) is { } problem
+                    ? throw new CertificateTimeException(problem)
+                : false,
         };
 
     /// <summary>Has a server show the certificate of this process with those between it and an authority. A selector can show only the
@@ -123,11 +141,12 @@ internal sealed partial class ClusterCertificates : IDisposable
     {
         try
         {
-            var files = new CertificateFiles(_options, _cluster);
+            // Files that were right become wrong by time alone, and are no new ones then.
+            var files = _files.HaveChanged() ? new CertificateFiles(_options, _cluster) : _files;
             if (files.Self != _files.Self)
                 throw new InvalidDataException($"The certificate is of {files.Self}, and this process is {_files.Self}.");
             _problem = null;
-            if (files.Hash == _files.Hash)
+            if (files == _files)
                 return;
             _files = files;
             LogChanged(files.Self, files.Own.NotAfter.ToUniversalTime());
@@ -141,8 +160,20 @@ internal sealed partial class ClusterCertificates : IDisposable
         }
         finally
         {
+            WarnOfEnds();
             _timer.Change(Interval, Timeout.InfiniteTimeSpan);
         }
+    }
+
+    /// <summary>Once a day, and when one begins to end or expires.</summary>
+    private void WarnOfEnds()
+    {
+        var ends = Ends;
+        if (ends.SequenceEqual(_warned.Ends) && _time.GetElapsedTime(_warned.At) < WarnsAgainAfter)
+            return;
+        _warned = (ends, _time.GetTimestamp());
+        foreach (var end in ends)
+            LogEnd(end);
     }
 
     private sealed class Ending(Action end) : IDisposable
@@ -152,6 +183,9 @@ internal sealed partial class ClusterCertificates : IDisposable
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Refusal}")]
     private partial void LogRefused(string refusal);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{End}")]
+    private partial void LogEnd(CertificateEnd end);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The new certificates count. That of {Self} is valid until {NotAfter:u}.")]
     private partial void LogChanged(CertifiedName self, DateTime notAfter);

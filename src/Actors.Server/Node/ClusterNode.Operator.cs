@@ -83,7 +83,14 @@ internal sealed partial class ClusterNode
                         answers
                             .FirstOrDefault(answer => answer.Node == node)
                             ?.ToStatus(_options.Join && _registers is null ? null : Identity)
-                        ?? new MembershipNodeStatus(node, Answers: false, "It does not answer.", null, null, null)
+                        ?? new MembershipNodeStatus(
+                            node,
+                            Answers: false,
+                            _peers.TimeProblemOf(node) ?? "It does not answer.",
+                            null,
+                            null,
+                            null
+                        )
                     ) with
                     {
                         Address = AddressOf(node)?.ToString(),

@@ -35,5 +35,6 @@ internal static class ProblemServices
         ));
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ProblemGauge>();
         services.AddSingleton<IProblemSource, DiskProblems>();
+        services.AddSingleton<IProblemSource, CertificateProblems>();
     }
 }

@@ -30,7 +30,7 @@ internal sealed class PeerClient(
     private readonly NodeClient _client = new(connectTimeout, certificates, byName: true);
     private readonly string _self = self;
     private readonly IReadOnlyDictionary<string, NodeAddress> _configured = configured;
-    private readonly ConcurrentDictionary<string, HttpRequestError> _failures = new();
+    private readonly ConcurrentDictionary<string, HttpRequestException?> _failures = new();
     private volatile IReadOnlyDictionary<string, NodeAddress> _addresses = configured;
 
     /// <summary>Of the identity of this node, which it may have to find out first.</summary>
@@ -93,11 +93,16 @@ internal sealed class PeerClient(
     public string SilenceOf(string node) =>
         _failures.GetValueOrDefault(node) switch
         {
-            HttpRequestError.InvalidResponse when certificates is null =>
+            _ when TimeProblemOf(node) is { } problem => $"{node} cannot be reached ({problem.TrimEnd('.')})",
+            { HttpRequestError: HttpRequestError.InvalidResponse } when certificates is null =>
                 $"{node} cannot be reached without TLS (all nodes use it, or none)",
-            HttpRequestError.SecureConnectionError => $"{node} cannot be reached with TLS (all nodes use it, or none)",
+            { HttpRequestError: HttpRequestError.SecureConnectionError } =>
+                $"{node} cannot be reached with TLS (all nodes use it, or none)",
             _ => $"{node} does not answer",
         };
+
+    /// <summary>Which certificate had expired when a node last did not answer; null if it had another reason.</summary>
+    public string? TimeProblemOf(string node) => (_failures.GetValueOrDefault(node)?.InnerException as CertificateTimeException)?.Message;
 
     /// <summary>What a node says of itself that need not be one of the cluster; null if it does not answer in time.</summary>
     public Task<NodeDescription?> DescribeAsync(string node, NodeAddress address, CancellationToken cancellationToken) =>
@@ -158,7 +163,7 @@ internal sealed class PeerClient(
             when (exception is HttpRequestException or JsonException or OperationCanceledException or ArgumentException)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            _failures[node] = (exception as HttpRequestException)?.HttpRequestError ?? HttpRequestError.Unknown;
+            _failures[node] = exception as HttpRequestException;
             return null;
         }
     }

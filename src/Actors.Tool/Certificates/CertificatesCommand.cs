@@ -151,29 +151,33 @@ internal static class CertificatesCommand
         {
             var folder = new CertificateFolder(parsed.GetRequiredValue(directory), program.CommandOf("certificates init"));
             var named = new CertifiedName(role, parsed.GetRequiredValue(who));
-            using var certificate = folder
-                .ReadAuthority()
-                .Issue(
-                    named,
-                    hosts is null ? [] : ["localhost", "127.0.0.1", "::1", .. parsed.GetRequiredValue(hosts)],
-                    runner.Time.GetUtcNow(),
-                    TimeSpan.FromDays(parsed.GetValue(days))
-                );
+            var (authority, now) = (folder.ReadAuthority(), runner.Time.GetUtcNow());
+            var end = CertificateEnd.OfAuthorities([authority.Certificate], folder.AuthorityFile, now).FirstOrDefault();
+            var advice =
+                $"{end?.Detail} No certificate lasts longer: "
+                + $"'{program.CommandOf("certificates init")} --directory DIR' makes a new authority.";
+            if (authority.Certificate.NotAfter <= now)
+                throw new UsageException(advice);
+            using var certificate = authority.Issue(
+                named,
+                hosts is null ? [] : ["localhost", "127.0.0.1", "::1", .. parsed.GetRequiredValue(hosts)],
+                now,
+                TimeSpan.FromDays(parsed.GetValue(days))
+            );
             folder.Write(named.Name, certificate);
             var (file, key) = (folder.CertificateOf(named.Name), folder.KeyOf(named.Name));
-            return Task.FromResult(
-                Answer.Line(
-                    ExitCode.Done,
-                    new
-                    {
-                        Certificate = file,
-                        Key = key,
-                        ValidUntil = certificate.NotAfter.ToUniversalTime(),
-                    },
-                    $"{file} is of {named} until {certificate.NotAfter:yyyy-MM-dd}. Use it with "
-                        + $"--tls-ca {folder.AuthorityFile} --tls-cert {file} --tls-key {key}"
-                )
+            var answer = Answer.Line(
+                ExitCode.Done,
+                new
+                {
+                    Certificate = file,
+                    Key = key,
+                    ValidUntil = certificate.NotAfter.ToUniversalTime(),
+                },
+                $"{file} is of {named} until {certificate.NotAfter:yyyy-MM-dd}. Use it with "
+                    + $"--tls-ca {folder.AuthorityFile} --tls-cert {file} --tls-key {key}"
             );
+            return Task.FromResult(end is null ? answer : answer.Noting(advice));
         });
         return command;
     }

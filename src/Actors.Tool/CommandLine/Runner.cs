@@ -1,4 +1,7 @@
 using System.CommandLine;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using Actors.ClusterClient.Tls;
 using Actors.Operations;
 
 namespace Actors.Tool;
@@ -123,7 +126,18 @@ internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvide
         }
         catch (UnreachableException exception)
         {
-            return Failures.Of(exception, AdviceOn(exception));
+            return Failures.Of(
+                exception,
+                exception.GetBaseException() switch
+                {
+                    // The message has the remedy.
+                    CertificateTimeException => "",
+                    AuthenticationException refusal
+                        when refusal.Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal) =>
+                        "The certificate of the node, or of an authority above it, has expired or is not valid yet.",
+                    _ => AdviceOn(exception),
+                }
+            );
         }
         catch (Exception exception)
         {

@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Actors.ClusterClient.Tls;
+using Actors.Infrastructure;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Tool;
@@ -12,6 +13,8 @@ namespace Actors.Tool;
 /// <param name="environment">Reads a variable that counts if its option is not given; null if there is none.</param>
 internal sealed class TlsFiles(string role, Func<string, string?>? environment = null)
 {
+    private readonly HashSet<CertificateEnd> _told = [];
+
     public Option<string?> Ca { get; } =
         FileOption("--tls-ca", "The authority of a cluster with TLS: ca.pem.", environment, "ACTORS_TLS_CA");
 
@@ -22,21 +25,22 @@ internal sealed class TlsFiles(string role, Func<string, string?>? environment =
     /// <summary>How this caller knows a server by its authority alone, which is enough for HTTPS with a key; null if it has a certificate
     /// of its own, or no authority.</summary>
     /// <exception cref="UsageException">The file cannot be read.</exception>
-    public SslClientAuthenticationOptions? Authority(ParseResult parsed)
+    public SslClientAuthenticationOptions? Authority(ParseResult parsed, Runner runner)
     {
         if (parsed.GetValue(Ca) is not { } file || parsed.GetValue(Certificate) is not null || parsed.GetValue(Key) is not null)
             return null;
         var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
         policy.CustomTrustStore.ImportFromPem(Read(file));
+        Tell(CertificateEnd.OfAuthorities(policy.CustomTrustStore, file, runner.Time.GetUtcNow()), runner);
         return new SslClientAuthenticationOptions { CertificateChainPolicy = policy };
     }
 
     /// <summary>What this caller shows to nodes, and demands of them; null without any of the three options.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="cluster">The id of the cluster; null for that which the caller's certificate names.</param>
-    /// <param name="time">The clock.</param>
+    /// <param name="runner">Has the clock, and warns of certificates that end soon.</param>
     /// <exception cref="UsageException">One of them is missing, or its file cannot be used.</exception>
-    public ClusterCertificates? Certificates(ParseResult parsed, string? cluster, TimeProvider time)
+    public ClusterCertificates? Certificates(ParseResult parsed, string? cluster, Runner runner)
     {
         var (ca, certificate, key) = (parsed.GetValue(Ca), parsed.GetValue(Certificate), parsed.GetValue(Key));
         if (ca is null && certificate is null && key is null)
@@ -51,7 +55,14 @@ internal sealed class TlsFiles(string role, Func<string, string?>? environment =
                 CertificateFile = certificate,
                 KeyFile = key,
             };
-            return new ClusterCertificates(options, cluster ?? ClusterOf(certificate), NullLogger<ClusterCertificates>.Instance, time);
+            var read = new ClusterCertificates(
+                options,
+                cluster ?? ClusterOf(certificate),
+                NullLogger<ClusterCertificates>.Instance,
+                runner.Time
+            );
+            Tell(read.Ends, runner);
+            return read;
         }
         catch (InvalidDataException exception)
         {
@@ -70,6 +81,12 @@ internal sealed class TlsFiles(string role, Func<string, string?>? environment =
         {
             throw new UsageException(exception.Message);
         }
+    }
+
+    private void Tell(IEnumerable<CertificateEnd> ends, Runner runner)
+    {
+        foreach (var end in ends.Where(_told.Add))
+            runner.Terminal.Error.WriteLine($"{ProblemNames.CertificateExpiring}: {end}");
     }
 
     /// <summary>The id of the cluster that a certificate is for.</summary>
