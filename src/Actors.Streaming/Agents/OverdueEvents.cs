@@ -40,7 +40,7 @@ internal sealed partial class OverdueEvents(
     /// <summary>Reads the log once for all subscriptions that have overdue events.</summary>
     public async Task MoveAsync()
     {
-        if (deliveryMax <= TimeSpan.Zero || deliveryMax > TimeSpan.MaxValue / Times)
+        if (deliveryMax <= TimeSpan.Zero || deliveryMax > TimeSpan.MaxValue / Times || cache.Ages.EndOf(deliveryMax) == 0)
             return;
         try
         {
