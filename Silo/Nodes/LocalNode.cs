@@ -1,6 +1,5 @@
 using System.Net;
 using Actors.Pages.Tracing;
-using Actors.Server.Maps;
 using Actors.Server.Node;
 using Actors.Server.Operator;
 using Actors.Silo.Configuration;
@@ -12,7 +11,7 @@ namespace Actors.Silo.Nodes;
 /// <param name="address">Which of the nodes it is.</param>
 /// <param name="settings">The whole cluster.</param>
 /// <param name="cuts">Which nodes of this process are cut off.</param>
-/// <param name="maps">The map that this process serves.</param>
+/// <param name="shared">What the process runs for all its nodes.</param>
 /// <param name="loggers">Shared by all nodes of the process.</param>
 /// <param name="time">The clock.</param>
 /// <param name="changed">Called on any thread when it begins or ceases to serve.</param>
@@ -20,7 +19,7 @@ internal sealed class LocalNode(
     NodeEntry address,
     SiloSettings settings,
     NodeCuts cuts,
-    HostedMaps maps,
+    SharedServices shared,
     ILoggerFactory loggers,
     TimeProvider time,
     Action changed
@@ -61,7 +60,7 @@ internal sealed class LocalNode(
         {
             if (!IsWanted)
             {
-                var silos = new NodeSilos(address, settings, cuts, maps, loggers);
+                var silos = new NodeSilos(address, settings, cuts, shared, loggers);
                 _run = new NodeRun(
                     Name,
                     silos.Open,

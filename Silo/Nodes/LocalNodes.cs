@@ -1,5 +1,4 @@
 using Actors.Pages.Tracing;
-using Actors.Server.Maps;
 using Actors.Silo.Configuration;
 
 namespace Actors.Silo.Nodes;
@@ -10,10 +9,10 @@ internal sealed class LocalNodes
     private readonly NodeCuts _cuts;
     private uint _turn;
 
-    public LocalNodes(SiloSettings settings, NodeCuts cuts, HostedMaps maps, ILoggerFactory loggers, TimeProvider time)
+    public LocalNodes(SiloSettings settings, NodeCuts cuts, SharedServices shared, ILoggerFactory loggers, TimeProvider time)
     {
         _cuts = cuts;
-        All = [.. settings.LocalNodes.Select(address => new LocalNode(address, settings, cuts, maps, loggers, time, OnChanged))];
+        All = [.. settings.LocalNodes.Select(address => new LocalNode(address, settings, cuts, shared, loggers, time, OnChanged))];
     }
 
     /// <summary>All nodes, running or not, in the order of the settings.</summary>

@@ -13,7 +13,7 @@ internal sealed class LocalNodesHealthCheck(LocalNodes nodes, ServedMachines mac
         var problem = await nodes.ProblemAsync(context.Registration.Name, cancellationToken);
         if (problem.Length > 0)
             return HealthCheckResult.Unhealthy(problem);
-        return (machines.FindProblem() ?? registers.Stopped.Problem) is { } missing
+        return (machines.FindProblem() ?? registers.Machines.NotReadyBecause) is { } missing
             ? HealthCheckResult.Unhealthy(missing)
             : HealthCheckResult.Healthy();
     }

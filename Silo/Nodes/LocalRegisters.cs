@@ -8,7 +8,9 @@ namespace Actors.Silo.Nodes;
 
 /// <summary>The registers through the nodes of this process, in turn: see <see cref="LocalNodes.TryAsync"/>. All nodes get the same
 /// proposal id.</summary>
-internal sealed class LocalRegisters(LocalNodes nodes, SiloSettings settings, TimeProvider time) : ILogRegisters, IClusterInspector
+internal sealed class LocalRegisters(LocalNodes nodes, SiloSettings settings, RunningMachines machines, TimeProvider time)
+    : ILogRegisters,
+        IClusterInspector
 {
     private static readonly Outcome NoNode = new(OutcomeKind.NoQuorum, null, 0, 0);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -51,7 +53,7 @@ internal sealed class LocalRegisters(LocalNodes nodes, SiloSettings settings, Ti
 
     public int Format => nodes.All.Max(node => node.Services?.Registers.Format) ?? FormatRange.First;
 
-    public StoppedMachines Stopped { get; } = new();
+    public RunningMachines Machines => machines;
 
     /// <summary>If there is one node, it stands for the process. Several have all logs in common, so none of them can forward entries to
     /// another.</summary>

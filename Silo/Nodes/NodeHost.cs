@@ -1,5 +1,4 @@
 using Actors.Pages.Tracing;
-using Actors.Server.Maps;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.Configuration;
@@ -21,20 +20,20 @@ internal static class NodeHost
     /// <param name="address">Which of the nodes it is.</param>
     /// <param name="settings">The whole cluster.</param>
     /// <param name="cuts">Which nodes of this process are cut off.</param>
-    /// <param name="maps">The map that this process serves.</param>
+    /// <param name="shared">What the process runs for all its nodes.</param>
     /// <param name="loggers">Shared by all nodes of the process.</param>
     /// <param name="restart">Called with the reason when the silo cannot go on.</param>
     public static IHost Build(
         NodeEntry address,
         SiloSettings settings,
         NodeCuts cuts,
-        HostedMaps maps,
+        SharedServices shared,
         ILoggerFactory loggers,
         Action<string> restart
     )
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
-        builder.Services.AddSingleton(loggers).AddSingleton(maps);
+        shared.AddTo(builder.Services.AddSingleton(loggers));
         // The process handles signals, and stops its nodes.
         builder.Services.Replace(ServiceDescriptor.Singleton<IHostLifetime, NodeLifetime>());
         builder.Services.AddSingleton<IFatalErrorHandler>(new RestartOnFatalError(restart));

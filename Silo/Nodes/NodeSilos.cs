@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Actors.Pages.Tracing;
-using Actors.Server.Maps;
 using Actors.Silo.Configuration;
 
 namespace Actors.Silo.Nodes;
@@ -10,15 +9,15 @@ namespace Actors.Silo.Nodes;
 /// <param name="node">Which of the nodes it is.</param>
 /// <param name="settings">The whole cluster.</param>
 /// <param name="cuts">Which nodes of this process are cut off.</param>
-/// <param name="maps">The map that this process serves.</param>
+/// <param name="shared">What the process runs for all its nodes.</param>
 /// <param name="loggers">Shared by all nodes of the process.</param>
-internal sealed class NodeSilos(NodeEntry node, SiloSettings settings, NodeCuts cuts, HostedMaps maps, ILoggerFactory loggers)
+internal sealed class NodeSilos(NodeEntry node, SiloSettings settings, NodeCuts cuts, SharedServices shared, ILoggerFactory loggers)
 {
     /// <summary>Prepares a silo.</summary>
     public NodeSilo Open()
     {
         var broken = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var host = NodeHost.Build(node, settings, cuts, maps, loggers, reason => broken.TrySetResult(reason));
+        var host = NodeHost.Build(node, settings, cuts, shared, loggers, reason => broken.TrySetResult(reason));
         return new NodeSilo(node.Name, host, Check, broken.Task, loggers.CreateLogger<LocalNode>());
     }
 

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Pages.Cluster;
 using Actors.Pages.Seats;
 using Actors.Pages.Tracing;
@@ -18,6 +19,8 @@ internal static class NodesServiceCollectionExtensions
         services.AddSingleton(TimeProvider.System);
         services.AddSingleton<NodeCuts>();
         services.AddSingleton<HostedMaps>();
+        services.AddSingleton<RunningMachines>();
+        services.AddSingleton<SharedServices>();
         services.AddSingleton<LocalNodes>();
         services.AddSingleton<OwnMachine>();
         services.AddSingleton<NodeSwitches>();

@@ -37,7 +37,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     int ILogRegisters.Format => _proposers.Format;
 
-    StoppedMachines ILogRegisters.Stopped { get; } = new();
+    RunningMachines ILogRegisters.Machines { get; } = new();
 
     bool ILogRegisters.IsRelayed(SlotKey slot) => _proposers.Current?.IsRelayed(slot) == true;
 

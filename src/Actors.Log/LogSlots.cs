@@ -22,8 +22,8 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <inheritdoc cref="ILogRegisters.Format"/>
     public int Format => _registers.Format;
 
-    /// <inheritdoc cref="ILogRegisters.Stopped"/>
-    public StoppedMachines? Stopped => _registers.Stopped;
+    /// <inheritdoc cref="ILogRegisters.Machines"/>
+    public RunningMachines? Machines => _registers.Machines;
 
     /// <summary>How many slots to read at a time.</summary>
     public const int BlockMax = 256;

@@ -24,8 +24,8 @@ public interface ILogRegisters : IRegisters
     /// <summary>The other nodes that may currently append to the same logs; null if these registers do not belong to a node.</summary>
     internal ILogPeers? Peers => null;
 
-    /// <summary>Where machines note that this process cannot follow them; null if no health check asks.</summary>
-    internal StoppedMachines? Stopped => null;
+    /// <summary>Where machines tell of their health; null if nothing asks for it.</summary>
+    internal RunningMachines? Machines => null;
 
     /// <summary>Whether a node tells this process when a slot is decided, and has shown no gap at it. Then a follower that waits for the
     /// slot need not read. Asks no other node.</summary>

@@ -25,6 +25,11 @@ internal sealed record KeyValueMachine(
     /// <summary>The version of the rules that has expiry and transactions, and in which a watch can go on at any version.</summary>
     public const int Rules = 2;
 
+    private const string Remedy = "Remove items, or give the map a larger quota in all processes. A full map refuses to grow.";
+
+    /// <summary>The quota of the changes that this process makes; null if it makes none.</summary>
+    public MachineQuota? Quota { get; init; }
+
     public ReplicatedStateMachine<KeyValueState, KeyValueCommand, KeyValueResult> New(
         MachineRole role,
         params IKeyValueObserver[] observers
@@ -38,6 +43,10 @@ internal sealed record KeyValueMachine(
             Loaded = state => Array.ForEach(observers, observer => observer.OnLoaded(state)),
             Role = role,
             IsPatient = true,
+            Limit =
+                role == MachineRole.Member && Quota is not null
+                    ? new(Quota, static state => (state.Bytes, state.Items.Count), "keys", Remedy)
+                    : null,
         };
 
         (KeyValueState, KeyValueResult) Apply(KeyValueState state, KeyValueCommand command, int rules)

@@ -67,7 +67,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     )
     {
         (_name, time, _quota) = (name, time ?? TimeProvider.System, (quota ?? MachineQuota.Default).Validated());
-        var rules = new KeyValueMachine(registers, name, options, time, loggers);
+        var rules = new KeyValueMachine(registers, name, options, time, loggers) { Quota = _quota };
         var expiry = new ExpiryWatch(time);
         _history = new KeyValueHistory(name);
         _machine = rules.New(MachineRole.Member, _history, expiry);

@@ -9,13 +9,20 @@ public sealed class CommandFailedException(string message) : Exception(message);
 [GenerateSerializer, Alias("actors.id-reused-exception")]
 public sealed class IdReusedException(string message) : Exception(message);
 
-/// <summary>The change would grow a map or a lock service beyond its <see cref="MachineQuota"/>. It has no effect on any node.</summary>
+/// <summary>The change would grow a map, a lock service, the reminders or a grain directory beyond its <see cref="MachineQuota"/>. It has
+/// no effect on any node.</summary>
 [GenerateSerializer, Alias("actors.quota-exceeded-exception")]
-public sealed class QuotaExceededException(string machine, long bytes, int keys)
-    : Exception(
-        $"State machine '{machine}' is full: its quota is {bytes} bytes and {keys} keys. "
-            + "Nothing was changed. Remove something, then ask again under a new id."
-    );
+public sealed class QuotaExceededException : Exception
+{
+    /// <param name="machine">The name of the machine.</param>
+    /// <param name="bytes">The bytes of its quota.</param>
+    /// <param name="keys">The keys of its quota.</param>
+    public QuotaExceededException(string machine, long bytes, int keys)
+        : this(machine, bytes, $"{keys} keys", "Remove something, then ask again under a new id.") { }
+
+    internal QuotaExceededException(string machine, long bytes, string keys, string remedy)
+        : base($"State machine '{machine}' is full: its quota is {bytes} bytes and {keys}. Nothing was changed. {remedy}") { }
+}
 
 /// <summary>The machine got another state than the other nodes from the same commands, because it depends on more than its
 /// arguments. It has stopped.</summary>

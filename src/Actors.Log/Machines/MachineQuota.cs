@@ -37,6 +37,9 @@ public sealed record MachineQuota(long Bytes = MachineQuota.BytesDefault, int Ke
     internal bool Allows((long Bytes, int Keys) before, (long Bytes, int Keys) after) =>
         after.Bytes <= Math.Max(Bytes, before.Bytes) && after.Keys <= Math.Max(Keys, before.Keys);
 
+    /// <summary>Whether a machine has 80 % of the bytes or of the keys.</summary>
+    internal bool IsNear((long Bytes, int Keys) size) => 5 * size.Bytes >= 4 * Bytes || 5L * size.Keys >= 4L * Keys;
+
     /// <exception cref="ArgumentException">The quota is out of its range.</exception>
     internal MachineQuota Validated() => Problem() is { } problem ? throw new ArgumentException(problem, "quota") : this;
 }

@@ -36,18 +36,27 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
 /// <param name="Registers">Its registers.</param>
 /// <param name="Options">Valid options.</param>
 /// <param name="Formats">For each version of the rules after the first, the format of the cluster that it waits for.</param>
-/// <param name="Stopped">Where to note that the machine has stopped; null if the health of the process does not depend on it.</param>
+/// <param name="IsOwn">Whether it is a machine of this library.</param>
 /// <param name="Time">The clock.</param>
 /// <param name="Logger">For events that no caller learns of.</param>
 internal sealed record MachineHost(
     MachineRegisters Registers,
     StateMachineOptions Options,
     IReadOnlyList<int> Formats,
-    StoppedMachines? Stopped,
+    bool IsOwn,
     TimeProvider Time,
     ILogger Logger
 )
 {
+    public string Name => Registers.Log.Name;
+
+    /// <summary>Where the machine tells of its health; null if that is not the business of this process.</summary>
+    public RunningMachines? Machines => Options.IsOnlyShown ? null : Registers.Log.Machines;
+
+    /// <summary>The most bytes of JSON in a snapshot that this process writes now.</summary>
+    public long SnapshotBytesMax =>
+        Registers.Log.Format >= Options.LargeSnapshotsFormat ? Options.SnapshotBytesMax : StateMachineOptions.SnapshotBytesMaxDefault;
+
     /// <summary>The latest version of the rules that this process knows.</summary>
     public int Version => 1 + Formats.Count;
 

@@ -25,13 +25,15 @@ internal enum MachineRole
 /// <param name="Loaded">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.Loaded"/>.</param>
 /// <param name="Role">What it takes part in.</param>
 /// <param name="IsPatient">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.IsPatient"/>.</param>
+/// <param name="Limit">See <see cref="ReplicatedStateMachine{TState, TCommand, TResult}.Limit"/>.</param>
 internal sealed record MachineRules<TState, TResult>(
     TState Initial,
     Func<TState, ReadOnlyMemory<byte>, int, (TState State, TResult Result)> Apply,
     Func<TState, int, TState> Upgrade,
     Action<TState> Loaded,
     MachineRole Role,
-    bool IsPatient
+    bool IsPatient,
+    MachineLimit<TState>? Limit
 )
 {
     /// <summary>The machine after all slots below <paramref name="next"/>.</summary>
@@ -53,6 +55,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly VersionChange _change;
     private readonly SnapshotSchedule _schedule;
+    private readonly SnapshotWatch _snapshots;
+    private readonly MachineHealth _health;
     private Task _snapshot = Task.CompletedTask,
         _objecting = Task.CompletedTask,
         _bringing = Task.CompletedTask;
@@ -70,13 +74,15 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         window.Forgets = Forget;
         Driver = new LogDriver(host.Registers.Log, new LogReplica(machine.Next, window), host.Options.Log, host.Time, Apply);
         _change = new VersionChange(Driver, () => Version, host, _stopping.Token);
+        _snapshots = new SnapshotWatch(host, _stopping.Token);
+        _health = new MachineHealth(host, _snapshots, () => rules.Limit?.FindNearlyFull(host.Name, Now.State));
+        host.Machines?.Add(_health);
     }
 
     public LogDriver Driver { get; }
 
-    /// <summary>Why this process can never run the machine: its state differs from that of the other nodes, or it does not know the version
-    /// of the rules. Null if it can.</summary>
-    public Exception? Misfit { get; private set; }
+    /// <inheritdoc cref="MachineHealth.Misfit"/>
+    public Exception? Misfit => _health.Misfit;
 
     /// <summary>Whether there is no reason to start it again: it runs, or it can never run here.</summary>
     public bool IsOfUse => Driver.Broken is null || Misfit is not null;
@@ -164,7 +170,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         await _stopping.CancelAsync().ConfigureAwait(false);
         await Driver.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(_snapshot, _objecting, _bringing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _host.Stopped?.Remove(this);
+        _host.Machines?.Remove(_health);
     }
 
     private static async Task<MachineRun<TState, TResult>?> LoadAsync(
@@ -217,7 +223,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         }
         catch (Exception exception) when (TolerantJson.IsUnreadable(exception))
         {
-            host.Logger.SkippedSnapshot(host.Registers.Log.Name, manifest.Next, exception);
+            host.Logger.SkippedSnapshot(host.Name, manifest.Next, exception);
             return null;
         }
     }
@@ -237,6 +243,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         {
             _machine.Apply(slot);
             _schedule.OnApplied(slot);
+            if (_schedule.IsPlace && _rules.Role == MachineRole.Member)
+                _snapshots.OnPlace(_machine.Next, _schedule.Applied);
             // One at a time: a node that is slower than the log takes fewer snapshots.
             isDue = _schedule.IsDue && _snapshot.IsCompleted && _rules.Role == MachineRole.Member;
             if (isDue)
@@ -266,23 +274,16 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     private void RequireVersion()
     {
         if (Version.Present > _host.Version)
-            throw StopFor(new VersionUnknownException(_host.Registers.Log.Name, Version.Present, _host.Version));
-    }
-
-    private Exception StopFor(Exception misfit)
-    {
-        _host.Stopped?.Add(this, misfit.Message);
-        _host.Logger.Stopped(misfit);
-        return Misfit = misfit;
+            throw _health.StopFor(new VersionUnknownException(_host.Name, Version.Present, _host.Version));
     }
 
     private static RememberedCommand<TResult> Remembered(RememberedEntry entry, CommandOutcome<TResult>? outcome) =>
         new(entry.Id, entry.First, entry.Last, outcome is null ? default : outcome.Result, outcome?.Error, outcome?.Digest);
 
     /// <summary>Whether to go on with a snapshot, now that there is time to look for the newest one.</summary>
-    private async Task<bool> IsWantedAsync(CancellationToken cancellationToken)
+    private async Task<bool> IsWantedAsync()
     {
-        var newest = await _host.Registers.Snapshots.FindNewestAsync(cancellationToken).ConfigureAwait(false);
+        var newest = await _snapshots.FindNewestAsync().ConfigureAwait(false);
         lock (_lock)
             return _schedule.GoesOn(newest?.Next ?? 0, newest?.Size ?? 0);
     }
@@ -291,12 +292,12 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     {
         try
         {
-            if (!await IsWantedAsync(cancellationToken).ConfigureAwait(false))
+            if (!await IsWantedAsync().ConfigureAwait(false))
                 return;
             var hash = await StateHash.OfAsync(body.State, _host.Options.Json, cancellationToken).ConfigureAwait(false);
             var (isFirst, agreed) = await _host.Registers.Comparison.AgreeAsync(next, hash, cancellationToken).ConfigureAwait(false);
             if (agreed != hash)
-                Driver.Stop(StopFor(new StateDivergedException(_host.Registers.Log.Name, next, hash, agreed)));
+                Driver.Stop(_health.StopFor(new StateDivergedException(_host.Name, next, hash, agreed)));
             if (!isFirst)
                 return;
             if (body.State is null && _rules.Initial is not null)
@@ -304,7 +305,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             var bytes = Blocks.New();
             long size;
             await using (var compressed = new BrotliStream(bytes.Writer.AsStream(leaveOpen: true), CompressionLevel.Fastest))
-            await using (var json = new BoundedStream(compressed, _host.Options.SnapshotBytesMax))
+            await using (var json = new BoundedStream(compressed, _host.SnapshotBytesMax))
             {
                 await JsonSerializer.SerializeAsync(json, body, _host.Options.Json, cancellationToken).ConfigureAwait(false);
                 size = json.Position;
@@ -321,7 +322,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
         }
         catch (Exception exception)
         {
-            _host.Logger.TookNoSnapshot(_host.Registers.Log.Name, next, exception);
+            _host.Logger.TookNoSnapshot(_host.Name, next, exception);
+            _snapshots.OnFailed(next, exception);
         }
     }
 }

@@ -64,11 +64,11 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
                     _registers,
                     _options,
                     [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)],
-                    OwnRules is null || _options.IsOnlyShown ? null : _registers.Log.Stopped,
+                    IsOwn: OwnRules is not null,
                     _time,
                     logger
                 ),
-                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, IsPatient),
+                new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, IsPatient, Limit),
                 token
             )
         );
@@ -117,6 +117,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 
     /// <summary>Whether later rules wait for <see cref="BringRulesAsync"/> or <see cref="RequireRulesAsync"/>. Default: false.</summary>
     internal bool IsPatient { get; init; }
+
+    /// <summary>The quota that its rules keep. Default: none.</summary>
+    internal MachineLimit<TState>? Limit { get; init; }
 
     /// <summary>An id for a command: see <see cref="IReplicatedLog{T}.NewIdAsync"/>.</summary>
     public async Task<EntryId> NewIdAsync(Guid? value = null, CancellationToken cancellationToken = default) =>

@@ -33,6 +33,9 @@ internal sealed class SnapshotSchedule(int slots, long bytes, long next = 0, lon
     /// <summary>Whether the process is at a place for a snapshot.</summary>
     public bool IsPlace { get; private set; }
 
+    /// <summary>The bytes that all slots count for which this process has applied.</summary>
+    public long Applied { get; private set; }
+
     /// <summary>Whether to take a snapshot of all slots so far, as far as the process knows. Call <see cref="Begin"/> then.</summary>
     public bool IsDue => IsPlace && _since >= Math.Max(bytes, _size);
 
@@ -41,7 +44,8 @@ internal sealed class SnapshotSchedule(int slots, long bytes, long next = 0, lon
     {
         var length = slot.Entries.Sum(static applied => (long)SlotBatch.SizeOf(applied.Entry));
         _next = slot.Slot + 1;
-        _since += Math.Max(length, _slotBytesMin);
+        var counted = Math.Max(length, _slotBytesMin);
+        (_since, Applied) = (_since + counted, Applied + counted);
         _sincePlace += length;
         IsPlace = _sincePlace >= bytes || _next % slots == 0;
         if (IsPlace)

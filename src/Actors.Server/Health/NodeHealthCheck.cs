@@ -8,7 +8,7 @@ namespace Actors.Server.Health;
 internal sealed class NodeHealthCheck(IServing silo, SiloRegisters registers) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
-        (await silo.FindProblemAsync().WaitAsync(cancellationToken) ?? registers.Registers.Stopped?.Problem) is { } problem
+        (await silo.FindProblemAsync().WaitAsync(cancellationToken) ?? registers.Registers.Machines?.NotReadyBecause) is { } problem
             ? new HealthCheckResult(context.Registration.FailureStatus, problem)
             : HealthCheckResult.Healthy($"{silo.Who} serves.");
 }

@@ -86,6 +86,7 @@ public static class WriteOnceSiloBuilderExtensions
         );
         builder.Services.AddSingleton<IRegisters>(services => services.GetRequiredService<SiloRegisters>().Registers);
         builder.Services.AddSingleton(services => services.GetRequiredService<SiloRegisters>().Inspector);
+        builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<SiloRegisters>().Registers.Machines!);
         builder.Services.AddGrainLogs();
         MapExpiry.Add(builder.Services);
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();

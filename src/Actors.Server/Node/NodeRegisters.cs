@@ -58,7 +58,7 @@ internal sealed class NodeRegisters(SiloNode silo, IGrainFactory grains, LiveNod
 
     public int Format => silo.Format;
 
-    public StoppedMachines Stopped { get; } = new();
+    public RunningMachines Machines { get; } = new();
 
     ILogPeers ILogRegisters.Peers => this;
 

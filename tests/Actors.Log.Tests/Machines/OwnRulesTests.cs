@@ -1,9 +1,8 @@
-using Actors.Infrastructure;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Log.Machines;
 using Actors.Protocol.Log;
-using Actors.Protocol.Register;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Log.Tests;
@@ -14,7 +13,7 @@ public sealed class OwnRulesTests
     /// <summary>No append times out, however fast the tests let time pass.</summary>
     private static readonly StateMachineOptions Options = new() { Log = new() { Timeout = TimeSpan.FromDays(1) } };
 
-    private readonly Cluster _cluster = new();
+    private readonly SiloRegisters _cluster = new();
     private readonly FakeTimeProvider _time = new();
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -88,15 +87,26 @@ public sealed class OwnRulesTests
         await Assert.ThrowsAsync<VersionUnknownException>(() => ofApplication.QueryAsync(Token));
         await using var shown = new LockService(_cluster, "counter", LockOptions.OnlyShown);
         await Assert.ThrowsAsync<VersionUnknownException>(() => shown.Leases.FindAsync("a", Token));
-        Assert.Null(_cluster.Stopped.Problem);
+        Assert.Null(_cluster.Machines.NotReadyBecause);
 
         await using (var locks = new LockService(_cluster, "counter"))
         {
             var refused = await Assert.ThrowsAsync<VersionUnknownException>(() => locks.Leases.FindAsync("a", Token));
-            Assert.Equal(refused.Message, _cluster.Stopped.Problem);
+            Assert.Equal(refused.Message, _cluster.Machines.NotReadyBecause);
         }
 
-        Assert.Null(_cluster.Stopped.Problem);
+        Assert.Null(_cluster.Machines.NotReadyBecause);
+    }
+
+    /// <summary>0.4 would pass over a larger one, and then miss the slots that were trimmed.</summary>
+    [Fact]
+    public void Larger_snapshots_wait_for_their_format()
+    {
+        var options = new StateMachineOptions { SnapshotBytesMax = 1L << 30, LargeSnapshotsFormat = 4 };
+        var host = new MachineHost(new(_cluster, "table", options), options, [], IsOwn: true, _time, NullLogger.Instance);
+        Assert.Equal(256 << 20, host.SnapshotBytesMax);
+        _cluster.Format = 4;
+        Assert.Equal(1 << 30, host.SnapshotBytesMax);
     }
 
     /// <summary>Each version adds what its format is.</summary>
@@ -131,32 +141,8 @@ public sealed class OwnRulesTests
     }
 
     private IEnumerable<(VersionStepKind, int)> Steps(string machine) =>
-        from slot in _cluster.Registers.Decided.OrderBy(slot => slot.Key)
-        where SlotKey.TryParse(slot.Key, out var place) && place.Log == machine
-        from entry in SlotBatch.Decode(slot.Value.Value).Entries
-        let step = VersionStep.Decode(entry.Payload.Span)
+        from entry in _cluster.Entries(machine)
+        let step = VersionStep.Decode(entry.Span)
         where step is not null
         select (step.Value.Kind, step.Value.Version);
-
-    private sealed class Cluster : ILogRegisters
-    {
-        public MemoryRegisters Registers { get; } = new();
-
-        public int Format { get; set; } = 3;
-
-        public StoppedMachines Stopped { get; } = new();
-
-        public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
-            Registers.ProposeAsync(key, proposal, cancellationToken);
-
-        public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
-            Registers.ProposeSystemAsync(key, proposal, cancellationToken);
-
-        public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) => Registers.ReadAsync(key, cancellationToken);
-
-        public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) =>
-            Registers.WaitAsync(key, cancellationToken);
-
-        public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken) => Registers.TrimAsync(below, cancellationToken);
-    }
 }
