@@ -6,22 +6,19 @@ namespace Actors.Log.Locks;
 /// <see cref="LockService.AcquireAsync"/>.</summary>
 public sealed class HeldLock : IAsyncDisposable
 {
-    private const int RenewalsPerLease = 3;
-
     private readonly LockLeases _locks;
     private readonly TimeProvider _time;
-    private readonly TimeSpan _lease;
     private readonly CancellationTokenSource _lost = new();
     private readonly ITimer _end;
     private readonly Task _keeping;
-    private long _askedAt;
+    private long _endsAt;
 
     internal HeldLock(LockLeases locks, TimeProvider time, string name, long token, TimeSpan lease, long askedAt)
     {
-        (_locks, _time, Name, Token, _lease) = (locks, time, name, token, lease);
+        (_locks, _time, Name, Token, Lease) = (locks, time, name, token, lease);
         _end = time.CreateTimer(_ => End(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         Rely(askedAt);
-        _keeping = KeepAsync(askedAt);
+        _keeping = locks.Keeper.KeepAsync(this, askedAt);
     }
 
     /// <summary>The lock.</summary>
@@ -32,14 +29,17 @@ public sealed class HeldLock : IAsyncDisposable
 
     /// <summary>
     /// Cancelled when the holder must no longer rely on the lock: when a renewal finds the lock lost, when the lock is released, or one
-    /// lease after the last successful renewal was requested. That is before any other holder can take it. A paused process learns of it
-    /// only when it continues, which may be too late.
+    /// lease after the last successful renewal was requested; a little earlier if the process holds thousands. That is before any other
+    /// holder can take it. A paused process learns of it only when it continues, which may be too late.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
+    /// <summary>The duration for which it is renewed.</summary>
+    internal TimeSpan Lease { get; }
+
     /// <summary>How long the holder can still rely on the lock without another renewal; zero once it is lost.</summary>
     internal TimeSpan Remaining =>
-        _lost.IsCancellationRequested || _lease - _time.GetElapsedTime(Volatile.Read(ref _askedAt)) is not { Ticks: > 0 } left
+        _lost.IsCancellationRequested || _time.GetElapsedTime(_time.GetTimestamp(), Volatile.Read(ref _endsAt)) is not { Ticks: > 0 } left
             ? TimeSpan.Zero
             : left;
 
@@ -58,36 +58,18 @@ public sealed class HeldLock : IAsyncDisposable
         }
     }
 
-    private async Task KeepAsync(long askedAt)
+    /// <summary>Counts from before the request, because other nodes learn of the renewal later and wait for the whole
+    /// lease from then on.</summary>
+    /// <param name="askedAt">The timestamp before the request.</param>
+    /// <param name="early">How long before the end of the lease the lock is lost.</param>
+    internal void Rely(long askedAt, TimeSpan early = default)
     {
-        while (true)
-        {
-            // Counts from the last request, so a slow answer does not put off the next one.
-            var pause = (_lease / RenewalsPerLease) - _time.GetElapsedTime(askedAt);
-            await Task.Delay(pause > TimeSpan.Zero ? pause : TimeSpan.Zero, _time, Lost)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (Lost.IsCancellationRequested)
-                return;
-            askedAt = _time.GetTimestamp();
-            await RenewAsync(askedAt).ConfigureAwait(false);
-        }
+        Volatile.Write(ref _endsAt, askedAt + (long)((Int128)(Lease - early).Ticks * _time.TimestampFrequency / TimeSpan.TicksPerSecond));
+        _end.Change(Remaining, Timeout.InfiniteTimeSpan);
     }
 
-    private async Task RenewAsync(long askedAt)
-    {
-        try
-        {
-            var result = await _locks.RenewAsync(Name, Token, _lease, Lost).ConfigureAwait(false);
-            if (result.Done)
-                Rely(askedAt);
-            else
-                await _lost.CancelAsync().ConfigureAwait(false);
-        }
-        catch (Exception)
-        {
-            // It is unknown whether the lock was renewed, so the last known renewal counts. The next attempt comes before its lease ends.
-        }
-    }
+    /// <summary>A renewal has found the lock lost. What callers have registered runs elsewhere, so it delays no other renewal.</summary>
+    internal void Lose() => _lost.CancelAsync().Ignore();
 
     private void End()
     {
@@ -99,14 +81,5 @@ public sealed class HeldLock : IAsyncDisposable
         {
             // It comes from what callers have registered. In a timer, it would end the process.
         }
-    }
-
-    /// <summary>Counts from before the request, because other nodes learn of the renewal later and wait for the whole
-    /// lease from then on.</summary>
-    private void Rely(long askedAt)
-    {
-        Volatile.Write(ref _askedAt, askedAt);
-        var left = _lease - _time.GetElapsedTime(askedAt);
-        _end.Change(left > TimeSpan.Zero ? left : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
     }
 }

@@ -1,12 +1,13 @@
+using System.Text.Json.Serialization;
 using Actors.Log.Machines;
 
 namespace Actors.Log.Locks;
 
 /// <summary>Acquires, renews, releases or ends locks. It carries no time: no node's clock decides what another node holds.</summary>
 /// <param name="Action">The action.</param>
-/// <param name="Name">The lock.</param>
+/// <param name="Name">The lock; empty for a group.</param>
 /// <param name="Owner">The owner that acquires the lock.</param>
-/// <param name="Token">The grant to renew or release.</param>
+/// <param name="Token">The grant to renew or release, or the group to renew.</param>
 /// <param name="Lease">The duration for which to acquire or renew the lock.</param>
 /// <param name="Over">Grants that are over, by lock: the sender has seen each of them unrenewed for its whole term. They end before the
 /// action, unless they have changed since. Null for none.</param>
@@ -24,7 +25,19 @@ internal sealed record LockCommand(
     DateTimeOffset? At = null,
     LockHold? Outwaited = null,
     MachineQuota? Quota = null
-);
+)
+{
+    /// <summary>The grants that join the group, unless they have ended. Null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<LockToken>? Join { get; init; }
+
+    /// <summary>The grants that leave the group without this renewal: their holders no longer rely on them. Null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<LockToken>? Leave { get; init; }
+}
+
+/// <summary>A grant of a lock, whichever of its renewals.</summary>
+internal readonly record struct LockToken(string Name, long Token);
 
 /// <summary>An action on a lock. Part of the log's format: the numbers never change.</summary>
 internal enum LockAction
@@ -40,6 +53,9 @@ internal enum LockAction
 
     /// <summary>Only end the grants of <see cref="LockCommand.Over"/>.</summary>
     End = 3,
+
+    /// <summary>Extend the leases of all grants of a <see cref="LockGroup"/>. The first version of the rules does not have it.</summary>
+    RenewGroup = 4,
 }
 
 /// <summary>A grant as the log records it. No two grants or renewals of a lock are equal, so a command can name exactly the one that its
@@ -47,9 +63,20 @@ internal enum LockAction
 /// <param name="Owner">The holder, by the name it gave.</param>
 /// <param name="Token">The fencing token.</param>
 /// <param name="Lease">The duration for which it was acquired or last renewed.</param>
-/// <param name="Renewal">How often it was renewed.</param>
+/// <param name="Renewal">Rises with each renewal.</param>
 /// <param name="ExpiresAt">A time of day, only in grants of earlier versions.</param>
-internal sealed record LockHold(string Owner, long Token, TimeSpan Lease, long Renewal = 0, DateTimeOffset? ExpiresAt = null);
+internal sealed record LockHold(string Owner, long Token, TimeSpan Lease, long Renewal = 0, DateTimeOffset? ExpiresAt = null)
+{
+    /// <summary>The group with which it is renewed; 0 for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Group { get; init; }
+}
+
+/// <summary>Grants of one process that one command renews, however many they are.</summary>
+/// <param name="Lease">The duration for which it was last renewed.</param>
+/// <param name="Renewal">How often it was renewed.</param>
+/// <param name="Locks">The number of its grants. It ends with the last one.</param>
+internal sealed record LockGroup(TimeSpan Lease, long Renewal, int Locks);
 
 /// <summary>The result of a command, the same on every node.</summary>
 /// <param name="Done">Whether it was done.</param>

@@ -23,20 +23,19 @@ public sealed class LockLeases
     private readonly LockQueues _queues;
     private readonly string _name;
     private readonly MachineQuota _quota;
-    private readonly ReplicatedStateMachine<LockState, LockCommand, LockChange> _machine;
+    private readonly LockMachine _machine;
+    private readonly LockTurns _turns;
 
     internal LockLeases(IRegisters registers, string name, LockOptions options, TimeProvider time, ILoggerFactory? loggers)
     {
         (_time, _name, _quota) = (time, name, options.Quota);
-        (_watch, _queues) = (new LeaseWatch(time, options.Drift), new LockQueues(time));
-        // The log keeps the system's clock. Otherwise a test that sets the time of leases would stop the log.
-        _machine = new(registers, name, LockState.Empty, Apply, options.Machine, loggers: loggers)
-        {
-            OwnRules = [],
-            // The processes of the holders may have lost their locks since the backup.
-            Restored = static (state, least) => LockState.Empty with { LastToken = Math.Max(state.LastToken, least) },
-        };
+        _machine = new LockMachine(registers, name, options, time, loggers);
+        (_watch, _queues, _turns) = (_machine.Watch, new LockQueues(time), new LockTurns(name, options.Machine.Log.Timeout));
+        Keeper = new LockKeeper(_machine, held => RenewAsync(held.Name, held.Token, held.Lease, held.Lease, held.Lost), time);
     }
+
+    /// <summary>Renews what <see cref="LockService"/> holds.</summary>
+    internal LockKeeper Keeper { get; }
 
     /// <summary>Takes a lock if it is free, or extends the lease if the owner has it already: <see cref="LockResult.Renewed"/> tells which.
     /// An owner must be unique to a process, or to a part of it that holds the lock alone: two that use one name both get the
@@ -74,12 +73,10 @@ public sealed class LockLeases
     /// <returns><see cref="LockOutcome.Held"/>, <see cref="LockOutcome.Lost"/> or <see cref="LockOutcome.TooLate"/>.</returns>
     public async Task<LockResult> RenewAsync(string lockName, long token, TimeSpan lease, CancellationToken cancellationToken = default)
     {
-        var started = _time.GetTimestamp();
-        var command = new LockCommand(LockAction.Renew, lockName, Token: token, Lease: LockOptions.Require(lease));
-        var change = await ExecuteAsync(command, cancellationToken).ConfigureAwait(false);
-        return change.Done
-            ? await GrantedAsync(lockName, change.Grant!, started, cancellationToken).ConfigureAwait(false)
-            : NotDone(LockOutcome.Lost, lockName, change.Grant);
+        Require(lockName, nameof(lockName));
+        return (
+            await RenewAsync(lockName, token, LockOptions.Require(lease), TimeSpan.Zero, cancellationToken).ConfigureAwait(false)
+        ).Result;
     }
 
     /// <summary>Releases a lock.</summary>
@@ -96,13 +93,13 @@ public sealed class LockLeases
     public async Task<LockGrant?> FindAsync(string lockName, CancellationToken cancellationToken = default)
     {
         Require(lockName, nameof(lockName));
-        return Find(lockName, (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).State);
+        return Find(lockName, await _machine.QueryAsync(cancellationToken).ConfigureAwait(false));
     }
 
     /// <summary>The holders of all locks, in the order of the locks. Linearizable, except for the ends of the leases.</summary>
     internal async Task<IReadOnlyList<(string Lock, LockGrant Grant)>> FindAllAsync(CancellationToken cancellationToken)
     {
-        var state = (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).State;
+        var state = await _machine.QueryAsync(cancellationToken).ConfigureAwait(false);
         return
         [
             .. from name in state.Held.Keys.Order(StringComparer.Ordinal)
@@ -122,10 +119,10 @@ public sealed class LockLeases
         {
             var applied = _watch.AppliedAsync();
             var now = await RegisterRetry.UntilKnownAsync(_machine.QueryStaleAsync, _time, cancellationToken).ConfigureAwait(false);
-            var grant = now.State.Held.GetValueOrDefault(lockName);
+            var grant = now.GrantOf(lockName);
             if (grant != last)
                 (last, seenAt) = (grant, _time.GetTimestamp());
-            var left = grant is null ? TimeSpan.Zero : _watch.TakeoverAfter(grant) - _time.GetElapsedTime(seenAt);
+            var left = grant is null ? TimeSpan.Zero : _watch.TakeoverAfter(grant.Lease) - _time.GetElapsedTime(seenAt);
             var holder = left > TimeSpan.Zero ? grant : null;
             if (shown != (holder?.Token ?? 0))
             {
@@ -142,13 +139,13 @@ public sealed class LockLeases
 
     /// <summary>The locks of some kind that are held. Linearizable.</summary>
     internal async Task<IReadOnlyList<string>> FindHeldAsync(Predicate<string> which, CancellationToken cancellationToken) =>
-        [.. (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).State.Held.Keys.Where(name => which(name))];
+        [.. (await _machine.QueryAsync(cancellationToken).ConfigureAwait(false)).Held.Keys.Where(name => which(name))];
 
     /// <summary>The locks of some kind that are held now and were granted before a given token.</summary>
     internal async Task<IReadOnlyList<string>> FindEarlierAsync(Predicate<string> which, long token, CancellationToken cancellationToken) =>
         [
             .. (await _machine.QueryStaleAsync(cancellationToken).ConfigureAwait(false))
-                .State.Held.Where(held => held.Value.Token < token && which(held.Key))
+                .Held.Where(held => held.Value.Token < token && which(held.Key))
                 .Select(held => held.Key),
         ];
 
@@ -161,7 +158,7 @@ public sealed class LockLeases
             if (_watch.Over(lockName, 0) is not { } over)
             {
                 // Its holder may have renewed it a moment ago.
-                if (!(await _machine.QueryStaleAsync(cancellationToken).ConfigureAwait(false)).State.Held.ContainsKey(lockName))
+                if (!(await _machine.QueryStaleAsync(cancellationToken).ConfigureAwait(false)).Held.ContainsKey(lockName))
                     return;
                 continue;
             }
@@ -189,28 +186,29 @@ public sealed class LockLeases
         CancellationToken cancellationToken
     )
     {
+        Require(lockName, nameof(lockName));
+        Require(owner, nameof(owner));
         var started = _time.GetTimestamp();
-        var answer = await ask().ConfigureAwait(false);
+        var answer = await AskInTurnAsync().ConfigureAwait(false);
         if (IsLast())
             return answer;
         using var turn = await _queues.EnterAsync(lockName, Left(), cancellationToken).ConfigureAwait(false);
         while (true)
         {
             await _watch.WaitAsync(lockName, owner, Left(), cancellationToken).ConfigureAwait(false);
-            answer = await ask().ConfigureAwait(false);
+            answer = await AskInTurnAsync().ConfigureAwait(false);
             if (IsLast())
                 return answer;
         }
 
+        Task<LockAnswer> AskInTurnAsync() => _turns.RunAsync(ask, isHolder: false, Left(), cancellationToken);
         bool IsLast() => answer.Result.Outcome != LockOutcome.HeldByAnother || Left() == TimeSpan.Zero;
         TimeSpan Left() => wait - _time.GetElapsedTime(started) is { Ticks: > 0 } left ? left : TimeSpan.Zero;
     }
 
-    /// <summary>Asks for a lock once.</summary>
+    /// <summary>Asks for a lock once, for <see cref="WaitAsync"/>.</summary>
     internal async Task<LockAnswer> AskAsync(string lockName, string owner, TimeSpan lease, CancellationToken cancellationToken)
     {
-        Require(lockName, nameof(lockName));
-        Require(owner, nameof(owner));
         var started = _time.GetTimestamp();
         var command = new LockCommand(
             LockAction.Acquire,
@@ -221,7 +219,7 @@ public sealed class LockLeases
             _watch.Over(lockName, OthersOverMax),
             Quota: _quota
         );
-        var change = await ExecuteAsync(command, cancellationToken).ConfigureAwait(false);
+        var change = await _machine.ExecuteAsync(command, cancellationToken).ConfigureAwait(false);
         if (change.OverQuota)
             throw new QuotaExceededException(_name, _quota.Bytes, _quota.Keys);
         var result = change.Done
@@ -249,11 +247,20 @@ public sealed class LockLeases
 
     internal ValueTask DisposeAsync() => _machine.DisposeAsync();
 
-    private (LockState, LockChange) Apply(LockState state, LockCommand command)
+    private Task<LockAnswer> RenewAsync(string lockName, long token, TimeSpan lease, TimeSpan patience, CancellationToken cancellationToken)
     {
-        var next = state.Apply(command);
-        _watch.OnApplied(state, command, next.State);
-        return next;
+        return _turns.RunAsync(SendAsync, isHolder: true, patience, cancellationToken);
+
+        async Task<LockAnswer> SendAsync()
+        {
+            var started = _time.GetTimestamp();
+            var command = new LockCommand(LockAction.Renew, lockName, Token: token, Lease: lease);
+            var change = await _machine.ExecuteAsync(command, cancellationToken).ConfigureAwait(false);
+            var result = change.Done
+                ? await GrantedAsync(lockName, change.Grant!, started, cancellationToken).ConfigureAwait(false)
+                : NotDone(LockOutcome.Lost, lockName, change.Grant);
+            return new LockAnswer(result, started);
+        }
     }
 
     /// <summary>Checks the clock again: if the answer took longer than the lease, another owner may have the lock by now.</summary>
@@ -274,7 +281,7 @@ public sealed class LockLeases
         new(outcome, other is null ? null : Told(other, _watch.LeftOf(lockName, other)));
 
     private LockGrant? Find(string lockName, LockState state) =>
-        state.Held.GetValueOrDefault(lockName) is { } grant && _watch.LeftOf(lockName, grant) is var left && left > TimeSpan.Zero
+        state.GrantOf(lockName) is { } grant && _watch.LeftOf(lockName, grant) is var left && left > TimeSpan.Zero
             ? Told(grant, left)
             : null;
 
@@ -293,7 +300,8 @@ public sealed class LockLeases
     private Task<LockChange> ExecuteAsync(LockCommand command, CancellationToken cancellationToken)
     {
         Require(command.Name, "lockName");
-        return _machine.ExecuteAsync(command, cancellationToken);
+        var isHolder = command.Action == LockAction.Release;
+        return _turns.RunAsync(() => _machine.ExecuteAsync(command, cancellationToken), isHolder, TimeSpan.Zero, cancellationToken);
     }
 
     private static void Require(string text, string parameter)

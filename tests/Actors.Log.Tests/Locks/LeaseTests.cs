@@ -32,4 +32,26 @@ public sealed class LeaseTests
     [InlineData(nameof(LeaseSabotage.EndsWhatWasRenewed))]
     public void Each_sabotage_is_caught(string sabotage) =>
         Assert.Contains(Enumerable.Range(0, Worlds), seed => new LeaseWorld(seed, Enum.Parse<LeaseSabotage>(sabotage)).Run() is not null);
+
+    /// <summary>A fifth as many worlds, because each has several locks.</summary>
+    [Fact]
+    public void Two_never_rely_on_one_lock_of_a_group_at_the_same_time()
+    {
+        var (takeovers, renewals) = (0, 0);
+        for (var seed = 0; seed < Worlds / 5; seed++)
+        {
+            var world = new GroupWorld(seed, GroupSabotage.None);
+            if (world.Run() is { } problem)
+                Assert.Fail($"seed {seed}: {problem}");
+            (takeovers, renewals) = (takeovers + world.Takeovers, renewals + world.Renewals);
+        }
+        Assert.InRange(takeovers, Worlds / 5, int.MaxValue);
+        Assert.InRange(renewals, Worlds, int.MaxValue);
+    }
+
+    [Fact]
+    public void Each_sabotage_of_groups_is_caught() =>
+        Assert.All(Enum.GetValues<GroupSabotage>().Except([GroupSabotage.None]), sabotage =>
+            Assert.Contains(Enumerable.Range(0, Worlds), seed => new GroupWorld(seed, sabotage).Run() is not null)
+        );
 }

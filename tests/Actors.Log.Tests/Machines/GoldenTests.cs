@@ -117,6 +117,24 @@ public sealed class GoldenTests
         );
     }
 
+    [Fact]
+    public void Groups_of_locks_are_written_as_ever()
+    {
+        var lease = TimeSpan.FromSeconds(30);
+        var (state, _) = LockState.Empty.Apply(new LockCommand(LockAction.Acquire, "lock", "anna", Lease: lease));
+        var command = Assert.Single(new GroupRenewal(1, lease, [new("lock", 1)]).Commands(state));
+        Assert.Equal(
+            $$"""{"action":4,"name":"","owner":"","token":1,"lease":"00:00:30",{{Old}},"quota":null,"join":[{"name":"lock","token":1}]}""",
+            Json(command)
+        );
+        const string Snapshot =
+            """{"lastToken":1,"held":{"lock":{"owner":"anna","token":1,"lease":"00:00:30","renewal":1,"expiresAt":null,"group":1}},"""
+            + """ "groups":{"1":{"lease":"00:00:30","renewal":1,"locks":1}}}""";
+        var written = Json(state.ApplyWithGroups(command).State);
+        Assert.Equal(Snapshot.Replace(" ", "", StringComparison.Ordinal), written);
+        Assert.Equal(2, JsonSerializer.Deserialize<LockState>(written, JsonSerializerOptions.Web)!.GrantOf("lock")!.Renewal);
+    }
+
     private static string Json<T>(T value) => JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
 
     private IEnumerable<string> Commands() =>
