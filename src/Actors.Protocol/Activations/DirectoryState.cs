@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Actors.Protocol.Activations;
 
@@ -7,6 +8,17 @@ namespace Actors.Protocol.Activations;
 /// <param name="Grains">The entries, by grain.</param>
 internal sealed record DirectoryState(ImmutableDictionary<string, TimeSpan> Leases, ImmutableDictionary<string, DirectoryEntry> Grains)
 {
+    /// <summary>The most bytes that an entry takes in a snapshot, beside the id of its grain. It is the same for every silo, so a grain
+    /// can move in a full directory.</summary>
+    private const int EntryBytes = 160;
+
+    // Negative until computed.
+    private long _bytes = -1;
+
+    /// <summary>What the entries count against the quota. Computed from them, so it is not part of a snapshot.</summary>
+    [JsonIgnore]
+    public (long Bytes, int Keys) Size => (_bytes >= 0 ? _bytes : _bytes = Grains.Keys.Sum(SizeOf), Grains.Count);
+
     /// <summary>A directory without entries.</summary>
     public static DirectoryState Empty { get; } =
         new(ImmutableDictionary<string, TimeSpan>.Empty, ImmutableDictionary<string, DirectoryEntry>.Empty);
@@ -23,32 +35,42 @@ internal sealed record DirectoryState(ImmutableDictionary<string, TimeSpan> Leas
     /// effect.</returns>
     public (DirectoryState State, DirectoryEntry? Other) Apply(DirectoryCommand command, int rules)
     {
-        var state = command.Outwaited is { } silo ? Without(silo) : this;
+        var state = command.Outwaited is { } silo ? WithoutSilo(silo) : this;
         if (command.Grain is not { } grain)
             return (state, null);
         var present = state.Grains.GetValueOrDefault(grain);
         if (present is not null && present.Activation != command.Previous && !IsSame(present, command.Entry, rules))
             return (state, present);
         return (
-            command.Entry is { } entry ? state.With(grain, entry, command.Lease) : state with { Grains = state.Grains.Remove(grain) },
+            command.Entry is { } entry
+                ? state.With(grain, entry, command.Lease)
+                : state.Without(state.Leases, present is null ? [] : [grain]),
             null
         );
     }
 
     /// <summary>The state after several commands, in order, by the first version of the rules.</summary>
-    /// <inheritdoc cref="Apply(IReadOnlyList{DirectoryCommand}, int)" path="/returns"/>
+    /// <inheritdoc cref="Apply(IReadOnlyList{DirectoryCommand}, int, Func{DirectoryState, DirectoryState, bool})" path="/returns"/>
     public (DirectoryState State, IReadOnlyList<DirectoryEntry?> Others) Apply(IReadOnlyList<DirectoryCommand> commands) =>
         Apply(commands, rules: 1);
 
     /// <summary>The state after several commands, in order.</summary>
     /// <param name="commands">The commands.</param>
     /// <param name="rules">See <see cref="Apply(DirectoryCommand, int)"/>.</param>
-    /// <returns>The new state. Also, for each command, what it returns alone.</returns>
-    public (DirectoryState State, IReadOnlyList<DirectoryEntry?> Others) Apply(IReadOnlyList<DirectoryCommand> commands, int rules)
+    /// <param name="allows">Whether the quota allows a change from one state to another; null for rules without a quota.</param>
+    /// <returns>The new state. Also, for each command, what it returns alone, or <see cref="DirectoryEntry.Refused"/>.</returns>
+    public (DirectoryState State, IReadOnlyList<DirectoryEntry?> Others) Apply(
+        IReadOnlyList<DirectoryCommand> commands,
+        int rules,
+        Func<DirectoryState, DirectoryState, bool>? allows = null
+    )
     {
         var (state, others) = (this, new DirectoryEntry?[commands.Count]);
         for (var i = 0; i < others.Length; i++)
-            (state, others[i]) = state.Apply(commands[i], rules);
+        {
+            var (after, other) = state.Apply(commands[i], rules);
+            (state, others[i]) = allows?.Invoke(state, after) == false ? (state, DirectoryEntry.Refused) : (after, other);
+        }
         return (state, others);
     }
 
@@ -57,12 +79,20 @@ internal sealed record DirectoryState(ImmutableDictionary<string, TimeSpan> Leas
         present.Activation == entry?.Activation && (rules == 1 || present.Silo == entry.Silo);
 
     private DirectoryState With(string grain, DirectoryEntry entry, TimeSpan lease) =>
-        new(Leases.SetItem(entry.Silo, lease), Grains.SetItem(grain, entry));
+        new(Leases.SetItem(entry.Silo, lease), Grains.SetItem(grain, entry))
+        {
+            _bytes = Size.Bytes + (Grains.ContainsKey(grain) ? 0 : SizeOf(grain)),
+        };
 
-    private DirectoryState Without(string silo) =>
+    private DirectoryState WithoutSilo(string silo) =>
         Leases.ContainsKey(silo)
-            ? new(Leases.Remove(silo), Grains.RemoveRange(Grains.Where(grain => grain.Value.Silo == silo).Select(grain => grain.Key)))
+            ? Without(Leases.Remove(silo), [.. Grains.Where(grain => grain.Value.Silo == silo).Select(grain => grain.Key)])
             : this;
+
+    private DirectoryState Without(ImmutableDictionary<string, TimeSpan> leases, IReadOnlyList<string> grains) =>
+        new(leases, Grains.RemoveRange(grains)) { _bytes = Size.Bytes - grains.Sum(SizeOf) };
+
+    private static long SizeOf(string grain) => EntryBytes + JsonSize.Of(grain);
 }
 
 /// <summary>
@@ -88,6 +118,9 @@ internal sealed record DirectoryCommand(
 /// <param name="Version">The version of the membership table that the silo knew when it registered the activation.</param>
 internal sealed record DirectoryEntry(string Silo, Guid Activation, long Version)
 {
+    /// <summary>The result of a command for which the directory has no room. It has changed nothing.</summary>
+    public static DirectoryEntry Refused { get; } = new("", Guid.Empty, 0);
+
     /// <summary>The silo of the activation. There are few silos and many entries, so all entries of a silo share one string.</summary>
     public string Silo { get; } = string.Intern(Silo);
 }

@@ -4,6 +4,7 @@ using Actors.Log;
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
 using Actors.Protocol.Log;
+using Actors.Server.Node;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.GrainDirectory;
@@ -12,37 +13,46 @@ namespace Actors.Server.GrainDirectory;
 /// One state machine of a grain directory. A decision costs the same however many activations it registers, so the commands that arrive
 /// while others are under way travel together. They keep their order.
 /// </summary>
-internal sealed class DirectoryMachine(IRegisters registers, string log, ILoggerFactory loggers) : IAsyncDisposable
+internal sealed class DirectoryMachine : IAsyncDisposable
 {
     /// <summary>The most bytes of JSON that a command takes beside the id of its grain, and each character of that id.</summary>
     private const int CommandBytes = 300,
         CharacterBytes = 6;
 
-    public static readonly StateMachineOptions Options = new()
+    private const string Remedy =
+        "Let idle grains be deactivated sooner (CollectionAge), or give some grain classes another directory "
+        + "(AddWriteOnceGrainDirectory). At the quota, no further grain is activated.";
+
+    public static readonly StateMachineOptions Options = TableQuota.Options with
     {
         Json = new(JsonSerializerOptions.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault },
     };
 
-    private readonly ReplicatedStateMachine<DirectoryState, IReadOnlyList<DirectoryCommand>, IReadOnlyList<DirectoryEntry?>> _machine = new(
-        registers,
-        log,
-        DirectoryState.Empty,
-        static (state, commands) => state.Apply(commands),
-        Options,
-        loggers: loggers
-    )
-    {
-        OwnRules = [(Format: 3, static (state, commands) => state.Apply(commands, rules: 2))],
-        // A silo reads it at its start. That decides nothing, so the cluster still takes a backup.
-        IsPatient = true,
-        // No activation of a cluster is older than the cluster.
-        Restored = static (_, _) => DirectoryState.Empty,
-    };
-
+    private readonly ReplicatedStateMachine<DirectoryState, IReadOnlyList<DirectoryCommand>, IReadOnlyList<DirectoryEntry?>> _machine;
+    private readonly MachineLimit<DirectoryState> _limit;
+    private readonly string _log;
     private readonly Lock _lock = new();
     private Batch _waiting = new();
     private int _waitingBytes;
     private Task<IReadOnlyList<DirectoryEntry?>> _last = Task.FromResult<IReadOnlyList<DirectoryEntry?>>([]);
+
+    public DirectoryMachine(IRegisters registers, string log, MachineQuota quota, ILoggerFactory loggers)
+    {
+        (_log, _limit) = (log, new(quota, static state => state.Size, "registrations", Remedy));
+        _machine = new(registers, log, DirectoryState.Empty, static (state, commands) => state.Apply(commands), Options, loggers: loggers)
+        {
+            OwnRules =
+            [
+                (Format: 3, static (state, commands) => state.Apply(commands, rules: 2)),
+                (Format: 5, (state, commands) => state.Apply(commands, rules: 2, _limit.Allows)),
+            ],
+            // A silo reads it at its start. That decides nothing, so the cluster still takes a backup.
+            IsPatient = true,
+            // No activation of a cluster is older than the cluster.
+            Restored = static (_, _) => DirectoryState.Empty,
+            Limit = _limit,
+        };
+    }
 
     /// <summary>The directory as this silo knows it.</summary>
     public async Task<DirectoryState> QueryStaleAsync() => (await _machine.QueryStaleAsync()).State;
@@ -54,6 +64,7 @@ internal sealed class DirectoryMachine(IRegisters registers, string log, ILogger
     /// <summary>Applies a command. If the call is cancelled, the command may still take effect.</summary>
     /// <returns>See <see cref="DirectoryState.Apply(DirectoryCommand)"/>.</returns>
     /// <exception cref="LogFullException">Too many commands wait, as they do without a quorum. Nothing was done.</exception>
+    /// <exception cref="QuotaExceededException">There is no room for another entry. Nothing was done.</exception>
     public async Task<DirectoryEntry?> ExecuteAsync(DirectoryCommand command, CancellationToken cancellationToken)
     {
         Task<IReadOnlyList<DirectoryEntry?>> results;
@@ -62,7 +73,7 @@ internal sealed class DirectoryMachine(IRegisters registers, string log, ILogger
         {
             var bytes = CommandBytes + (CharacterBytes * (command.Grain?.Length ?? 0));
             if (_waitingBytes + bytes > LogDriver.WaitingSizeMax)
-                throw new LogFullException(log, _waitingBytes);
+                throw new LogFullException(_log, _waitingBytes);
             _waitingBytes += bytes;
             if (_waiting.Commands.Count > 0 && _waiting.Bytes + bytes > SlotBatch.BytesMax)
                 _waiting = new Batch();
@@ -72,7 +83,8 @@ internal sealed class DirectoryMachine(IRegisters registers, string log, ILogger
                 _last = SendAsync(_waiting, _last);
             results = _last;
         }
-        return (await results.WaitAsync(cancellationToken))[index];
+        var other = (await results.WaitAsync(cancellationToken))[index];
+        return other == DirectoryEntry.Refused ? throw _limit.Refusal(_log) : other;
     }
 
     public ValueTask DisposeAsync() => _machine.DisposeAsync();

@@ -20,7 +20,8 @@ public static class GrainDirectorySiloBuilderExtensions
     /// [GrainDirectory("strong")]
     /// class Account : Grain, IAccount;
     /// </code>
-    /// An activation costs one decision. Every silo has the whole directory in memory.
+    /// An activation costs one decision. Every silo has the whole directory in memory. Beyond some 4,000,000 activations, or
+    /// 1 GiB of their entries, the call of a further grain throws a <see cref="Actors.Log.Machines.QuotaExceededException"/>.
     /// </summary>
     /// <param name="builder">The silo.</param>
     /// <param name="name">The name that grain classes use. It cannot be <c>default</c>, because Orleans' own grains use that

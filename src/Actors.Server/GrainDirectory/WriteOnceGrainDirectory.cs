@@ -1,5 +1,6 @@
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
+using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -45,7 +46,12 @@ internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposabl
             .. Enumerable
                 .Range(0, Machines)
                 .Select(number => new Lazy<DirectoryMachine>(() =>
-                    new(services.GetRequiredService<IRegisters>(), $"directory/{silo.ClusterId}/{name}/{number}", loggers)
+                    new(
+                        services.GetRequiredService<IRegisters>(),
+                        $"directory/{silo.ClusterId}/{name}/{number}",
+                        TableQuota.Of(services),
+                        loggers
+                    )
                 )),
         ];
     }
@@ -76,6 +82,7 @@ internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposabl
     /// call waits until the lease of that silo is over.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>The activation that is registered now.</returns>
+    /// <exception cref="QuotaExceededException">The directory has no room. Orleans passes this on to the caller of the grain.</exception>
     public async Task<GrainAddress?> Register(GrainAddress address, GrainAddress? previousAddress, CancellationToken cancellationToken)
     {
         var machine = MachineOf(address.GrainId);

@@ -23,4 +23,9 @@ internal sealed record ReminderCommand(string? Grain, uint Hash, string Name, Sc
 /// <summary>The result of a command.</summary>
 /// <param name="Done">Whether it took effect. A removal does only if the reminder exists with the right version.</param>
 /// <param name="Version">The version of the table afterwards. A reminder that was set has the same.</param>
-internal readonly record struct ReminderResult(bool Done, long Version);
+internal readonly record struct ReminderResult(bool Done, long Version)
+{
+    /// <summary>Whether the table has no room for another reminder.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool OverQuota { get; init; }
+}

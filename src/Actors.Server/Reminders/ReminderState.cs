@@ -1,4 +1,7 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Actors.Log.Machines;
+using Actors.Protocol;
 
 namespace Actors.Server.Reminders;
 
@@ -7,13 +10,33 @@ namespace Actors.Server.Reminders;
 /// <param name="Grains">By the text of the grain's id.</param>
 internal sealed record ReminderState(long Version, ImmutableDictionary<string, GrainReminders> Grains)
 {
+    /// <summary>The most bytes that a reminder takes in a snapshot, beside its name and the id of its grain.</summary>
+    private const int ReminderBytes = 192;
+
     public static readonly ReminderState Empty = new(0, ImmutableDictionary<string, GrainReminders>.Empty);
+
+    // Null until computed.
+    private Counted? _size;
+
+    /// <summary>What the reminders count against the quota. Computed from them, so it is not part of a snapshot.</summary>
+    [JsonIgnore]
+    public (long Bytes, int Keys) Size
+    {
+        get
+        {
+            var size = _size ??= new(
+                Grains.Sum(grain => grain.Value.Reminders.Keys.Sum(name => SizeOf(grain.Key, name))),
+                Grains.Values.Sum(grain => grain.Reminders.Count)
+            );
+            return (size.Bytes, size.Keys);
+        }
+    }
 
     /// <summary>The state after a command, and the result for its caller, by the first version of the rules.</summary>
     public (ReminderState State, ReminderResult Result) Apply(ReminderCommand command) =>
         command switch
         {
-            { Grain: null } => (this with { Grains = Empty.Grains }, new ReminderResult(Done: true, Version)),
+            { Grain: null } => (new ReminderState(Version, Empty.Grains), new ReminderResult(Done: true, Version)),
             { Set: { } schedule } => Set(command, new StoredReminder(schedule, Version + 1)),
             _ => Change(command, null),
         };
@@ -26,6 +49,12 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
             { HasTicked: true } => Change(command, static reminder => reminder with { IsNew = false }),
             _ => Apply(command),
         };
+
+    /// <summary>The third version of the rules. It has a quota.</summary>
+    public (ReminderState State, ReminderResult Result) ApplyWithin(MachineLimit<ReminderState> limit, ReminderCommand command) =>
+        ApplyWithTicks(command) is var after && limit.Allows(this, after.State)
+            ? after
+            : (this, new ReminderResult(Done: false, Version) { OverQuota = true });
 
     /// <summary>A reminder of a grain; null if there is none.</summary>
     public StoredReminder? Find(string grain, string name) => Grains.GetValueOrDefault(grain)?.Reminders.GetValueOrDefault(name);
@@ -49,9 +78,10 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
     private (ReminderState, ReminderResult) Set(ReminderCommand command, StoredReminder reminder)
     {
         var grain = Grains.GetValueOrDefault(command.Grain!) ?? new GrainReminders(command.Hash, GrainReminders.None);
+        var size = SizeAfter(command, added: grain.Reminders.ContainsKey(command.Name) ? 0 : 1);
         grain = grain with { Reminders = grain.Reminders.SetItem(command.Name, reminder) };
         return (
-            new ReminderState(reminder.Version, Grains.SetItem(command.Grain!, grain)),
+            new ReminderState(reminder.Version, Grains.SetItem(command.Grain!, grain)) { _size = size },
             new ReminderResult(Done: true, reminder.Version)
         );
     }
@@ -67,6 +97,15 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
             Reminders = change is null ? grain.Reminders.Remove(command.Name) : grain.Reminders.SetItem(command.Name, change(reminder)),
         };
         var grains = grain.Reminders.IsEmpty ? Grains.Remove(command.Grain!) : Grains.SetItem(command.Grain!, grain);
-        return (this with { Grains = grains }, new ReminderResult(Done: true, Version));
+        var after = new ReminderState(Version, grains) { _size = SizeAfter(command, added: change is null ? -1 : 0) };
+        return (after, new ReminderResult(Done: true, Version));
     }
+
+    private Counted SizeAfter(ReminderCommand command, int added) =>
+        new(Size.Bytes + (added * SizeOf(command.Grain!, command.Name)), Size.Keys + added);
+
+    private static long SizeOf(string grain, string name) => ReminderBytes + JsonSize.Of(grain) + JsonSize.Of(name);
+
+    // A class, because several threads may compute it.
+    private sealed record Counted(long Bytes, int Keys);
 }

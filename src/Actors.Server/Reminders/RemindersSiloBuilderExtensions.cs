@@ -12,7 +12,8 @@ public static class RemindersSiloBuilderExtensions
     /// <summary>
     /// Keeps the reminders of grains in the registers of the silos themselves, so that they outlive any of them, without a database. Needs
     /// <c>UseWriteOnce</c> or <c>AddWriteOnce</c> in the same silo. Every silo has the whole table in memory, about 1 KB for each reminder.
-    /// It is made for up to 100,000 reminders. The first tick of a reminder is never skipped, however late it is.
+    /// It is made for up to 100,000 reminders, and refuses more than 1,000,000, or 256 MiB of them, with a
+    /// <see cref="Actors.Log.Machines.QuotaExceededException"/>. The first tick of a reminder is never skipped, however late it is.
     /// <code>
     /// silo.UseWriteOnce(...).UseWriteOnceReminders();
     /// </code>

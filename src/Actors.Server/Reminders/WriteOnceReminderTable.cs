@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Actors.Log.Machines;
+using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -21,6 +22,9 @@ namespace Actors.Server.Reminders;
 /// </remarks>
 internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
 {
+    private const string Remedy =
+        "Unregister reminders that are not needed, or let one reminder of a grain serve several tasks. At the quota, new ones are refused.";
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     /// <summary>How long Orleans may take from the answer of this table until it looks at the clock.</summary>
@@ -30,6 +34,8 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     private readonly Lazy<IGrainContextAccessor> _callers;
     private readonly ConcurrentDictionary<(GrainId, string), string> _new = [];
     private readonly TimeProvider _time;
+    private readonly string _name;
+    private readonly MachineLimit<ReminderState> _limit;
 
     public WriteOnceReminderTable(
         IServiceProvider services,
@@ -38,19 +44,26 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         ILoggerFactory loggers
     )
     {
-        _time = time;
+        (_time, _name) = (time, $"reminders/{cluster.Value.ServiceId}");
+        _limit = new(TableQuota.Of(services), static state => state.Size, "reminders", Remedy);
         // Made on demand, because the silo, which has them, needs this table.
         _callers = new(services.GetRequiredService<IGrainContextAccessor>);
         _machine = new(() =>
             new(
                 services.GetRequiredService<IRegisters>(),
-                $"reminders/{cluster.Value.ServiceId}",
+                _name,
                 ReminderState.Empty,
                 static (state, command) => state.Apply(command),
+                TableQuota.Options,
                 loggers: loggers
             )
             {
-                OwnRules = [(Format: 3, static (state, command) => state.ApplyWithTicks(command))],
+                OwnRules =
+                [
+                    (Format: 3, static (state, command) => state.ApplyWithTicks(command)),
+                    (Format: 5, (state, command) => state.ApplyWithin(_limit, command)),
+                ],
+                Limit = _limit,
                 Restored = static (state, least) => state with { Version = Math.Max(state.Version, least) },
             }
         );
@@ -105,6 +118,8 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
             IsNew = isScheduled,
         };
         var result = await _machine.Value.ExecuteAsync(command, cancellationToken);
+        if (result.OverQuota)
+            throw _limit.Refusal(_name);
         var eTag = ToETag(result.Version);
         if (isScheduled)
         {

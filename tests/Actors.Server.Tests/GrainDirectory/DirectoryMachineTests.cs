@@ -13,7 +13,7 @@ public sealed class DirectoryMachineTests
     {
         var (connection, gate) = (new MemoryRegisters().Connect(), new TaskCompletionSource());
         connection.Fault = RegisterFaults.DelayUntil(gate.Task);
-        await using var machine = new DirectoryMachine(connection, "directory", NullLoggerFactory.Instance);
+        await using var machine = new DirectoryMachine(connection, "directory", MachineQuota.Default, NullLoggerFactory.Instance);
         var entry = new DirectoryEntry("127.0.0.1:11111@1", Guid.NewGuid(), 1);
         var command = new DirectoryCommand(new string('g', 5_000), entry, TimeSpan.FromSeconds(10));
         // Each counts as 30 KB, and 32 MiB may wait.
@@ -41,7 +41,7 @@ public sealed class DirectoryMachineTests
             )
         )
             Assert.Equal([null, null], await earlier.ExecuteAsync([first, second], token));
-        await using var machine = new DirectoryMachine(registers, "directory", NullLoggerFactory.Instance);
+        await using var machine = new DirectoryMachine(registers, "directory", MachineQuota.Default, NullLoggerFactory.Instance);
         Assert.Equal(second.Entry, (await machine.QueryAsync(token)).Grains["g"]);
         DirectoryEntry? kept = null;
         await Eventually.IsAsync("one of the two stays", async () =>

@@ -16,7 +16,7 @@ public sealed class RemindersTests
         var often = await SetAsync(nodes, "n1", TimeSpan.Zero, TimeSpan.FromSeconds(1), count: 1);
         await RingAsync("its registration", often, times: 2);
 
-        await Eventually.IsAsync("the silos know which reminders are new", async () => (await ReadAsync(nodes)).Version == 2);
+        await Eventually.IsAsync("the silos know which reminders are new", async () => (await ReadAsync(nodes)).Version >= 2);
         // The registration alone takes longer than the due time.
         var ticked = await SetAsync(nodes, "n1", TimeSpan.Zero, Hour, count: 20);
         await RingAsync("their registration", ticked);

@@ -1,0 +1,18 @@
+using Actors.Log.Machines;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Server.Node;
+
+/// <summary>What the reminders, and each machine of a grain directory, may hold. It is part of their rules, so it is the same in all silos:
+/// only tests replace it. Its bytes are the most that the entries take in a snapshot.</summary>
+internal sealed record TableQuota(MachineQuota Quota)
+{
+    private static readonly TableQuota Default = new(new MachineQuota(StateMachineOptions.SnapshotBytesMaxDefault, Keys: 1_000_000));
+
+    /// <summary>The options of these machines. Beside the state, a snapshot has the results of the latest commands: up to 190 MiB
+    /// while reminders are set as fast as the log takes them.</summary>
+    public static StateMachineOptions Options { get; } =
+        new() { SnapshotBytesMax = 2 * StateMachineOptions.SnapshotBytesMaxDefault, LargeSnapshotsFormat = 5 };
+
+    public static MachineQuota Of(IServiceProvider services) => (services.GetService<TableQuota>() ?? Default).Quota;
+}
