@@ -1,9 +1,11 @@
 using System.IO.Compression;
 using Actors.Log.Locks;
+using Actors.Protocol.Log;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Node;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.GrainDirectory;
 
 namespace Actors.Upgrade.Tests;
 
@@ -11,7 +13,7 @@ namespace Actors.Upgrade.Tests;
 /// <c>write 0.4</c>.</summary>
 public sealed class FormatFourTests
 {
-    [Fact(Timeout = 300_000)]
+    [Fact(Explicit = true, Timeout = 300_000)]
     public async Task Its_stores_open_whole_and_the_cluster_goes_on_to_the_latest_format_with_its_locks_and_reminders()
     {
         using var data = new TempDirectory();
@@ -20,14 +22,28 @@ public sealed class FormatFourTests
             silo.GetRequiredService<ClusterNode>().Formats = new FormatRange(FormatRange.First, 4)
         );
         var node = application.Services.GetRequiredService<ClusterNode>();
-        await using var locks = new LockService(application.Services.GetRequiredService<IRegisters>());
-        await using var held = await locks.AcquireAsync("kept");
+        await using var locks = new LockService(application.Services.GetRequiredService<IRegisters>(), HeldLocks.Service);
+        await using HeldLock first = await locks.AcquireAsync("first"),
+            second = await locks.AcquireAsync("second");
+        var directory = application.Services.GetRequiredKeyedService<IGrainDirectory>(StoredThing.Directory);
+        // A directory takes later rules only if it is written.
+        await directory.Register(
+            new GrainAddress
+            {
+                GrainId = GrainId.Create("cart", "bo"),
+                ActivationId = ActivationId.NewId(),
+                SiloAddress = application.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress,
+            }
+        );
         Assert.Equal(4, node.Configuration.Format);
 
         node.Formats = FormatRange.Present;
 
-        await Eventually.IsAsync("the latest format has begun", () => Task.FromResult(node.Configuration.Format == node.Formats.Max));
+        await Eventually.IsAsync("the latest rules are followed", async () =>
+            await MachineRules.FindAsync(application.Services, VersionStepKind.Take) == MachineRules.Latest
+        );
         await application.FindAsync();
-        Assert.Equal(held.Token, (await locks.Leases.FindAsync("kept"))?.Token);
+        foreach (var held in new[] { first, second })
+            Assert.Equal((held.Token, false), ((await locks.Leases.FindAsync(held.Name))?.Token, held.Lost.IsCancellationRequested));
     }
 }

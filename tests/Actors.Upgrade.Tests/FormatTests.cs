@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
 using Actors.Operations;
+using Actors.Protocol.Log;
 using Actors.Upgrade.Tests.Stored;
 
 namespace Actors.Upgrade.Tests;
@@ -10,6 +11,8 @@ public sealed class FormatTests
 {
     private const string Guest = UpgradeCluster.Guest,
         Refusal = "The cluster works in format 5, and this version reads formats 3 to 3. Install a later version here.";
+
+    private static readonly LockCounts AllHeld = new(Waiting: 0, Held: 3, Lost: 0, Refused: 0);
 
     [Fact(Explicit = true)]
     public async Task It_waits_for_the_last_node_and_guest_of_the_release_and_then_keeps_them_out_also_of_a_restored_cluster()
@@ -25,12 +28,20 @@ public sealed class FormatTests
             await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
 
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
+            await HoldLocksAsync(nodes, "n1");
+            await HoldLocksAsync(nodes, Guest);
+            var waiter = nodes.Own("waiter", StartClient(nodes, release, "n1-0"));
+            Assert.Equal("held", await waiter.StandardOutput.ReadLineAsync());
+            await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
             await nodes.StopAsync("n3");
             await WaitsForAsync(nodes, $"n3, guest {Guest}");
             await nodes.StartAsync("n3", Build.Present);
             await WaitsForAsync(nodes, $"guest {Guest}");
             Assert.Equal("decided", await RunClientAsync(nodes, release));
             Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/mine"));
+            Assert.Equal(AllHeld, await CountLocksAsync(nodes, Guest));
+            using var client = await UpgradeClient.ConnectAsync(nodes.Addresses);
+            Assert.Equal((1, 2, 2), await MachineRules.FindAsync(client.Services, VersionStepKind.Ask));
 
             await nodes.ChangeAsync(Build.Present, Guest);
 
@@ -40,6 +51,11 @@ public sealed class FormatTests
             Assert.Equal(Refusal, await RunClientAsync(nodes, release));
             await RefusesAsync(nodes.ChangeAsync(release, Guest));
             await RefusesAsync(nodes.ChangeAsync(release, "n2"));
+            await Eventually.IsAsync("the rules of format 5 are followed", async () =>
+                await MachineRules.FindAsync(client.Services, VersionStepKind.Take) == MachineRules.Latest
+            );
+            Assert.Equal(Refusal, await waiter.StandardOutput.ReadToEndAsync());
+            Assert.Equal(AllHeld, await CountLocksAsync(nodes, "n1"));
         }
 
         await using var again = new UpgradeCluster(release.Release);
@@ -52,6 +68,15 @@ public sealed class FormatTests
         }
         await RefusesAsync(again.StartAsync("n1", release));
     }
+
+    private static async Task HoldLocksAsync(UpgradeCluster nodes, string name)
+    {
+        await nodes.AskAsync(name, HttpMethod.Post, $"/locks/{name}/{AllHeld.Held}?seconds=15");
+        await Eventually.IsAsync($"{name} holds locks", async () => await CountLocksAsync(nodes, name) == AllHeld);
+    }
+
+    private static Task<LockCounts?> CountLocksAsync(UpgradeCluster nodes, string name) =>
+        nodes.Clients[name].GetFromJsonAsync<LockCounts>("/locks");
 
     private static async Task RefusesAsync(Task start) =>
         Assert.Contains(Refusal, (await Assert.ThrowsAsync<InvalidOperationException>(() => start)).Message, StringComparison.Ordinal);
@@ -67,9 +92,12 @@ public sealed class FormatTests
 
     private static async Task<string> RunClientAsync(UpgradeCluster nodes, Build build)
     {
-        using var client = Process.Start(
-            new ProcessStartInfo("dotnet", [build.Path, "client", nodes.Addresses]) { RedirectStandardOutput = true }
-        )!;
+        using var client = StartClient(nodes, build);
         return await client.StandardOutput.ReadToEndAsync();
     }
+
+    private static Process StartClient(UpgradeCluster nodes, Build build, params string[] arguments) =>
+        Process.Start(
+            new ProcessStartInfo("dotnet", [build.Path, "client", nodes.Addresses, .. arguments]) { RedirectStandardOutput = true }
+        )!;
 }

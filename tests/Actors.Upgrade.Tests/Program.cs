@@ -11,6 +11,9 @@ switch (args)
     case ["client", var nodes]:
         Console.Write(await UpgradeClient.RunAsync(nodes));
         return 0;
+    case ["client", var nodes, var name]:
+        await UpgradeClient.WaitForLockAsync(nodes, name);
+        return 0;
     case ["keep", var release, var source, var kept]:
         await Keeper.KeepAsync(new Release(release), source, kept);
         return 0;

@@ -1,3 +1,4 @@
+using Actors.Log.Locks;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -29,6 +30,31 @@ internal static class UpgradeClient
         var value = $"{Guid.NewGuid()}";
         var register = client.Services.GetRequiredService<IRegisters>().WriteOnce<string>($"clients/{value}");
         Assert.Equal(value, (await register.TryInitializeAsync(value)).Value);
+    }
+
+    /// <summary>As a program: says who holds a lock, waits for it, and says how that went.</summary>
+    public static async Task WaitForLockAsync(string nodes, string name)
+    {
+        using var client = await ConnectAsync(nodes);
+        var locks = new LockService(client.Services.GetRequiredService<IRegisters>(), HeldLocks.Service);
+        await Eventually.IsAsync("the nodes answer", async () =>
+        {
+            var found = locks.Leases.FindAsync(name);
+            await ((Task)found).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            if (found.IsCompletedSuccessfully)
+                Console.WriteLine(await found is null ? "free" : "held");
+            return found.IsCompletedSuccessfully;
+        });
+        // 0.4 goes on waiting for a lock when the nodes refuse it. Only a register tells why.
+        var taken = locks.AcquireAsync(name);
+        await Eventually.IsAsync("the nodes refuse this client", async () =>
+        {
+            var decided = taken.IsCompletedSuccessfully ? Task.CompletedTask : DecideAsync(client);
+            await decided.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            var end = taken.IsCompletedSuccessfully ? "taken" : (decided.Exception?.InnerException as InvalidOperationException)?.Message;
+            Console.Write(end);
+            return end is not null;
+        });
     }
 
     /// <summary>As a program: decides a register, and says how that went.</summary>

@@ -107,6 +107,9 @@ internal sealed class UpgradeCluster : IAsyncDisposable
         Serving[name] = true;
     }
 
+    /// <summary>Ends another process together with the nodes.</summary>
+    public Process Own(string name, Process process) => (_running[name] = (process, Task.FromResult<string[]>([]))).Process;
+
     /// <summary>Stops a node in an orderly way, after no more calls are sent to it.</summary>
     public async Task StopAsync(string name)
     {

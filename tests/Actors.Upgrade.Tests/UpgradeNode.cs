@@ -46,6 +46,7 @@ internal static class UpgradeNode
             Ongoing.Map(app);
             HungJob.Map(app);
         }
+        HeldLocks.Map(app);
         if (format > 0)
             ReadUpTo(app.Services, format);
         await app.RunAsync();

@@ -1,0 +1,36 @@
+using Actors.Protocol.Log;
+using Actors.Protocol.Register;
+using Actors.Upgrade.Tests.Stored;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Upgrade.Tests;
+
+/// <summary>Reads from their logs which rules our machines follow.</summary>
+internal static class MachineRules
+{
+    /// <summary>Those of format 5.</summary>
+    public static (int Locks, int Reminders, int Directory) Latest => (2, 3, 3);
+
+    /// <summary>The latest versions of their rules that the logs have asked about, or taken.</summary>
+    public static async Task<(int Locks, int Reminders, int Directory)> FindAsync(IServiceProvider client, VersionStepKind kind)
+    {
+        var directory = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(part => OfAsync($"directory/default/{StoredThing.Directory}/{part}"))
+        );
+        return (await OfAsync(HeldLocks.Service), await OfAsync("reminders/default"), directory.Max());
+
+        async Task<int> OfAsync(string log)
+        {
+            var (registers, version) = (client.GetRequiredService<IRegisters>(), 1);
+            for (
+                var slot = new SlotKey(log, 0);
+                (await registers.ReadAsync(slot.Key)).Winner(slot.Key) is { } winner;
+                slot = new(log, slot.Slot + 1)
+            )
+                foreach (var entry in SlotBatch.Decode(winner.Value).Entries)
+                    if (VersionStep.Decode(entry.Payload.Span) is { } step && step.Kind == kind)
+                        version = Math.Max(version, step.Version);
+            return version;
+        }
+    }
+}
