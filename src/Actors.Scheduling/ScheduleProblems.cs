@@ -30,7 +30,7 @@ internal sealed class ScheduleProblems(IEnumerable<AddedJob> jobs, ScheduleStore
             if (watch.FindOverdue(seen, now) is { } overdue)
                 found.Add(Describe(job.Name, seen, overdue));
             if (ScheduleWatch.FindFailing(seen, now) is { } failing)
-                found.Add(Describe(job.Name, failing));
+                found.Add(Describe(job.Name, seen, failing));
         }
         return found;
     }
@@ -62,9 +62,13 @@ internal sealed class ScheduleProblems(IEnumerable<AddedJob> jobs, ScheduleStore
         return new(ProblemNames.ScheduleOverdue, name, $"The occurrence of {time:u} {detail}", remedy, Times.ToOffset(overdue.Since));
     }
 
-    private static Finding Describe(string name, Occurrence failing)
+    private static Finding Describe(string name, Schedule seen, Occurrence failing)
     {
         var shown = Occurrences.Show(failing);
+        var since = seen
+            .Occurrences.Skip(seen.Occurrences.FindLastIndex(each => each.State == OccurrenceState.Done || each.IsCancelled()) + 1)
+            .FirstOrDefault(each => each.State == OccurrenceState.Failed)
+            ?.EndedAt;
         return new(
             ProblemNames.ScheduleFailed,
             name,
@@ -74,7 +78,7 @@ internal sealed class ScheduleProblems(IEnumerable<AddedJob> jobs, ScheduleStore
             failing.IsOpen()
                 ? $"Correct the cause, which the silos log, or give the occurrence up: {Command("cancel", name)}."
                 : $"Correct the cause, which the silos log. Then wait for the next occurrence, or begin one: {Command("run", name)}.",
-            failing.IsOpen() ? null : shown.EndedAt
+            since is { } first ? Times.ToOffset(first) : null
         );
     }
 

@@ -62,6 +62,19 @@ public sealed class HungJobTests : IAsyncDisposable
     }
 
     [Fact(Timeout = 600_000)]
+    public async Task A_schedule_that_fails_again_is_a_problem_since_its_first_failure()
+    {
+        _nodes.Work = (_, _, _) => throw new InvalidOperationException();
+        await _nodes.StartAsync(Hourly, o => o.Attempts = 1);
+        await _nodes.UntilKnownAsync(Hourly);
+        _nodes.Move(Hour);
+        var first = await _nodes.UntilAsync("one has failed", status => status.Occurrences is [{ State: OccurrenceState.Failed }]);
+        _nodes.Move(Hour);
+        await _nodes.UntilAsync("two have failed", status => status.Occurrences is [{ State: OccurrenceState.Failed }, _]);
+        Assert.Equal(first.Occurrences[0].EndedAt, Assert.Single(await _nodes.FindProblemsAsync()).Since);
+    }
+
+    [Fact(Timeout = 600_000)]
     public async Task The_work_of_an_abandoned_job_counts_if_the_occurrence_has_no_result_yet()
     {
         await HangAsync("awaits", o => (o.TimeLimit, o.RetryDelay) = (Second, Hour));
