@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Actors.ClusterClient.Tls;
 
@@ -22,10 +23,10 @@ internal sealed class NodeHandler(ClusterCertificates? certificates, Func<Socket
         // A node that refuses the certificate of this process only closes the connection.
         catch (HttpRequestException exception)
             when (exception.HttpRequestError != HttpRequestError.ConnectionError
-                && ((exception.GetBaseException() as CertificateTimeException)?.Message ?? certificates?.TimeProblem) is { } problem
+                && ((exception.GetBaseException() as InvalidCredentialException)?.Message ?? certificates?.TimeProblem) is { } problem
             )
         {
-            throw new HttpRequestException(HttpRequestError.SecureConnectionError, problem, new CertificateTimeException(problem));
+            throw new HttpRequestException(HttpRequestError.SecureConnectionError, problem, new InvalidCredentialException(problem));
         }
         // .NET lets it through if the node resets the connection right after it was made, as one does that is killed.
         catch (SocketException exception)

@@ -1,4 +1,3 @@
-using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.ClusterClient.Tls;
@@ -24,6 +23,7 @@ internal sealed record CertificateEnd(string Subject, DateTimeOffset Since, stri
             .Concat(Of(shown.Skip(1), "intermediate", file, "Get a certificate under a new one, and put both into the file.", now));
 
     /// <summary>Why a chain is not valid at this time; null if that is not what is wrong with it.</summary>
+    /// <remarks>A connection that fails for this reason, and for no other, has an <c>InvalidCredentialException</c> as its cause.</remarks>
     public static string? ProblemOf(X509Chain chain) =>
         chain
             .ChainElements.LastOrDefault(element =>
@@ -59,6 +59,3 @@ internal sealed record CertificateEnd(string Subject, DateTimeOffset Since, stri
 
     private static string TextOf(DateTime time) => FormattableString.Invariant($"{time.ToUniversalTime():yyyy-MM-dd HH:mm} UTC");
 }
-
-/// <summary>A connection has failed because a certificate of one side has expired, or is not valid yet.</summary>
-internal sealed class CertificateTimeException(string message) : AuthenticationException(message);

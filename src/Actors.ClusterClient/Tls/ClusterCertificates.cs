@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Security;
+using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Actors.Runtime;
 using Microsoft.Extensions.Logging;
@@ -101,7 +102,7 @@ internal sealed partial class ClusterCertificates : IDisposable
                     ? !byName || node.Name == ((SslStream)stream).TargetHostName
                 // To return false would leave the caller without the cause.
                 : certificate is X509Certificate2 shown && _files.TimeProblemOf(shown, chain?.ChainPolicy.ExtraStore) is { } problem
-                    ? throw new CertificateTimeException(problem)
+                    ? throw new InvalidCredentialException(problem)
                 : false,
         };
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Security.Authentication;
 using System.Text.Json;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
@@ -102,7 +103,7 @@ internal sealed class PeerClient(
         };
 
     /// <summary>Which certificate had expired when a node last did not answer; null if it had another reason.</summary>
-    public string? TimeProblemOf(string node) => (_failures.GetValueOrDefault(node)?.InnerException as CertificateTimeException)?.Message;
+    public string? TimeProblemOf(string node) => (_failures.GetValueOrDefault(node)?.InnerException as InvalidCredentialException)?.Message;
 
     /// <summary>What a node says of itself that need not be one of the cluster; null if it does not answer in time.</summary>
     public Task<NodeDescription?> DescribeAsync(string node, NodeAddress address, CancellationToken cancellationToken) =>

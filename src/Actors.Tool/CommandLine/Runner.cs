@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using Actors.ClusterClient.Tls;
 using Actors.Operations;
 
 namespace Actors.Tool;
@@ -131,7 +130,7 @@ internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvide
                 exception.GetBaseException() switch
                 {
                     // The message has the remedy.
-                    CertificateTimeException => "",
+                    InvalidCredentialException => "",
                     AuthenticationException refusal
                         when refusal.Message.Contains(nameof(X509ChainStatusFlags.NotTimeValid), StringComparison.Ordinal) =>
                         "The certificate of the node, or of an authority above it, has expired or is not valid yet.",
