@@ -44,7 +44,8 @@ internal sealed class AutomaticChanges(
         while (true)
         {
             var (moved, present) = (reconfiguration.Moved, reconfiguration.Present);
-            if (present.Format >= reconfiguration.Formats.Max && present.Members?.Remaining is null)
+            // The start of the nodes takes the step from epoch 0.
+            if (present.Epoch == 0 || (present.Format >= reconfiguration.Formats.Max && present.Members?.Remaining is null))
             {
                 await moved.WaitAsync(cancellationToken);
                 continue;
