@@ -20,12 +20,16 @@ internal readonly record struct StateId(string Storage, string State, GrainId Gr
 /// content.</summary>
 internal sealed class StateProblems(TimeProvider time) : IProblemSource
 {
-    /// <summary>The grain may never be called again, or on another silo.</summary>
+    /// <summary>The grain may never be called again.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromHours(1);
 
     public const int KeptMax = 10_000;
 
+    /// <summary>How many states are looked up each time that the list is shown.</summary>
+    private const int LooksMax = 100;
+
     private readonly ConcurrentDictionary<StateId, Entry> _entries = new();
+    private int _looking;
 
     /// <param name="state">Which one.</param>
     /// <param name="problem">Takes the place of its earlier one.</param>
@@ -40,6 +44,14 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
                 _entries.TryRemove(oldest);
         var since = known?.Problem == problem && !IsOver(known) ? known.Since : time.GetUtcNow();
         _entries[state] = new(problem, fact, sizeRemedy, since, now);
+    }
+
+    /// <summary>Tells of which version the problem of a state is, if one was just noted. Its grain may move, and a later version that
+    /// another silo writes ends the problem too.</summary>
+    public void OnVersion(StateId state, StateLog log, long version)
+    {
+        if (_entries.TryGetValue(state, out var known) && known.Of is null)
+            _entries.TryUpdate(state, known with { Of = (log, version) }, known);
     }
 
     /// <summary>The state is fit to be written, or is cleared.</summary>
@@ -60,15 +72,34 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
     {
         foreach (var over in _entries.Where(entry => IsOver(entry.Value)))
             _entries.TryRemove(over);
+        // The list must answer without a quorum, so the next one has the result.
+        if (Interlocked.Exchange(ref _looking, 1) == 0)
+            _ = DropOverwrittenAsync();
         return Task.FromResult<IReadOnlyList<Finding>>([
             .. _entries.Select(entry => entry.Value.ToFinding($"state '{entry.Key.State}' of {entry.Key.Grain} in '{entry.Key.Storage}'")),
         ]);
+    }
+
+    private async Task DropOverwrittenAsync()
+    {
+        var entries = _entries.ToArray();
+        Random.Shared.Shuffle(entries);
+        await Task.WhenAll(entries.Take(LooksMax).Select(DropAsync)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Volatile.Write(ref _looking, 0);
+
+        async Task DropAsync(KeyValuePair<StateId, Entry> entry)
+        {
+            if (entry.Value.Of is var (log, version) && (await log.FindAsync(Math.Max(0, version)).ConfigureAwait(false)).Slot > version)
+                _entries.TryRemove(entry);
+        }
     }
 
     private bool IsOver(Entry entry) => time.GetElapsedTime(entry.SeenAt) >= KeptFor;
 
     private sealed record Entry(StateProblem Problem, string Fact, string SizeRemedy, DateTimeOffset Since, long SeenAt)
     {
+        public (StateLog Log, long Version)? Of { get; init; }
+
         public Finding ToFinding(string subject)
         {
             var (kind, detail, remedy) = Problem switch

@@ -32,7 +32,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
             await fence.RequireCurrentAsync().ConfigureAwait(false);
         if (state is { } bytes)
             (grainState.State, grainState.ETag, grainState.RecordExists) = (
-                codec.Decode<T>(stateName, grainId, bytes),
+                Decode<T>(new(name, stateName, grainId), log, latest, bytes),
                 StateETag.Of(latest.Slot, latest.Record!.Id),
                 true
             );
@@ -46,11 +46,19 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
     /// <inheritdoc/>
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        var state = codec.Encode(stateName, grainId, grainState.State);
-        var log = LogOf(stateName, grainId, grainState);
-        var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
-        await log.WriteAsync(position, state).ConfigureAwait(false);
-        (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
+        try
+        {
+            var state = codec.Encode(stateName, grainId, grainState.State);
+            var log = LogOf(stateName, grainId, grainState);
+            var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
+            await log.WriteAsync(position, state).ConfigureAwait(false);
+            (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
+        }
+        finally
+        {
+            if (_positions.TryGetValue(grainState, out var known) && known.Log.IsOf(stateName, grainId))
+                codec.Problems.OnVersion(new(name, stateName, grainId), known.Log, known.Version);
+        }
     }
 
     /// <inheritdoc/>
@@ -82,7 +90,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         (latest, var state) = await LoadAsync(new(name, stateName, grainId), log, latest).ConfigureAwait(false);
         return latest.Record is null ? null
-            : state is { } bytes ? new(codec.Decode<T>(stateName, grainId, bytes)) { RecordExists = true }
+            : state is { } bytes ? new(Decode<T>(new(name, stateName, grainId), log, latest, bytes)) { RecordExists = true }
             : Empty<T>();
     }
 
@@ -116,6 +124,20 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         catch (InvalidDataException)
         {
             codec.Problems.Note(id, StateProblem.Damaged);
+            codec.Problems.OnVersion(id, log, latest.Slot);
+            throw;
+        }
+    }
+
+    private T Decode<T>(StateId id, StateLog log, StateVersion version, ReadOnlyMemory<byte> bytes)
+    {
+        try
+        {
+            return codec.Decode<T>(id.State, id.Grain, bytes);
+        }
+        catch (InvalidDataException)
+        {
+            codec.Problems.OnVersion(id, log, version.Slot);
             throw;
         }
     }

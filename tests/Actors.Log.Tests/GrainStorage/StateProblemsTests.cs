@@ -70,6 +70,28 @@ public sealed class StateProblemsTests
         Assert.Empty(await FindAsync());
     }
 
+    [Theory]
+    [InlineData(ProblemNames.QuotaNearlyFull)]
+    [InlineData(ProblemNames.StateRefused)]
+    [InlineData(ProblemNames.StateUnreadable)]
+    public async Task A_state_is_listed_until_another_silo_writes_it(string kind)
+    {
+        await WriteAsync(BytesMax * 4 / 5);
+        if (kind == ProblemNames.StateRefused)
+            await Assert.ThrowsAsync<ArgumentException>(() => WriteAsync(BytesMax));
+        if (kind == ProblemNames.StateUnreadable)
+            await Assert.ThrowsAsync<InvalidDataException>(ReadAsync<int[]>);
+        var (other, moved) = (new CartStorage(_registers).Open(), new GrainState<Cart>());
+        await other.ReadStateAsync("cart", CartStorage.Grain, moved);
+        for (var look = 0; look < 3; look++)
+            Assert.Equal(kind, Assert.Single(await FindAsync()).Kind);
+
+        moved.State!.Note = "small";
+        await other.WriteStateAsync("cart", CartStorage.Grain, moved);
+
+        await Eventually.IsAsync("it has left the list", async () => await FindAsync() is []);
+    }
+
     [Fact]
     public async Task A_damaged_state_is_listed()
     {
