@@ -3,6 +3,7 @@ using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.Placement;
 using Orleans.Streams;
 using Orleans.Streams.Core;
 
@@ -135,6 +136,8 @@ public abstract class Subscriber : Grain, IAsyncObserver<string>, IStreamSubscri
 [ImplicitStreamSubscription("load")]
 public sealed class ImplicitSubscriber : Subscriber, IGrainWithStringKey;
 
+/// <summary>It could not subscribe on the guest, which has no streams.</summary>
+[PreferLocalPlacement]
 public sealed class ExplicitSubscriber : Subscriber, IExplicitSubscriber
 {
     public async Task SubscribeAsync(string stream)
