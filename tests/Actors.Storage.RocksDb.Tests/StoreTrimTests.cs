@@ -55,7 +55,8 @@ public sealed class StoreTrimTests : IDisposable
         var before = BytesInTables();
         _store.Trim(new SlotKey("orders", 1990));
         await _store.Sweeping;
-        Assert.InRange(BytesInTables(), 1, before / 20);
+        // RocksDB deletes the old files after the compaction has returned.
+        await Eventually.IsAsync("a twentieth is left", () => Task.FromResult(BytesInTables() is > 0 and var left && left <= before / 20));
     }
 
     [Fact(Timeout = 600_000)]
@@ -119,5 +120,6 @@ public sealed class StoreTrimTests : IDisposable
 
     private static RegisterKey Slot(long slot, string log = "orders") => new SlotKey(log, slot).Key;
 
-    private long BytesInTables() => Directory.GetFiles(_directory.Database, "*.sst").Sum(file => new FileInfo(file).Length);
+    private long BytesInTables() =>
+        Directory.GetFiles(_directory.Database, "*.sst").Sum(path => new FileInfo(path) is { Exists: true } file ? file.Length : 0);
 }
