@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.Concurrency;
 using Orleans.Placement;
 using Orleans.Streams;
 using Orleans.Streams.Core;
@@ -51,8 +50,9 @@ internal static class Troubles
                 await RepeatAsync(
                     async () =>
                     {
+                        // A one-way call would go on to a silo that has died.
                         if (key == "busy")
-                            await grains.GetGrain<ITroubledSubscriber>(key).WorkAsync();
+                            grains.GetGrain<ITroubledSubscriber>(key).WorkAsync().Ignore();
                         var number = Now;
                         await streams.GetStream<string>(space, key).OnNextAsync($"{number} {new string('x', length)}");
                         if (space == "troubled")
@@ -128,7 +128,6 @@ internal static class Troubles
 public interface ITroubledSubscriber : IGrainWithStringKey
 {
     /// <summary>Lasts as long as the troubles.</summary>
-    [OneWay]
     Task WorkAsync();
 }
 
