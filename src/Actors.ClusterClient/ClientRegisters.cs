@@ -13,8 +13,7 @@ namespace Actors.ClusterClient;
 public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposable
 {
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15),
-        AskMax = TimeSpan.FromSeconds(3),
-        PauseAfterLoss = TimeSpan.FromMilliseconds(20);
+        AskMax = TimeSpan.FromSeconds(3);
 
     private readonly IGrainFactory _client;
     private readonly TimeSpan _timeout;
@@ -120,7 +119,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
             }
             catch (Exception exception) when (ClusterProposers.IsLost(exception))
             {
-                await Task.Delay(PauseAfterLoss, _time, cancellationToken).ConfigureAwait(false);
+                await Task.Delay(ClusterProposer.PauseAfterLoss, _time, cancellationToken).ConfigureAwait(false);
             }
         }
         throw new TimeoutException(

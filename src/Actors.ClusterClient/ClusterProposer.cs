@@ -15,8 +15,10 @@ internal sealed class ClusterProposer : IDisposable
     /// <summary>Another proposer has begun meanwhile.</summary>
     public static readonly Outcome Abandoned = new(OutcomeKind.Unknown, null, 0, 0);
 
-    private static readonly TimeSpan MessageTimeout = TimeSpan.FromSeconds(1),
-        PauseAfterLoss = TimeSpan.FromMilliseconds(20);
+    /// <summary>The pause before a client asks again after a call to a node has failed.</summary>
+    public static readonly TimeSpan PauseAfterLoss = TimeSpan.FromMilliseconds(20);
+
+    private static readonly TimeSpan MessageTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Routes _routes;
     private readonly ProposerLoop _proposer;
