@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using Actors.Runtime.Metrics;
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.Streams;
 
 namespace Actors.Streaming;
 
@@ -28,7 +27,7 @@ internal sealed class LagGauge(IServiceProvider services, string provider) : ILi
             ServiceLifecycleStage.Active,
             _ =>
             {
-                _queues = (StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider);
+                _queues = StreamAdapterFactory.Of(services, provider);
                 return Task.FromResult(Running.TryAdd(this, true));
             },
             _ => Task.FromResult(Running.TryRemove(this, out var _))

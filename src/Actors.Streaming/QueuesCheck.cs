@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.Streams;
 
 namespace Actors.Streaming;
 
@@ -14,9 +13,7 @@ internal sealed class QueuesCheck(IServiceProvider services, string provider) : 
 
     private async Task<bool> CheckAsync(CancellationToken cancellationToken)
     {
-        await ((StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider))
-            .CheckQueuesAsync(cancellationToken)
-            .ConfigureAwait(false);
+        await StreamAdapterFactory.Of(services, provider).CheckQueuesAsync(cancellationToken).ConfigureAwait(false);
         return true;
     }
 }

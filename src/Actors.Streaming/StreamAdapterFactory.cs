@@ -129,6 +129,10 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         return LogOf(_mapper.GetQueueForStream(stream));
     }
 
+    /// <summary>That of a provider of this silo.</summary>
+    public static StreamAdapterFactory Of(IServiceProvider services, object? provider) =>
+        (StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider);
+
     public LogSlots SlotsOf(string name) => new(Registers, $"{Prefix}/{name}");
 
     private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry) =>

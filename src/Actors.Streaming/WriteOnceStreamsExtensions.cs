@@ -50,7 +50,7 @@ public static class WriteOnceStreamsExtensions
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new QueuesCheck(services, name));
         builder.Services.AddKeyedSingleton<IStreamFailures>(name, static (services, name) => FailuresOf(services, name));
         builder.Services.AddSingleton<IFailedDeliveries>(services => FailuresOf(services, name));
-        builder.Services.AddSingleton<IProblemSource>(services => new StreamProblems(FactoryOf(services, name), services));
+        builder.Services.AddSingleton<IProblemSource>(services => new StreamProblems(StreamAdapterFactory.Of(services, name), services));
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new LagGauge(services, name));
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
         AddBalancer(builder.Services, name);
@@ -100,10 +100,8 @@ public static class WriteOnceStreamsExtensions
         services.TryAddKeyedSingleton(name, QueueBalancer.For);
     }
 
-    private static StreamAdapterFactory FactoryOf(IServiceProvider services, object? provider) =>
-        (StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider);
-
-    private static FailureLog FailuresOf(IServiceProvider services, object? provider) => FactoryOf(services, provider).Failures;
+    private static FailureLog FailuresOf(IServiceProvider services, object? provider) =>
+        StreamAdapterFactory.Of(services, provider).Failures;
 
     private static bool HasKeyed<T>(this IServiceCollection services, string name) =>
         services.Any(service => service.ServiceType == typeof(T) && name.Equals(service.ServiceKey));

@@ -31,13 +31,11 @@ public interface IStreamFailures
 /// <summary>Events of a stream that a subscription did not take.</summary>
 public sealed class StreamFailure
 {
-    private readonly EventBatch _events;
-
     internal StreamFailure(long id, Guid subscription, DateTimeOffset at, EventBatch events, FailureCause? cause = null) =>
-        (Id, Subscription, At, _events, Subscriber, Exception) = (id, subscription, at, events, cause?.Subscriber, cause?.Exception);
+        (Id, Subscription, At, Events, Subscriber, Exception) = (id, subscription, at, events, cause?.Subscriber, cause?.Exception);
 
     /// <summary>The stream of the events.</summary>
-    public StreamId Stream => _events.StreamId;
+    public StreamId Stream => Events.StreamId;
 
     /// <summary>The subscription, as in <see cref="StreamSubscriptionHandle{T}.HandleId"/>. Empty if the subscriptions of the stream
     /// could not be looked up.</summary>
@@ -57,11 +55,11 @@ public sealed class StreamFailure
     /// <typeparam name="T">The type of the stream's events.</typeparam>
     /// <exception cref="InvalidCastException">An event has another type.</exception>
     public IEnumerable<(T Event, StreamSequenceToken Token)> GetEvents<T>() =>
-        _events.ReadEvents().Select(static each => ((T)each.Event, each.Token));
+        Events.ReadEvents().Select(static each => ((T)each.Event, each.Token));
 
     internal long Id { get; }
 
-    internal EventBatch Events => _events;
+    internal EventBatch Events { get; }
 
     /// <summary>Names the events when they are sent again: the same for all who send them.</summary>
     internal Guid SendId
