@@ -74,6 +74,8 @@ internal sealed class App(TextWriter output, TextWriter error)
         var settings = _options.Settings(parsed);
         var progress = new Progress(error, TimeProvider.System);
         var json = parsed.GetValue(_options.Json);
+        if (_options.PageRun(parsed, progress) is { } page)
+            return await TryAsync(() => page.RunAsync(cancellationToken), cancellationToken);
         if (_options.Instead.Grow(parsed) is { } registers)
             return await ReportAsync(
                 new GrowthRun(_options.Own(parsed), registers, settings, progress).RunAsync,
@@ -102,32 +104,20 @@ internal sealed class App(TextWriter output, TextWriter error)
                 json,
                 cancellationToken
             );
-        return await CompareAsync(_options.Run(parsed, progress), parsed, cancellationToken);
+        return await CompareAsync(_options.Run(parsed, progress), json, cancellationToken);
     }
 
     /// <summary>Measures, and writes the verdicts and numbers of all rounds, those of a run that ended early too.</summary>
-    private async Task<int> CompareAsync(ComparedRun run, ParseResult parsed, CancellationToken cancellationToken)
+    private async Task<int> CompareAsync(ComparedRun run, FileInfo? json, CancellationToken cancellationToken)
     {
         var code = await TryAsync(() => run.RunAsync(cancellationToken), cancellationToken);
         if (run.Measurements.Count == 0)
             return code;
         foreach (var table in Report.Tables(run.Comparison, run.Measurements))
             Tables.Write(table, output);
-        if (parsed.GetValue(_options.Json) is { } json)
+        if (json is not null)
             await File.WriteAllLinesAsync(json.FullName, run.Measurements.Select(MeasurementJson.Line), CancellationToken.None);
-        if (code != Done || !parsed.GetValue(_options.Page))
-            return code;
-        BenchOptions.BenchmarkPage.Write(run.Comparison, run.Measurements, CommandOf(parsed), TimeProvider.System.GetLocalNow());
-        return Done;
-    }
-
-    /// <summary>The command that does the same on another machine: without the paths of this one.</summary>
-    private static string CommandOf(ParseResult parsed)
-    {
-        var words = parsed.Tokens.Select(token => token.Value).ToList();
-        while (words.FindIndex(word => word is "--directory" or "--silo" or "--json") is >= 0 and var path)
-            words.RemoveRange(path, 2);
-        return string.Join(' ', ["bench/run", .. words]);
+        return code;
     }
 
     /// <summary>Measures, and writes the result for people and, if there is a file, as a line of JSON.</summary>

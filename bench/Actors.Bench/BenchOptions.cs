@@ -80,24 +80,24 @@ internal sealed class BenchOptions
         DefaultValueFactory = _ => Metadata("Directory"),
     };
 
+    private readonly Option<bool> _page = new("--page") { Description = "Instead: measure everything, and write docs/benchmarks.md." };
+
     public BenchOptions() =>
-        Page.Validators.Add(page =>
+        _page.Validators.Add(page =>
         {
-            if (!page.Implicit && Instead.WithoutPage.FirstOrDefault(option => page.GetResult(option) is { Implicit: false }) is { } other)
-                page.AddError($"{Page.Name} has no section for {other.Name}.");
+            var others = All.Except([_page, _quick, _rounds, _seconds, _directory]);
+            if (!page.Implicit && others.FirstOrDefault(option => page.GetResult(option) is { Implicit: false }) is { } other)
+                page.AddError($"{_page.Name} measures the whole page with this build, and does not take {other.Name}.");
         });
 
     public Option<FileInfo?> Json { get; } =
         new("--json") { Description = "Also write the results to a file, one JSON object a line.", HelpName = "FILE" };
 
-    public Option<bool> Page { get; } =
-        new("--page") { Description = "Also write the results to their section of docs/benchmarks.md, with plots." };
-
     /// <summary>What to measure instead of all systems.</summary>
     public InsteadOptions Instead { get; } = new();
 
     public IEnumerable<Option> All =>
-        [_quick, Json, Page, _only, _workloads, _callers, _rounds, _seconds, .. Instead.All, _silo, _directory];
+        [_quick, Json, _only, _workloads, _callers, _rounds, _seconds, _page, .. Instead.All, _silo, _directory];
 
     /// <summary>The run that compares what was asked for.</summary>
     public ComparedRun Run(ParseResult parsed, Progress progress) =>
@@ -106,8 +106,17 @@ internal sealed class BenchOptions
     /// <summary>The directory of this repository.</summary>
     public static string Repository => Metadata("Repository");
 
-    /// <summary>The page that shows results.</summary>
-    public static BenchmarkPage BenchmarkPage => new(Path.Combine(Repository, "docs"));
+    /// <summary>The run that writes the page of benchmarks; null if it was not asked for.</summary>
+    public PageRun? PageRun(ParseResult parsed, Progress progress)
+    {
+        if (!parsed.GetValue(_page))
+            return null;
+        var length = ((Option[])[_quick, _rounds, _seconds])
+            .Select(parsed.GetResult)
+            .Where(result => result is { Implicit: false })
+            .SelectMany(result => result!.Tokens.Select(token => token.Value).Prepend(result.Option.Name));
+        return new PageRun(new BenchmarkPage(Path.Combine(Repository, "docs")), Silo(parsed), [.. length], Settings(parsed), progress);
+    }
 
     /// <summary>The build of our node.</summary>
     public string Silo(ParseResult parsed) => Path.GetFullPath(parsed.GetRequiredValue(_silo));

@@ -102,9 +102,6 @@ internal sealed class InsteadOptions
     public IEnumerable<Option> All =>
         [_grow, _recover, _inherit, _backup, _grains, _tls, _storage, _activations, _reminders, _maps, _streams, _wan, _start, _against];
 
-    /// <summary>Those whose results have no section in docs/benchmarks.md that a run could write.</summary>
-    public IEnumerable<Option> WithoutPage => [_grow, _recover, _inherit, _backup, _maps, _against];
-
     /// <summary>How many registers to store; null to compare systems.</summary>
     public int? Grow(ParseResult parsed) => parsed.GetValue(_grow);
 

@@ -10,7 +10,7 @@ public sealed class AppTests
     [InlineData("--callers", "0")]
     [InlineData("--seconds", "soon")]
     [InlineData("--faster")]
-    [InlineData("--grow", "5", "--page")]
+    [InlineData("--page", "--storage")]
     public async Task Bad_arguments_are_refused_with_a_word_of_help(params string[] arguments)
     {
         var (output, error) = (new StringWriter(), new StringWriter());

@@ -23,6 +23,6 @@ internal sealed record BackupResult(
             CultureInfo.InvariantCulture,
             $"{Registers:N0} registers: p99 {BackupP99Ms:0.0} ms during a backup and {QuietP99Ms:0.0} ms without "
                 + $"({BackupP99Ms / QuietP99Ms:0.00} ×), "
-                + $"{BackupPerSecond:N0} and {QuietPerSecond:N0} decisions/s"
+                + $"{BackupPerSecond:N0} and {QuietPerSecond:N0} decisions/s."
         );
 }

@@ -13,13 +13,8 @@ internal static class GrowthTable
         MemoryMiBMax = 1024;
     private const int OverheadBytesMax = 120;
 
-    public static void Write(GrowthResult result, TextWriter output)
-    {
-        var table = Tables.Create("what", "measured", "target", "reached");
-        foreach (var row in Rows(result))
-            Tables.Row(table, row);
-        Tables.Write(table, output);
-    }
+    public static void Write(GrowthResult result, TextWriter output) =>
+        Tables.Write(Tables.Create(["what", "measured", "target", "reached"], Rows(result)), output);
 
     /// <summary>Name, number, target, and whether it is reached.</summary>
     public static IReadOnlyList<string[]> Rows(GrowthResult result)

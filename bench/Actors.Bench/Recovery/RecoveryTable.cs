@@ -8,13 +8,11 @@ internal static class RecoveryTable
 {
     private const double SecondsMax = 10;
 
-    public static void Write(RecoveryResult result, TextWriter output)
-    {
-        var table = Tables.Create("a new replica has the state of", "slots read", "s", "target", "reached");
-        foreach (var row in Rows(result))
-            Tables.Row(table, row);
-        Tables.Write(table, output);
-    }
+    /// <summary>The columns before those of the target.</summary>
+    public static readonly string[] Figures = ["a new replica has the state of", "slots read", "s"];
+
+    public static void Write(RecoveryResult result, TextWriter output) =>
+        Tables.Write(Tables.Create([.. Figures, "target", "reached"], Rows(result)), output);
 
     /// <summary>From what, how many slots, seconds, target, and whether it is reached.</summary>
     public static IReadOnlyList<string[]> Rows(RecoveryResult result)

@@ -9,28 +9,18 @@ internal static class Report
     public static IEnumerable<Table> Tables(Comparison comparison, IReadOnlyList<Measurement> all)
     {
         if (Verdicts(comparison, all) is { Count: > 0 } verdicts)
-            yield return Targets(verdicts);
+            yield return Results.Tables.Create(["what", "target", "verdict"], verdicts);
         yield return Numbers(comparison, all);
     }
 
     /// <summary>A row for each target that can be compared: its number, the target, the verdict.</summary>
-    public static IReadOnlyList<IReadOnlyList<string>> Verdicts(Comparison comparison, IReadOnlyList<Measurement> all) =>
+    private static IReadOnlyList<IReadOnlyList<string>> Verdicts(Comparison comparison, IReadOnlyList<Measurement> all) =>
         [.. ResultRow.All(comparison, all).Select(row => row.Verdict).OfType<IReadOnlyList<string>>()];
-
-    public static Table Targets(IEnumerable<IReadOnlyList<string>> verdicts) => Table(["what", "target", "verdict"], verdicts);
 
     /// <summary>All numbers, and ours in times of each other system's.</summary>
     public static Table Numbers(Comparison comparison, IReadOnlyList<Measurement> all) =>
-        Table(
+        Results.Tables.Create(
             ["what", comparison.Own, .. comparison.Others, .. comparison.Others.Select(other => $"× {other}")],
             ResultRow.All(comparison, all).Select(row => row.Numbers)
         );
-
-    private static Table Table(IEnumerable<string> columns, IEnumerable<IReadOnlyList<string>> rows)
-    {
-        var table = Results.Tables.Create(columns);
-        foreach (var row in rows)
-            Results.Tables.Row(table, row);
-        return table;
-    }
 }

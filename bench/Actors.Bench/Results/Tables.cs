@@ -8,15 +8,15 @@ internal static class Tables
     private const int WidthWhenRedirected = 200,
         WidthOfPages = 10_000;
 
-    public static Table Create(params IEnumerable<string> columns)
+    public static Table Create(IEnumerable<string> columns, IEnumerable<IEnumerable<string>> rows)
     {
         var table = new Table { Border = TableBorder.Simple };
         foreach (var column in columns)
             table.AddColumn(new TableColumn(new Text(column)).NoWrap());
+        foreach (var row in rows)
+            table.AddRow(row.Select(cell => new Text(cell)));
         return table;
     }
-
-    public static void Row(Table table, IEnumerable<string> cells) => table.AddRow(cells.Select(cell => new Text(cell)));
 
     public static void Write(Table table, TextWriter output) => Write(table, output, WidthWhenRedirected);
 

@@ -5,12 +5,6 @@ namespace Actors.Bench.Results;
 /// <summary>Says in plain words whether a target is reached.</summary>
 internal static class Verdict
 {
-    /// <summary>The verdict if the target is reached in every round.</summary>
-    public const string Reached = "reached";
-
-    /// <summary>How the verdict begins if no round reaches the target. What was measured follows, and the target.</summary>
-    public const string NotReached = "not reached: ";
-
     /// <param name="target">What a number must be.</param>
     /// <param name="rounds">In each round, the number in times of what each bound compares it with.</param>
     public static string Of(Target target, IReadOnlyList<IReadOnlyList<double>> rounds)
@@ -21,8 +15,11 @@ internal static class Verdict
             .ToList();
         var reached = worst.Count(part => target.Miss(part.First, part.Second) <= 1);
         if (reached > 0)
-            return reached == rounds.Count ? Reached : $"{Reached} in {reached} of {rounds.Count} rounds";
+            return reached == rounds.Count ? "reached" : $"reached in {reached} of {rounds.Count} rounds";
         var (bound, measured) = worst[worst.Count / 2];
-        return string.Create(CultureInfo.InvariantCulture, $"{NotReached}{measured:0.##} {(target.IsFloor ? "of" : "instead of")} {bound}");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"not reached: {measured:0.##} {(target.IsFloor ? "of" : "instead of")} {bound}"
+        );
     }
 }

@@ -1,0 +1,60 @@
+using System.Text.Json;
+using Actors.Bench.Activations;
+using Actors.Bench.Backups;
+using Actors.Bench.Grains;
+using Actors.Bench.Growth;
+using Actors.Bench.Inheritance;
+using Actors.Bench.Maps;
+using Actors.Bench.Places;
+using Actors.Bench.Recovery;
+using Actors.Bench.Reminders;
+using Actors.Bench.Results;
+using Actors.Bench.Starts;
+using Actors.Bench.Storage;
+using Actors.Bench.Streams;
+using Actors.Bench.Tls;
+
+namespace Actors.Bench.Pages;
+
+/// <summary>A measured section of docs/benchmarks.md.</summary>
+/// <param name="Name">Its name in the page, and that of the file with its results.</param>
+/// <param name="Arguments">The arguments of the run that measures it.</param>
+/// <param name="Figures">Turns the lines of JSON of that run into Markdown, without targets.</param>
+/// <param name="Comparison">What it compares, if it has rounds.</param>
+internal sealed record Section(string Name, string[] Arguments, Func<string[], string> Figures, Comparison? Comparison = null)
+{
+    public static IReadOnlyList<Section> All { get; } =
+    [
+        Compared(SystemComparison.Comparison),
+        Compared(StorageComparison.Comparison, "--storage"),
+        Compared(ActivationComparison.Comparison, "--activations"),
+        Compared(ReminderComparison.Comparison, "--reminders"),
+        Compared(StreamComparison.Comparison, "--streams"),
+        Compared(MapComparison.Comparison, "--maps"),
+        Compared(GrainComparison.Comparison, "--grains"),
+        Compared(TlsComparison.Comparison, "--tls"),
+        Compared(PlaceComparison.Comparison, "--wan"),
+        Compared(StartComparison.Comparison, "--start"),
+        Sized<GrowthResult>("grow", 10_000_000, result => Table(["what", "measured"], GrowthTable.Rows(result))),
+        Sized<RecoveryResult>("recover", 1_000_000, result => Table(RecoveryTable.Figures, RecoveryTable.Rows(result))),
+        Sized<InheritanceResult>("inherit", 1_000_000, result => $"{result}"),
+        Sized<BackupResult>("backup", 1_000_000, result => $"{result}"),
+    ];
+
+    public string FileName => $"{Name}.jsonl";
+
+    private static Section Compared(Comparison comparison, params string[] arguments) =>
+        new(
+            comparison.Name,
+            arguments,
+            lines => Tables.Markdown(Report.Numbers(comparison, [.. lines.Select(MeasurementJson.Read)])),
+            comparison
+        );
+
+    private static Section Sized<T>(string name, int size, Func<T, string> figures) =>
+        new(name, [$"--{name}", $"{size}"], lines => figures(JsonSerializer.Deserialize<T>(lines.Single())!));
+
+    /// <summary>The first columns of the rows, which come before those of the target.</summary>
+    private static string Table(string[] columns, IEnumerable<string[]> rows) =>
+        Tables.Markdown(Tables.Create(columns, rows.Select(row => row.Take(columns.Length))));
+}
