@@ -5,16 +5,16 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
-/// Which nodes vote in an epoch of a cluster, and with which stores. Epoch 0 is what the cluster was set up with. Each later one is decided
-/// in <see cref="NodeKeys.Configuration"/> by the acceptors of the one before it, and is settled once every node has inherited all that it
-/// must know in it. Only then the next one may be decided.
+/// The nodes that vote in an epoch, and their stores. Epoch 0 is the initial configuration. The acceptors of each epoch decide the next
+/// configuration in <see cref="NodeKeys.Configuration"/>. A configuration is settled once every heir has inherited its registers; only then
+/// may the next one be decided.
 /// </summary>
-/// <param name="Epoch">Its number: see <see cref="ClusterLayout.Epoch"/>.</param>
-/// <param name="Generations">For each node that was replaced or added, the epoch since which its present stores are the ones that vote. The
-/// stores of any other node are those of its first start.</param>
+/// <param name="Epoch">The number of the configuration: see <see cref="ClusterLayout.Epoch"/>.</param>
+/// <param name="Generations">For each node that was replaced or added, the epoch in which its current stores began to vote. Any other node
+/// votes with the stores of its first start.</param>
 /// <param name="Format">See <see cref="ClusterLayout.Format"/>.</param>
-/// <param name="Members">The nodes; null as long as they are those that the cluster was set up with.</param>
-/// <param name="Before">Those of the epoch before; null if they were the same.</param>
+/// <param name="Members">The nodes; null while the cluster has its initial nodes.</param>
+/// <param name="Before">The nodes of the previous epoch; null if they are unchanged.</param>
 internal sealed record ClusterConfiguration(
     long Epoch,
     IReadOnlyDictionary<string, long> Generations,
@@ -25,14 +25,14 @@ internal sealed record ClusterConfiguration(
 {
     private const string ContentType = "application/vnd.actors.configuration+json";
 
-    /// <summary>What every cluster was set up with.</summary>
+    /// <summary>The initial configuration of every cluster: epoch 0.</summary>
     public static ClusterConfiguration First { get; } = new(0, new SortedDictionary<string, long>());
 
-    /// <summary>The one after it, with the same stores, in which a new cluster begins to vote on registers of the application: see
+    /// <summary>Epoch 1, with the same stores. In it, a new cluster begins to vote on the application's registers: see
     /// <see cref="StartEngine"/>.</summary>
     public static ClusterConfiguration Serving { get; } = First.Next();
 
-    /// <summary>What each proposer of this configuration proposes, so that it does not matter whose proposal wins.</summary>
+    /// <summary>The proposal of this configuration. It is equal for all proposers, so it does not matter which of them wins.</summary>
     [JsonIgnore]
     public Proposal Proposal =>
         IdentityProposal.Of(
@@ -44,7 +44,7 @@ internal sealed record ClusterConfiguration(
     [JsonIgnore]
     public IEnumerable<string> Replaced => ReplacedSince(Epoch - 1);
 
-    /// <summary>Whether all is there that must be: JSON may have null anywhere.</summary>
+    /// <summary>Whether all required members are present: JSON may contain null anywhere.</summary>
     [JsonIgnore]
     public bool IsWhole =>
         Epoch > 0
@@ -52,23 +52,23 @@ internal sealed record ClusterConfiguration(
         && Members is null or { Nodes: not null, Acceptors: not null }
         && Before is null or { Nodes: not null, Acceptors: not null };
 
-    /// <exception cref="JsonException">The value is no configuration.</exception>
+    /// <exception cref="JsonException">The value is not a configuration.</exception>
     public static ClusterConfiguration Decode(RegisterValue value) =>
         JsonSerializer.Deserialize(value.Bytes.Span, NodeJson.Default.ClusterConfiguration) is { IsWhole: true } read
             ? read
             : throw new JsonException($"{value} is no configuration.");
 
-    /// <summary>The next one, in which a node has lost its stores and votes with others.</summary>
+    /// <summary>The next configuration, in which a node that has lost its stores votes with new ones.</summary>
     public ClusterConfiguration Replacing(string node) =>
         Next() with
         {
             Generations = new SortedDictionary<string, long>(Generations.ToDictionary()) { [node] = Epoch + 1 },
         };
 
-    /// <summary>The next one, in which a node has lost its stores and votes with others at another address.</summary>
+    /// <summary>The next configuration, in which a node that has lost its stores votes with new ones at a new address.</summary>
     /// <param name="members">The present nodes.</param>
-    /// <param name="node">The one that is replaced.</param>
-    /// <param name="address">The <c>host:port</c> of its cluster transport from now on.</param>
+    /// <param name="node">The name of the replaced node.</param>
+    /// <param name="address">The new <c>host:port</c> of the node's cluster transport.</param>
     public ClusterConfiguration Replacing(ClusterMembers members, string node, string address) =>
         Replacing(node) with
         {
@@ -76,12 +76,12 @@ internal sealed record ClusterConfiguration(
             Before = members,
         };
 
-    /// <summary>The next one, in which the same stores vote and all write in a later format.</summary>
+    /// <summary>The next configuration, with the same stores and a later format.</summary>
     public ClusterConfiguration In(int format) => Next() with { Format = format };
 
-    /// <summary>The next one, in which a node votes that has not voted before.</summary>
+    /// <summary>The next configuration, which adds a node.</summary>
     /// <param name="members">The present nodes.</param>
-    /// <param name="node">The new one.</param>
+    /// <param name="node">The name of the added node.</param>
     /// <param name="address">The <c>host:port</c> of its cluster transport.</param>
     public ClusterConfiguration Adding(ClusterMembers members, string node, string address) =>
         Replacing(node) with
@@ -90,9 +90,9 @@ internal sealed record ClusterConfiguration(
             Before = members,
         };
 
-    /// <summary>The next one, in which a node does not vote any more.</summary>
+    /// <summary>The next configuration, which removes a node.</summary>
     /// <param name="members">The present nodes.</param>
-    /// <param name="node">The one that leaves.</param>
+    /// <param name="node">The name of the removed node.</param>
     public ClusterConfiguration Removing(ClusterMembers members, string node) =>
         Next() with
         {
@@ -100,9 +100,9 @@ internal sealed record ClusterConfiguration(
             Before = members,
         };
 
-    /// <summary>The next one, in which each register has another number of acceptors, or is about to have fewer.</summary>
+    /// <summary>The next configuration, which sets the number of acceptors, or takes the first of the two steps that reduce it.</summary>
     /// <param name="members">The present nodes.</param>
-    /// <param name="acceptors">The number: 3 or 5.</param>
+    /// <param name="acceptors">The new number of acceptors: 3 or 5.</param>
     public ClusterConfiguration With(ClusterMembers members, int acceptors) =>
         Next() with
         {
@@ -110,7 +110,7 @@ internal sealed record ClusterConfiguration(
             Before = members,
         };
 
-    /// <summary>The nodes that inherit something with this epoch, in any of their stores.</summary>
+    /// <summary>The heirs of this epoch: the nodes that inherit registers into any of their stores.</summary>
     /// <param name="first">See <see cref="LayoutOf(string, ClusterLayout)"/>.</param>
     public IReadOnlyList<string> HeirsOf(ClusterLayout first)
     {
@@ -118,11 +118,11 @@ internal sealed record ClusterConfiguration(
         return [.. LayoutOf(StoreIds.Clustering, first).Nodes.Where(node => successions.Any(kind => kind?.Inherits(node) == true))];
     }
 
-    /// <summary>The registers that show that this configuration is settled, so that the next one may be decided: one for each heir, decided
-    /// once that node has everything. One whose stores are new shows it by the register that binds them.</summary>
+    /// <summary>The registers that prove this configuration settled, so that the next one may be decided. Each heir has one, which is
+    /// decided once the heir has inherited everything. For an heir with new stores, it is the register that binds them.</summary>
     /// <param name="heirs">See <see cref="HeirsOf"/>.</param>
-    /// <param name="replaced">A node whose stores are about to be replaced: what they have yet to inherit, the new ones do. Null if there
-    /// is none.</param>
+    /// <param name="replaced">A node whose stores are about to be replaced, or null. Its new stores inherit whatever the old ones still
+    /// lack.</param>
     public IEnumerable<(string Heir, RegisterKey Key)> ProofsOf(IEnumerable<string> heirs, string? replaced) =>
         from heir in heirs
         let isNew = Replaced.Contains(heir)
@@ -130,24 +130,24 @@ internal sealed record ClusterConfiguration(
         select (heir, isNew ? NodeKeys.Stores(BoundNameOf(heir)) : NodeKeys.Inherited(Epoch, heir));
 
     /// <summary>The nodes that vote, and the acceptors of each register in a kind of store.</summary>
-    /// <param name="store">Its name: see <see cref="StoreIds"/>.</param>
-    /// <param name="first">What the cluster was set up with; of a later layout only the number of acceptors counts.</param>
+    /// <param name="store">The name of the store: see <see cref="StoreIds"/>.</param>
+    /// <param name="first">The initial layout. If a later layout is passed, only its number of acceptors is used.</param>
     public ClusterLayout LayoutOf(string store, ClusterLayout first) => LayoutOf(store, first, Members, Epoch);
 
-    /// <summary>What changes with this epoch for the registers in a kind of store; null for epoch 0.</summary>
+    /// <summary>How the registers of a store pass from the previous epoch to this one; null for epoch 0.</summary>
     /// <inheritdoc cref="LayoutOf(string, ClusterLayout)"/>
     public Succession? SuccessionOf(string store, ClusterLayout first) =>
         Epoch == 0 ? null : new(LayoutOf(store, first, Before ?? Members, Epoch - 1), LayoutOf(store, first), [.. Replaced]);
 
-    /// <summary>The epoch since which the present stores of a node are the ones that vote; 0 for those of its first start.</summary>
+    /// <summary>The generation of a node's stores: the epoch in which they began to vote; 0 for the stores of its first start.</summary>
     public long GenerationOf(string node) => Generations.GetValueOrDefault(node);
 
     /// <summary>The nodes that were replaced after an epoch.</summary>
     public IEnumerable<string> ReplacedSince(long epoch) => from node in Generations where node.Value > epoch select node.Key;
 
     /// <summary>
-    /// The name under which the registers of <see cref="NodeKeys"/> know the present stores of a node: the node's own, with the generation
-    /// from the second one on. So new stores have a past of their own, and the lost ones, should they turn up, theirs.
+    /// The name of a node's current stores in the keys of <see cref="NodeKeys"/>: the node's name, plus the generation once that is above
+    /// 0. So new stores and replaced stores keep separate start records.
     /// </summary>
     public string BoundNameOf(string node) => GenerationOf(node) is > 0 and var generation ? $"{node}@{generation}" : node;
 

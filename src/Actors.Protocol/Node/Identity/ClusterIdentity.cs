@@ -6,13 +6,13 @@ using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>The settings on which all nodes of a cluster must agree permanently. Acceptors that count different nodes could form quorums
-/// that never meet. Nodes that keep the same record in different registers would each find their own.</summary>
+/// <summary>The settings on which all nodes of a cluster must agree permanently. With different node lists, proposers could form quorums
+/// that do not intersect. With different record formats, nodes would look for one record in different registers.</summary>
 /// <param name="ClusterId">The cluster's id.</param>
 /// <param name="Nodes">The names of all nodes in ordinal order.</param>
-/// <param name="Acceptors">How many of the nodes keep a register.</param>
-/// <param name="Format">Selects the registers for the cluster's own records. 1 is the format of records that name none: versions of the
-/// membership table are not slots of a log.</param>
+/// <param name="Acceptors">The number of acceptors of each register.</param>
+/// <param name="Format">Selects the registers for the cluster's own records. Records that name no format have format 1, in which the
+/// versions of the membership table are not slots of a log.</param>
 internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> Nodes, int Acceptors, int Format = 1)
 {
     /// <summary>The format that this software uses.</summary>
@@ -20,7 +20,7 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
 
     private const string ContentType = "application/vnd.actors.cluster+json";
 
-    /// <summary>Equal for equal identities only. Every message carries it.</summary>
+    /// <summary>A hash of the identity. Every message carries it.</summary>
     [JsonIgnore]
     public string Fingerprint { get; } = Hash(ClusterId, Nodes, Acceptors, Format);
 
@@ -44,7 +44,7 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
     /// <param name="format">See <see cref="ClusterLayout.Format"/>.</param>
     public ClusterLayout ToLayout(long epoch = 0, int format = FormatRange.First) => new(Nodes, Acceptors, epoch, format);
 
-    /// <summary>Whether the nodes would allow more acceptors than the cluster was set up with.</summary>
+    /// <summary>Whether the cluster has enough nodes for more acceptors than it was set up with.</summary>
     [JsonIgnore]
     public bool HasFewAcceptors => Acceptors < MostAcceptors(Nodes.Count);
 
@@ -68,7 +68,7 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
     /// <summary>The value of the cluster's register.</summary>
     public RegisterValue Encode() => new(JsonSerializer.SerializeToUtf8Bytes(this, NodeJson.Default.ClusterIdentity), ContentType);
 
-    /// <exception cref="JsonException">The value is no identity.</exception>
+    /// <exception cref="JsonException">The value is not a cluster identity.</exception>
     public static ClusterIdentity Decode(RegisterValue value)
     {
         try
@@ -83,7 +83,7 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
         }
     }
 
-    /// <summary>Why a node of this identity must not run with a node of another one; null if they are the same.</summary>
+    /// <summary>Why a node with this identity must not run beside a node with the other identity; null if both are equal.</summary>
     /// <param name="bound">The other identity, encoded.</param>
     /// <param name="where">The owner of the other identity, for the message.</param>
     public string? Conflict(RegisterValue bound, string where) => Conflict(Decode(bound), where);

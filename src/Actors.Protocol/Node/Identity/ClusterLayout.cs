@@ -5,9 +5,9 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
-/// Which nodes there are and which of them are the acceptors of a register: the N nodes with the greatest hash of node name and key
-/// (rendezvous hashing: Thaler and Ravishankar, 1998). Two layouts could form quorums that never meet, so a vote counts only under the one
-/// that it was given in, and a cluster changes its layout by epochs: see <see cref="Epoch"/>.
+/// The nodes of a cluster, and the acceptors of each register: the N nodes with the greatest hash of node name and key (rendezvous hashing:
+/// Thaler and Ravishankar, 1998). Quorums of two layouts may not intersect. So a vote counts only in the layout in which it was cast, and a
+/// cluster changes its layout by epochs: see <see cref="Epoch"/>.
 /// </summary>
 internal sealed class ClusterLayout
 {
@@ -19,13 +19,13 @@ internal sealed class ClusterLayout
     /// <param name="acceptors">N, the acceptors of each register: at least 1 and at most the number of nodes.</param>
     /// <param name="epoch">See <see cref="Epoch"/>. At least 0.</param>
     /// <param name="format">See <see cref="Format"/>.</param>
-    /// <param name="remaining">How many acceptors a register has in the next epoch, if those are fewer; null otherwise.</param>
-    /// <exception cref="ArgumentException">A bad or doubled name, or too few nodes.</exception>
+    /// <param name="remaining">The number of acceptors in the next epoch, if it is smaller; null otherwise.</param>
+    /// <exception cref="ArgumentException">A name is invalid or appears twice, or there are too few nodes.</exception>
     public ClusterLayout(IEnumerable<string> nodes, int acceptors, long epoch = 0, int format = FormatRange.First, int? remaining = null)
         : this(nodes, remaining < acceptors ? QuorumSystem.Narrowing(acceptors, remaining.Value) : QuorumSystem.Of(acceptors), epoch) =>
         Format = format;
 
-    /// <summary>With quorums of any size: for the simulation, which shows what goes wrong.</summary>
+    /// <summary>Accepts quorums of any size, so that the simulation can show that wrong ones are unsafe.</summary>
     internal ClusterLayout(IEnumerable<string> nodes, QuorumSystem quorums, long epoch = 0)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(epoch);
@@ -58,15 +58,15 @@ internal sealed class ClusterLayout
     public IReadOnlyList<string> Nodes { get; }
 
     /// <summary>
-    /// The number of the configuration that it belongs to: 0 for the one that the cluster was set up with, and one more with each change of
-    /// its nodes or acceptors. A node that lost its disk is replaced under its own name, so the epoch alone tells the two layouts apart.
+    /// The number of the layout's configuration: 0 for the initial one, and one more with each change. A node that has lost its disk is
+    /// replaced under the same name, so only the epoch distinguishes the layouts before and after.
     /// </summary>
     public long Epoch { get; }
 
-    /// <summary>In which format all write that take part in the epoch: see <see cref="FormatRange"/>.</summary>
+    /// <summary>The format that all nodes and clients write in this epoch: see <see cref="FormatRange"/>.</summary>
     public int Format { get; } = FormatRange.First;
 
-    /// <summary>Tells it from any other layout, but for an accident that will not happen: 63 bits, carried by every batch.</summary>
+    /// <summary>A 63-bit hash of the layout. Every batch carries it.</summary>
     public long Fingerprint { get; }
 
     /// <summary>The quorums of each register.</summary>
@@ -102,7 +102,7 @@ internal sealed class ClusterLayout
     public override string ToString() =>
         $"{Quorums.Acceptors} acceptors a register among {string.Join(", ", Nodes)}{(Epoch == 0 ? "" : $", epoch {Epoch}")}";
 
-    /// <summary>Why no node can have a name; null if one can.</summary>
+    /// <summary>Why a node name is invalid; null if it is valid.</summary>
     public static string? ProblemOf(string name) =>
         name.Length is >= 1 and <= 64 && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.')
             ? null

@@ -1,7 +1,7 @@
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>The formats that a build reads. A format is one number for all that nodes send and store. Each epoch of a cluster has one
-/// format, which all its nodes and clients write (<see cref="ClusterLayout.Format"/>). A new format begins with a new epoch.</summary>
+/// <summary>The formats that a build reads. A format is one number for everything that nodes send and store. Each epoch of a cluster has
+/// one format, which all its nodes and clients write (<see cref="ClusterLayout.Format"/>). A new format begins with a new epoch.</summary>
 /// <param name="Min">The first format.</param>
 /// <param name="Max">The last format. The cluster moves to it as soon as all its nodes and guests read it.</param>
 internal sealed record FormatRange(int Min, int Max)
@@ -9,10 +9,10 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>The format in which every cluster is set up: 3.</summary>
     public const int First = 3;
 
-    /// <summary>The formats that this build reads. docs/compatibility.md says what each one is.</summary>
+    /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
     public static FormatRange Present { get; } = new(First, 5);
 
-    /// <summary>The release before this one, and the latest format that it reads.</summary>
+    /// <summary>The previous release, and the latest format that it reads.</summary>
     public static (string Name, int Format) LastRelease { get; } = ("0.4", 3);
 
     /// <summary>Why a build with this range cannot take part in a cluster, and what to do; null if it can.</summary>
@@ -26,6 +26,6 @@ internal sealed record FormatRange(int Min, int Max)
                 + $"both, on all nodes one after the other; then this one."
         : null;
 
-    /// <summary>For messages: the first and the last.</summary>
+    /// <summary>The first and the last format, for messages.</summary>
     public override string ToString() => $"{Min} to {Max}";
 }

@@ -1,23 +1,23 @@
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>A store with which a node votes, besides that of its clustering. Clustering binds each one that is a service of the silo: if
-/// another store appears under the same name, the node does not vote.</summary>
+/// <summary>A store with which a node votes, in addition to its clustering store. Clustering binds every such store that is registered as a
+/// service of the silo: if another store appears under the same name, the node does not vote.</summary>
 internal interface IBoundStore
 {
-    /// <summary>Its name among the stores of the node: the same at every start, and not <see cref="StoreIds.Clustering"/>.</summary>
+    /// <summary>The name of the store within the node: the same at every start, and not <see cref="StoreIds.Clustering"/>.</summary>
     string Name { get; }
 
-    /// <summary>Where its files are; null if that is not known.</summary>
+    /// <summary>The directory of the store's files; null if it is unknown.</summary>
     string? Directory => null;
 
     /// <summary>Opens the store unless it is open, and returns its id.</summary>
-    /// <exception cref="StoreException">It cannot be opened: the node does not start.</exception>
+    /// <exception cref="StoreException">The store cannot be opened: the node does not start.</exception>
     Guid Open();
 
-    /// <summary>Whether it has ever voted on a register. Asked after <see cref="Open"/> and before the node votes with it.</summary>
+    /// <summary>Whether the store has ever voted on a register. Read after <see cref="Open"/> and before the node votes with it.</summary>
     bool HasVoted => true;
 
-    /// <summary>Whether a backup can be restored into it, or is being restored: nothing else was decided there.</summary>
-    /// <exception cref="StoreException">It cannot be read.</exception>
+    /// <summary>Whether the store accepts a backup: it holds no decision yet, or a restore is in progress.</summary>
+    /// <exception cref="StoreException">The store cannot be read.</exception>
     bool TakesBackup => false;
 }

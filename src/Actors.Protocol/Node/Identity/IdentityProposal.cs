@@ -4,8 +4,8 @@ using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>Proposals whose id follows from key and value. Nodes that bind the same thing thus make one and the same proposal, and it does
-/// not matter whose proposal a node remembers.</summary>
+/// <summary>Makes proposals whose id is a hash of key and value. Nodes that propose the same value for a key thus make the same proposal,
+/// and it does not matter which node's proposal wins.</summary>
 internal static class IdentityProposal
 {
     public static Proposal Of(RegisterKey key, RegisterValue value)

@@ -4,14 +4,14 @@ using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>How far a store has come with what it inherits, noted in the store together with that: a crash only interrupts it.</summary>
-/// <param name="Epoch">The one in which it inherits.</param>
-/// <param name="After">The key up to which it has everything; null if it has only begun.</param>
-/// <param name="Sources">The nodes from which it has inherited.</param>
-/// <param name="HasRegisters">Whether it has all registers, and is at the floors of the logs.</param>
-/// <param name="IsWhole">Whether it has everything, so that it may vote.</param>
-/// <param name="Since">The epoch since which the store votes, if that is an earlier one; null if the store is new in
-/// <paramref name="Epoch"/>.</param>
+/// <summary>The progress of a store's inheritance. The store writes it together with the inherited registers, so the inheritance resumes
+/// after a crash.</summary>
+/// <param name="Epoch">The epoch in which the store inherits.</param>
+/// <param name="After">The key up to which the store has inherited everything; null at the beginning.</param>
+/// <param name="Sources">The nodes from which the store has inherited.</param>
+/// <param name="HasRegisters">Whether the store has all registers, and has moved on to the floors of the logs.</param>
+/// <param name="IsWhole">Whether the inheritance is complete, so that the store may vote.</param>
+/// <param name="Since">The earlier epoch in which the store began to vote; null if the store is new in <paramref name="Epoch"/>.</param>
 internal sealed record InheritanceRecord(
     long Epoch,
     string? After,
@@ -27,19 +27,19 @@ internal sealed record InheritanceRecord(
     [JsonIgnore]
     public long Generation => Since ?? Epoch;
 
-    /// <summary>Of a store that has inherited nothing yet in an epoch.</summary>
+    /// <summary>The record of a store that has inherited nothing yet in an epoch.</summary>
     /// <param name="epoch">The epoch.</param>
     /// <param name="since">See <see cref="Since"/>.</param>
     public static InheritanceRecord Begin(long epoch, long? since) => new(epoch, null, [], HasRegisters: false, IsWhole: false, since);
 
-    /// <summary>What a store says; null if it has never inherited anything.</summary>
+    /// <summary>Reads the record of a store; null if the store has never inherited anything.</summary>
     /// <param name="read">Reads the store: see <see cref="IRegisterStore.Read"/>.</param>
     public static InheritanceRecord? Of(Func<RegisterKey, AcceptorState> read) =>
         read(NodeKeys.OwnInheritance).Chosen is { } record
             ? JsonSerializer.Deserialize(record.Value.Bytes.Span, NodeJson.Default.InheritanceRecord)
             : null;
 
-    /// <summary>What is noted.</summary>
+    /// <summary>The record in the form in which the store keeps it.</summary>
     public Proposal ToProposal() =>
         IdentityProposal.Of(
             NodeKeys.OwnInheritance,

@@ -1,14 +1,15 @@
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>How another node introduces itself to a node that starts.</summary>
-/// <param name="Node">Its name.</param>
-/// <param name="Cluster">The cluster that it is configured for.</param>
-/// <param name="IsBound">Whether its stores are bound. If so, the cluster exists.</param>
-/// <param name="KnowsOpen">Whether it knows that another process was to vote under the start number that the asking node names.</param>
-/// <param name="Binding">The stores that it knows to be bound to the asking node; null if it knows of none.</param>
-/// <param name="Opened">The start under which it votes itself; null while it does not vote.</param>
-/// <param name="Stop">What the asking node recorded when it last stopped; null if unknown.</param>
-/// <param name="Epoch">The epoch that its stores are in; null from a build that knows no epochs, and so votes in epoch 0 only.</param>
+/// <summary>What a peer reports about itself to a starting node.</summary>
+/// <param name="Node">The name of the peer.</param>
+/// <param name="Cluster">The cluster that the peer is configured for.</param>
+/// <param name="IsBound">Whether the peer's stores are bound. If so, the cluster exists.</param>
+/// <param name="KnowsOpen">Whether the peer knows that another process has proposed to open the start number that the starting node
+/// tries.</param>
+/// <param name="Binding">The stores that are bound to the starting node; null if the peer knows of none.</param>
+/// <param name="Opened">The start under which the peer votes; null while it does not vote.</param>
+/// <param name="Stop">The latest stop record of the starting node; null if the peer does not know it.</param>
+/// <param name="Epoch">The epoch of the peer's stores; null from a build without epochs, which votes in epoch 0 only.</param>
 internal sealed record NodeIntroduction(
     string Node,
     ClusterIdentity Cluster,

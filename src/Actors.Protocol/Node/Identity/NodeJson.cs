@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>The values in the registers and records of nodes.</summary>
+/// <summary>Serializes the values of identity registers and of a node's local records.</summary>
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(ClusterIdentity))]
 [JsonSerializable(typeof(StoreOwner))]

@@ -3,15 +3,15 @@ using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>A store notes this before it takes the first register of a backup, and at each later stage. Before
+/// <summary>The progress of a restore. A store writes it before the first register of a backup, and at each later stage. Before
 /// <see cref="RestoreStage.Open"/> its node votes on nothing, not even after a crash.</summary>
 /// <param name="Backup">The id of the backup.</param>
 /// <param name="Attempt">The id of the attempt to restore it. Two attempts write different marks into the logs, so their parts must not
 /// mix.</param>
-/// <param name="Stage">How far the store has come.</param>
+/// <param name="Stage">The stage that the store has reached.</param>
 internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Stage)
 {
-    /// <summary>A new store has less: its identity.</summary>
+    /// <summary>More than a new store holds, which is only its identity.</summary>
     private const int UseBytesMax = 1 << 20;
 
     private const string ContentType = "application/vnd.actors.restore+json";
@@ -23,11 +23,11 @@ internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Sta
             ? JsonSerializer.Deserialize(record.Value.Bytes.Span, NodeJson.Default.RestoreRecord)
             : null;
 
-    /// <summary>Whether a store takes a backup: it is new, or it has a part of one and is not open yet.</summary>
+    /// <summary>Whether a store accepts a backup: the store is new, or its restore is incomplete.</summary>
     public static bool IsMissing(IRegisterStore store) =>
         Of(store.Read) is { } record ? record.Stage != RestoreStage.Open : FirstUse(store) is null;
 
-    /// <summary>A register that the application has used, or that it cannot do without; null if the store is new.</summary>
+    /// <summary>The first register in the store that is not an identity register; null if the store is new.</summary>
     internal static RegisterKey? FirstUse(IRegisterStore store) =>
         store
             .ReadPage(null, UseBytesMax)
@@ -45,15 +45,15 @@ internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Sta
         };
 }
 
-/// <summary>How far a store has come with a backup.</summary>
+/// <summary>The stage of a store's restore.</summary>
 internal enum RestoreStage
 {
-    /// <summary>It may have a part only.</summary>
+    /// <summary>The store may hold only a part of the backup.</summary>
     Begun,
 
-    /// <summary>It has everything, durably. Other stores may not.</summary>
+    /// <summary>The store holds the whole backup durably. Other stores may not.</summary>
     Whole,
 
-    /// <summary>All stores have everything. Only now does the node vote.</summary>
+    /// <summary>All stores hold the whole backup. Only now does the node vote.</summary>
     Open,
 }

@@ -3,29 +3,28 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
-/// The rules by which a node starts: it votes only once it has shown that its stores are those it voted with, and that no other process has
-/// started with them since. A node that cannot show it runs, but does not vote: what it has forgotten, others rely on.
+/// The rules of a node's start. The node votes only after it has verified that its stores are those it voted with, and that no other
+/// process has started on them since. If verification fails, the node runs without voting, because it may have forgotten promises.
 /// </summary>
 /// <remarks>
-/// <para>Driven by calls, one at a time; each says what is needed next. It opens and closes the gate itself.</para>
+/// <para>The host makes one call at a time, and each call returns the next step. The engine opens and closes the gate.</para>
 /// <para>
-/// Number k, one more than the store has noted, is tried under an id that this process has drawn. (1) The register
-/// <see cref="NodeKeys.Start"/> takes one id, so one process has the number. (2) That process notes the number durably. (3)
-/// <see cref="NodeKeys.Open"/> takes its id. (4) It votes. A process that finds the number taken, and has no note of it, proposes void for
-/// (3). If void wins, the process that has the number never voted, and never will: k + 1 is next. If not, that process had noted the
-/// number, so the store without the note is a copy from before. docs/model/start.pml checks this in every interleaving.
+/// A process draws a random id and tries start number k, one more than the last number in its store. (1) The register
+/// <see cref="NodeKeys.Start"/> decides one id, so one process holds the number. (2) That process records the number durably. (3)
+/// <see cref="NodeKeys.Open"/> decides the same id. (4) The process votes. If another process holds the number and the store has no record
+/// of it, this process proposes void for (3). If void wins, the holder has never voted and never will, and k + 1 is next. Otherwise the
+/// holder had recorded the number, so this store is a stale copy. docs/model/start.pml checks every interleaving.
 /// </para>
 /// <para>
-/// Which stores are the node's own? Those that <see cref="NodeKeys.Stores"/> names, decided at the first start. A store that it does not
-/// name was added later, by a new version of the application for example. Its first start binds it in a register of its own,
-/// <see cref="NodeKeys.AddedStore"/>, before it votes: no node can tell more of a store than that it is the one of its first start. The
-/// node notes it, so that it does not start without it later either.
+/// <see cref="NodeKeys.Stores"/> binds the node's stores at its first start. A store that is added later, for example by a new version of
+/// the application, is bound in <see cref="NodeKeys.AddedStore"/> before its first vote. Peers can verify only that it is the store of that
+/// first start. The node also records the added store locally, and refuses to vote if it is missing later.
 /// </para>
 /// <para>
-/// Which votes count on these registers? Those of the node's own store do, unless it is a newcomer: with one of three nodes down no quorum
-/// would be left without it. The store may be a copy and have forgotten its own vote; but each quorum has another node in it, which has
-/// not. Therefore all others are asked first, and any one of them that knows of (3) is believed, at 3 acceptors and at 5, whether a quorum
-/// of them is left or not. What remains unseen: all that know are down.
+/// The node's own votes count on these registers, unless it is a newcomer: otherwise there would be no quorum with one of three nodes down.
+/// Its store may be a copy that has forgotten its vote, but each quorum contains another node, which has not. So the node first asks all
+/// peers, and believes any single peer that knows of (3), with 3 or 5 acceptors, whether or not a quorum of peers is up. A stale copy goes
+/// undetected only if all peers that know of (3) are down.
 /// </para>
 /// </remarks>
 internal sealed class StartEngine
@@ -48,16 +47,16 @@ internal sealed class StartEngine
     private Func<StartStep>? _onRemembered,
         _onMoved;
 
-    /// <summary>The command by which an operator has the cluster replace the node, for messages.</summary>
+    /// <summary>The operator's command that replaces the node, for messages.</summary>
     public string ReplaceCommand { get; init; }
 
-    /// <param name="node">This node.</param>
-    /// <param name="boot">Random, drawn by this process and by no other.</param>
-    /// <param name="identity">What the node is configured with.</param>
-    /// <param name="stores">The stores that it has opened.</param>
-    /// <param name="records">What its own store says, read now.</param>
-    /// <param name="gate">Closed from now on until it is shown that the node may vote.</param>
-    /// <param name="configuration">Whose stores vote; null for the first configuration.</param>
+    /// <param name="node">The name of this node.</param>
+    /// <param name="boot">A random id that is unique to this process.</param>
+    /// <param name="identity">The cluster identity from the node's settings.</param>
+    /// <param name="stores">The stores that the node has opened.</param>
+    /// <param name="records">The records of the node's own store; read once, by this constructor.</param>
+    /// <param name="gate">The engine closes it now, and opens it when the node may vote.</param>
+    /// <param name="configuration">The current configuration; null for the initial one.</param>
     public StartEngine(
         string node,
         Guid boot,
@@ -78,28 +77,28 @@ internal sealed class StartEngine
         gate.Close("It is starting and waits for a majority of the nodes.");
     }
 
-    /// <summary>The start that is tried.</summary>
+    /// <summary>The current start attempt.</summary>
     public StartRecord Start { get; private set; }
 
     /// <summary>
-    /// What this node and the others know to have been recorded of all stores when nodes stopped: to be heard by the acceptors before the
-    /// gate opens. The node's own store is not enough: it may be the copy.
+    /// The marks in the stop records that this node and its peers know. The acceptors must receive them before the gate opens. The node's
+    /// own record is not enough, because its store may be the stale copy.
     /// </summary>
     public StopRecord Stopped => _stopped.In(_configuration, _identity.Nodes, _nodes);
 
-    /// <summary>Whether the node has no past in the cluster that it is configured for.</summary>
+    /// <summary>Whether the node's store has never been verified in the cluster that it is configured for.</summary>
     public bool IsFresh { get; }
 
-    /// <summary>Whether it is new in a cluster that exists: it votes on nothing before the others have decided about its stores.</summary>
+    /// <summary>Whether the store is new and the cluster is not. Then only the peers vote on this node's identity.</summary>
     public bool IsNewcomer { get; private set; }
 
-    /// <summary>How many nodes must be there, this one included.</summary>
+    /// <summary>How many nodes must be up, including this node.</summary>
     public int Majority => _nodes.Count / 2 + 1;
 
-    /// <summary>Those of the other nodes that answered in time, when all were asked, have said how they are.</summary>
+    /// <summary>Takes the answers of the peers that replied in time to <see cref="StartStep.Ask"/>.</summary>
     public StartStep OnAnswers(IReadOnlyList<NodeIntroduction> answers)
     {
-        // Two lists could both find quorums; while a majority of one list has to be there first, lists that differ little cannot.
+        // Two node lists could each find a quorum. Similar lists cannot, because a node first needs a majority with its own list.
         if (
             IsFresh
             && answers
@@ -113,8 +112,8 @@ internal sealed class StartEngine
             .Where(answer => answer.Cluster.Fingerprint == _identity.Fingerprint && _nodes.Contains(answer.Node.Split('@')[0]))
             .DistinctBy(answer => answer.Node)
             .ToList();
-        // It would count the votes of this node in epoch 0, and both would serve the same locks by different rules. In a later epoch it
-        // finds no quorum.
+        // A build without epochs would count this node's votes in epoch 0, and the two builds would grant the same locks by different
+        // rules. In a later epoch, such a build finds no quorum.
         if (
             _configuration.Epoch == 0
             && ours.All(answer => answer.Epoch is null or 0)
@@ -129,7 +128,7 @@ internal sealed class StartEngine
         if (_nodes.Count - missing < Majority)
             return new StartStep.Ask();
         Hear(ours);
-        // A node that is down is not waited for; but the only one that knows may be merely slow, so it is asked once more.
+        // The start does not wait for peers that are down. But the only peer that knows of a later start may be slow, so retry once.
         if (missing > 0 && _asksAgain)
         {
             _asksAgain = false;
@@ -137,7 +136,7 @@ internal sealed class StartEngine
         }
         if (_isAdmitted)
             return _knowsOpen ? RefuseStart() : DecideStart();
-        // A store of an earlier cluster of the same name is bound too, by its own account.
+        // A store of an earlier cluster of the same name also claims to be bound, so compare with the binding that the peers know.
         var difference = ours.Select(answer => answer.Binding is null ? null : _stores.DifferenceTo(answer.Binding))
             .FirstOrDefault(found => found is not null);
         if (difference is not null)
@@ -146,17 +145,17 @@ internal sealed class StartEngine
         return Admit(exists: ours.Any(answer => answer.IsBound));
     }
 
-    /// <summary>What was to be remembered is stored.</summary>
+    /// <summary>Continues after the write of <see cref="StartStep.Remember"/> or <see cref="StartStep.Note"/>.</summary>
     public StartStep OnRemembered() => Take(ref _onRemembered)();
 
     /// <summary>
-    /// The store is behind, so nothing will ever be stored with it. Nothing more is proposed either: an opened start would shut out the
-    /// right store.
+    /// Refuses to vote because the store is stale and accepts no more writes. The engine proposes nothing further: an opened start would
+    /// lock out the up-to-date store.
     /// </summary>
-    /// <param name="reason">Why, with what to do.</param>
+    /// <param name="reason">The cause and the remedy.</param>
     public StartStep OnStoreBehind(string reason) => Refuse(reason);
 
-    /// <summary>The register that was to be decided holds this.</summary>
+    /// <summary>Continues with the winner of <see cref="StartStep.Decide"/>.</summary>
     public StartStep OnDecided(Proposal winner) => Take(ref _onDecided)(winner);
 
     private void Hear(IReadOnlyList<NodeIntroduction> answers)
@@ -173,17 +172,15 @@ internal sealed class StartEngine
 
     private StartStep Admit(bool exists)
     {
-        // Found out before it has voted on anything at all.
+        // Refuse a stale copy before it votes on anything.
         if (_knowsOpen)
             return RefuseStart();
         if (IsFresh && exists)
         {
-            // A node that lost its store may have bound it with the very vote that it has forgotten: the others must decide, among whom is
-            // one who remembers. On other nodes it votes all the same: where registers have fewer acceptors than there are nodes, two
-            // newcomers would otherwise wait for each other.
-            // A replaced node waits for no node but the others. If its new stores are lost too before they are bound, the next ones must
-            // not look as
-            // if they had forgotten votes.
+            // A node that lost its store may have cast, and forgotten, a vote for the old binding. So its peers decide alone, and one of
+            // them remembers. The node still votes on the identity of other nodes: with fewer acceptors than nodes, two newcomers would
+            // otherwise wait for each other. A replaced node votes on nothing. If its new stores are also lost before they are bound, the
+            // next stores must not appear to have forgotten votes.
             IsNewcomer = true;
             _gate.Close(
                 "Its store is new and the cluster is not: the others must decide first whether it is the right one.",
@@ -205,7 +202,7 @@ internal sealed class StartEngine
     private StartStep OnStores(Proposal binding)
     {
         var bound = StoreIds.Decode(binding.Value);
-        // Of a store that was added only its being there is looked up in the note: which one it must be is decided by its register.
+        // The local record only tells that an added store must be present. The store's register decides which id it must have.
         var difference = _stores.DifferenceTo(bound)
             ?? _noted.Beyond(_stores).Select(missing => _stores.DifferenceTo(missing.Store)).FirstOrDefault();
         if (difference is not null)
@@ -231,16 +228,16 @@ internal sealed class StartEngine
     private StartStep OnStart(Proposal winner)
     {
         var open = NodeKeys.Open(_node, Start.Number);
-        // Noted before it is proposed: a later process that lacks the note knows by that alone that its store is a copy.
+        // Record the number before opening it: then a later process without the record knows that its store is a stale copy.
         if (winner == Start.Proposal)
             return Note(NodeKeys.OwnStart(_node), Of(NodeKeys.OwnStart(_node), Start.Encode()), () =>
                 Decide(open, Start.Proposal, OnOpened)
             );
-        // It was noted before it was shown, and this store lacks that.
+        // A build before 0.3 recorded its start before registering it, and this store lacks that record.
         return StartRecord.VotesUnopened(winner) ? RefuseStart() : Decide(open, StartRecord.VoidOf(open), OnLeft);
     }
 
-    /// <summary>Another process had the number. Whether it has come to vote is decided now.</summary>
+    /// <summary>Another process holds the start number. Its open register tells whether that process may have voted.</summary>
     private StartStep OnLeft(Proposal opened)
     {
         if (opened != StartRecord.VoidOf(NodeKeys.Open(_node, Start.Number)))
@@ -250,20 +247,19 @@ internal sealed class StartEngine
         return new StartStep.Ask();
     }
 
-    // Only a process on a copy of this store gives up the number of one that still runs.
+    // Only a process on a copy of this store voids the number of a running process.
     private StartStep OnOpened(Proposal opened) => opened == Start.Proposal ? RememberOthers(new(_others)) : RefuseStart();
 
-    /// <summary>A node that was down when others were let in hears of it when it starts: it may be the only one that is left to
-    /// remember.</summary>
+    /// <summary>Stores the peers' current starts, which this node may have missed while it was down. It may later be the only running node
+    /// that knows them.</summary>
     private StartStep RememberOthers(Queue<KeyValuePair<string, StartRecord>> others) =>
         others.TryDequeue(out var other)
             ? Remember(NodeKeys.Open(other.Key, other.Value.Number), other.Value.Proposal, () => RememberOthers(others))
-            // Before the first vote on anything else: a node that starts next and asks hears that the cluster exists.
+            // Before the first vote on other registers, so that the next starting node learns that the cluster exists.
             : Remember(NodeKeys.Stores(_node), _binding!, LeaveSetup);
 
     /// <summary>
-    /// In epoch 0, a cluster is only set up. Builds that know no epochs count votes of that one alone, so a node votes on nothing but
-    /// identity in it.
+    /// Epoch 0 only sets up a cluster. Builds without epochs count votes of epoch 0, so in it a node votes on identity registers only.
     /// </summary>
     private StartStep LeaveSetup()
     {
@@ -283,11 +279,11 @@ internal sealed class StartEngine
         ));
     }
 
-    /// <summary>The refusal is told. A node that does not vote proposes all the same: in epoch 0, builds without epochs would vote for
-    /// it.</summary>
+    /// <summary>Continues after the refusal was reported. A node that does not vote still proposes, so it too must leave epoch 0, where
+    /// builds without epochs would vote for its proposals.</summary>
     public StartStep OnRefused() => _configuration.Epoch > 0 ? new StartStep.Proposes() : LeaveSetup(static () => new StartStep.Proposes());
 
-    /// <summary>The stores of the node are in the configuration that they were to move to, or in a later one.</summary>
+    /// <summary>Continues once the node's stores are in the configuration of <see cref="StartStep.Move"/>, or in a later one.</summary>
     public StartStep OnMoved() => Take(ref _onMoved)();
 
     private StartStep Open()

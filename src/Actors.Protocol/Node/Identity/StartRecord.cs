@@ -3,9 +3,9 @@ using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>One attempt of a node to start. It counts as a start once it is shown and opened: see <see cref="StartEngine"/>.</summary>
-/// <param name="Number">One more than the last number in the node's store, plus one for each attempt found that never voted.</param>
-/// <param name="Boot">A random id of the process. It differs even from a process that runs on a copy of the same store.</param>
+/// <summary>One attempt of a node to start. It counts as a start once it is registered and opened: see <see cref="StartEngine"/>.</summary>
+/// <param name="Number">One more than the last number in the node's store, plus one for each voided attempt.</param>
+/// <param name="Boot">A random id of the process. A process on a copy of the same store has a different id.</param>
 internal sealed record StartRecord(long Number, Guid Boot)
 {
     /// <summary>The greatest number that is valid: as many starts as a store can count.</summary>
@@ -21,10 +21,10 @@ internal sealed record StartRecord(long Number, Guid Boot)
     /// voted and never will.</summary>
     public static Proposal VoidOf(RegisterKey open) => IdentityProposal.Of(open, new RegisterValue("void"u8.ToArray(), ContentType));
 
-    /// <summary>Whether an earlier version of this software showed the start. That version voted without opening it.</summary>
+    /// <summary>Whether a build before 0.3 registered the start. Such a build voted without opening its start.</summary>
     public static bool VotesUnopened(Proposal start) => start.Value.ContentType.Length == 0;
 
-    /// <summary>What the node's store notes of this attempt.</summary>
+    /// <summary>The attempt in the form in which the node's store keeps it.</summary>
     public RegisterValue Encode()
     {
         var bytes = new byte[Bytes];
@@ -33,7 +33,7 @@ internal sealed record StartRecord(long Number, Guid Boot)
         return new RegisterValue(bytes, "");
     }
 
-    /// <exception cref="ArgumentException">The value is no start.</exception>
+    /// <exception cref="ArgumentException">The value is not a start record.</exception>
     public static StartRecord Decode(RegisterValue value) =>
         value.Bytes.Span is { Length: Bytes } bytes
             ? new StartRecord(BinaryPrimitives.ReadInt64BigEndian(bytes), new Guid(bytes[8..], bigEndian: true))

@@ -10,12 +10,12 @@ internal abstract record StartStep
     /// <summary>Ask the other nodes, repeatedly if necessary, and pass the answers to <see cref="StartEngine.OnAnswers"/>.</summary>
     public sealed record Ask : StartStep;
 
-    /// <summary>Have the node's own store learn this, in order with the votes that follow, then call
+    /// <summary>Write this decision to the node's own store, in order with the votes that follow, then call
     /// <see cref="StartEngine.OnRemembered"/>. If the record is lost, the node is only more careful at its next start.</summary>
     public sealed record Remember(RegisterKey Key, Proposal Value) : StartStep;
 
     /// <summary>
-    /// Have the node's own store note this, durably but not as a vote (see <see cref="IRegisterStore.Note"/>), then call
+    /// Write this record to the node's own store, durably but not as a vote (see <see cref="IRegisterStore.Note"/>), then call
     /// <see cref="StartEngine.OnRemembered"/>.
     /// </summary>
     public sealed record Note(RegisterKey Key, Proposal Value) : StartStep;
@@ -29,7 +29,7 @@ internal abstract record StartStep
     /// <summary>The start is complete: the node votes.</summary>
     public sealed record Votes : StartStep;
 
-    /// <summary>The node never votes, but runs: say why, then call <see cref="StartEngine.OnRefused"/>.</summary>
+    /// <summary>The node runs, but never votes: report the reason, then call <see cref="StartEngine.OnRefused"/>.</summary>
     public sealed record Refuses(string Reason) : StartStep;
 
     /// <summary>The start of a node that never votes is complete.</summary>

@@ -5,23 +5,22 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
-/// What a node knew of the stores of all nodes when it stopped in an orderly way: what is remembered in memory would be gone if all nodes
-/// stop. By it a store that is put back from a copy is found out as if the others had never stopped.
+/// The marks of all stores that a node knew at a graceful stop. Nodes keep marks in memory, so a stop of all nodes would lose them. With
+/// this record, the cluster detects a stale copy of a store as if the other nodes had never stopped.
 /// </summary>
-/// <param name="Marks">For each store by its name (see <see cref="StoreIds"/>), the marks of all nodes in the order of the layout. The name
-/// is followed by '@' and the epoch if they were recorded in a later one than epoch 0, and by '@' and the names of the nodes if they were
-/// others than those that the cluster was set up with.</param>
+/// <param name="Marks">For each store by its name (see <see cref="StoreIds"/>), the marks of all nodes in the order of the layout. After
+/// epoch 0, the name is followed by '@' and the epoch. If the nodes are not the initial ones, '@' and their names follow.</param>
 internal sealed record StopRecord(IReadOnlyDictionary<string, IReadOnlyList<StoreMark>> Marks)
 {
     private const string ContentType = "application/vnd.actors.stop+json";
 
-    /// <summary>A record that says nothing.</summary>
+    /// <summary>A record without marks.</summary>
     public static StopRecord Empty { get; } = new(new Dictionary<string, IReadOnlyList<StoreMark>>());
 
-    /// <summary>What it says of one kind of store; empty if nothing.</summary>
+    /// <summary>The marks of the stores with one name; empty if the record has none.</summary>
     public IReadOnlyList<StoreMark> Of(string store) => Marks.GetValueOrDefault(store, []);
 
-    /// <summary>The same, recorded in an epoch.</summary>
+    /// <summary>A copy whose store names carry the epoch and nodes of a configuration.</summary>
     public StopRecord RecordedIn(ClusterConfiguration configuration)
     {
         var where =
@@ -32,12 +31,12 @@ internal sealed record StopRecord(IReadOnlyDictionary<string, IReadOnlyList<Stor
     }
 
     /// <summary>
-    /// What it says of the stores that vote in a configuration. What was known of a store before it was lost is left out: the one that took
-    /// its place would look as if it had forgotten something.
+    /// The marks of the stores that vote in a configuration. Marks of replaced stores are dropped: they would make the new store look
+    /// stale.
     /// </summary>
-    /// <param name="configuration">The present one.</param>
-    /// <param name="first">The names of the nodes that the cluster was set up with, in the order of the layout.</param>
-    /// <param name="nodes">Those of the present nodes.</param>
+    /// <param name="configuration">The current configuration.</param>
+    /// <param name="first">The names of the initial nodes, in the order of the layout.</param>
+    /// <param name="nodes">The names of the current nodes.</param>
     public StopRecord In(ClusterConfiguration configuration, IReadOnlyList<string> first, IReadOnlyList<string> nodes)
     {
         var present = Empty;
@@ -54,7 +53,7 @@ internal sealed record StopRecord(IReadOnlyDictionary<string, IReadOnlyList<Stor
         return present;
     }
 
-    /// <summary>All that both say.</summary>
+    /// <summary>Merges two records.</summary>
     public StopRecord With(StopRecord other) =>
         new(Marks.Keys.Union(other.Marks.Keys).ToDictionary(store => store, store => Join(Of(store), other.Of(store))));
 
@@ -63,8 +62,8 @@ internal sealed record StopRecord(IReadOnlyDictionary<string, IReadOnlyList<Stor
         new(JsonSerializer.SerializeToUtf8Bytes(Marks, NodeJson.Default.IReadOnlyDictionaryStringIReadOnlyListStoreMark), ContentType);
 
     /// <summary>
-    /// What a record says; nothing if it is none, or has a mark that no store can have come to. It need not be the node's own: a stranger
-    /// may have decided its register before, and could as well have left one that says nothing.
+    /// Decodes a record. The result is empty if the value is malformed or has an implausible mark. The value need not come from the node:
+    /// an untrusted caller may have decided the register first, and could just as well have written an empty record.
     /// </summary>
     public static StopRecord Decode(RegisterValue value)
     {
@@ -81,7 +80,7 @@ internal sealed record StopRecord(IReadOnlyDictionary<string, IReadOnlyList<Stor
         }
     }
 
-    /// <summary>All that two lists of marks say.</summary>
+    /// <summary>Merges two lists of marks, node by node.</summary>
     public static IReadOnlyList<StoreMark> Join(IReadOnlyList<StoreMark> one, IReadOnlyList<StoreMark> other) =>
         [
             .. Enumerable

@@ -6,7 +6,7 @@ namespace Actors.Protocol.Node.Identity;
 /// <summary>The stores of a node by name. A node that comes back with other stores may have forgotten promises.</summary>
 internal sealed class StoreIds(IReadOnlyDictionary<string, Guid> ids)
 {
-    /// <summary>The name of the store with the membership and this binding.</summary>
+    /// <summary>The name of the store with the membership and the identity registers.</summary>
     public const string Clustering = "clustering";
 
     /// <summary>The name of the store with the application's registers.</summary>
@@ -34,8 +34,8 @@ internal sealed class StoreIds(IReadOnlyDictionary<string, Guid> ids)
     public static StoreIds Decode(RegisterValue value) =>
         new(JsonSerializer.Deserialize(value.Bytes.Span, NodeJson.Default.SortedDictionaryStringGuid) ?? []);
 
-    /// <summary>How these stores differ from the bound ones; null if all bound ones are here. A store that the binding does not name is no
-    /// difference: see <see cref="Beyond"/>.</summary>
+    /// <summary>How these stores differ from the bound ones; null if all bound stores are present. A store that the binding does not name
+    /// is ignored: see <see cref="Beyond"/>.</summary>
     public string? DifferenceTo(StoreIds bound)
     {
         var differences = bound
@@ -46,7 +46,7 @@ internal sealed class StoreIds(IReadOnlyDictionary<string, Guid> ids)
         return differences.Count == 0 ? null : string.Join("; ", differences);
     }
 
-    /// <summary>The stores that a binding does not name, in ordinal order. They were added after it.</summary>
+    /// <summary>The stores that a binding does not name, in ordinal order. They were added later.</summary>
     public IEnumerable<(string Name, StoreIds Store)> Beyond(StoreIds bound) =>
         from name in ids.Keys.Except(bound.Ids.Keys).Order(StringComparer.Ordinal)
         select (name, new StoreIds(new Dictionary<string, Guid> { [name] = ids[name] }));

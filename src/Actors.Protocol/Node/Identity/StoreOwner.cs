@@ -6,13 +6,13 @@ namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
 /// The node whose votes a store holds, and the layout and epoch in which it votes. Another layout has other acceptors or other quorums:
-/// three of five could decide differently from two of three, without any node noticing. So a store moves to later epochs only.
+/// three of five could decide differently from two of three, and no node would notice. So a store moves to later epochs only.
 /// </summary>
 /// <param name="Node">The node.</param>
 /// <param name="Nodes">The names of all nodes in ordinal order.</param>
-/// <param name="Acceptors">How many of the nodes keep a register.</param>
+/// <param name="Acceptors">The number of acceptors of each register.</param>
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
-/// <param name="Format">The format of that epoch; null for the first one.</param>
+/// <param name="Format">The format of that epoch; null for the first format.</param>
 internal sealed record StoreOwner(
     string Node,
     IReadOnlyList<string> Nodes,
@@ -21,15 +21,15 @@ internal sealed record StoreOwner(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Format = null
 )
 {
-    /// <summary>What to add to the refusal of a store that has never voted on a register of the application.</summary>
+    /// <summary>Appended to the error message for a store that has never voted on a register of the application.</summary>
     public const string NeverVoted =
         "This node has never voted on a register of the application. If every node that you have started says so, you lose nothing "
         + "by deleting their stores.";
 
     private const string ContentType = "application/vnd.actors.store-owner+json";
 
-    /// <summary>Binds a store to a node and a layout, durably, before its first vote. A store of an earlier epoch moves to this one. From
-    /// then on it gives no vote of the earlier epoch, not even after a crash: that is its seal.</summary>
+    /// <summary>Binds a store to a node and a layout, durably, before its first vote. A store of an earlier epoch moves to the layout's
+    /// epoch. That seals the earlier epoch: the store casts no more votes in it, not even after a crash.</summary>
     /// <returns>Why the node must not start with the store; null if it may.</returns>
     /// <exception cref="StoreException">The store cannot be read or written.</exception>
     public static string? Claim(IRegisterStore store, string node, ClusterLayout layout)

@@ -3,26 +3,25 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
-/// How registers pass from the acceptors of one epoch to those of the next. Where an acceptor is new for a register, it inherits what the
-/// old ones hold before it says anything about it; all others go on with what they have. If registers are about to lose acceptors, all
-/// acceptors inherit first, and vote meanwhile.
+/// How registers pass from the acceptors of one epoch to those of the next. A new acceptor of a register, its heir, inherits the state of
+/// the old acceptors before it answers for that register; the other acceptors keep their state. Before the number of acceptors is reduced,
+/// all acceptors inherit, and continue to vote meanwhile.
 /// </summary>
-/// <param name="before">The layout of the epoch before.</param>
-/// <param name="present">The present one.</param>
-/// <param name="renewed">The nodes whose stores are new in the present epoch, those that were added among them.</param>
+/// <param name="before">The layout of the previous epoch.</param>
+/// <param name="present">The layout of the current epoch.</param>
+/// <param name="renewed">The nodes whose stores are new in the current epoch, including added nodes.</param>
 internal sealed class Succession(ClusterLayout before, ClusterLayout present, IReadOnlyCollection<string> renewed)
 {
-    /// <summary>The layout of the epoch before.</summary>
+    /// <summary>The layout of the previous epoch.</summary>
     public ClusterLayout Before => before;
 
-    /// <summary>The present one.</summary>
+    /// <summary>The layout of the current epoch.</summary>
     public ClusterLayout Present => present;
 
-    /// <summary>The nodes whose stores still hold what they held in the epoch before.</summary>
+    /// <summary>The nodes that still have their stores of the previous epoch.</summary>
     public IReadOnlyList<string> Sources { get; } = [.. before.Nodes.Except(renewed)];
 
-    /// <summary>How many sources must have told what they hold: whatever register it is, the others leave a classic quorum of its old
-    /// acceptors.</summary>
+    /// <summary>How many sources an heir must read, so that they include a classic quorum of the old acceptors of every register.</summary>
     public int SourcesMin => before.Nodes.Count - before.Quorums.Acceptors + Quorums.Classic;
 
     /// <summary>The quorums by which an heir judges what the sources hold.</summary>
@@ -31,7 +30,7 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
     /// <summary>Whether this is the epoch in which acceptors inherit because some of them are about to leave.</summary>
     public bool IsNarrowing => present.Quorums.Remaining is not null && before.Quorums.Remaining is null;
 
-    /// <summary>Whether the stores of a node are new in the present epoch.</summary>
+    /// <summary>Whether the stores of a node are new in the current epoch.</summary>
     public bool IsNew(string node) => renewed.Contains(node);
 
     /// <summary>Whether a node has anything to inherit. If a node leaves, the others share the registers that it had.</summary>
@@ -48,13 +47,13 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
     public bool Inherits(string node, RegisterKey key) =>
         IsAcceptor(present, node, key) && (IsNew(node) || IsNarrowing || !IsAcceptor(before, node, key));
 
-    /// <summary>About how many registers a node inherits for each one that another store has.</summary>
+    /// <summary>Estimates how many registers a node inherits, relative to the number of registers in a source's store.</summary>
     public double ShareOf(string node) => Share(present) / Share(before) - (IsNew(node) || IsNarrowing ? 0 : 1);
 
-    /// <summary>The registers about which a node that goes on with its store says nothing yet; null if there are none. One whose stores are
-    /// new says nothing at all.</summary>
+    /// <summary>Matches the registers for which a node that keeps its store must not answer yet; null if there are none. A node with new
+    /// stores answers for no register at all.</summary>
     /// <param name="node">The node.</param>
-    /// <param name="noted">What its store has noted.</param>
+    /// <param name="noted">The inheritance record of the node's store.</param>
     public Predicate<RegisterKey>? AwaitedBy(string node, InheritanceRecord? noted) =>
         Inherits(node) && !IsNew(node) && !IsNarrowing && !(noted is { IsWhole: true } && noted.Epoch == present.Epoch)
             ? key => Inherits(node, key)

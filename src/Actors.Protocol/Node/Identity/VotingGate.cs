@@ -3,9 +3,9 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
-/// Whether the acceptors of a node may vote. The gate stays closed until the node has shown that its store is the one that it
-/// voted with, because others rely on what another store may lack. A closed gate is like a node that is down, except that it
-/// gives the reason. Thread-safe.
+/// Whether the acceptors of a node may vote. The gate stays closed until the node has verified that its store is the one that it voted
+/// with: any other store may lack promises and votes on which proposers rely. A node with a closed gate acts like a node that is down,
+/// except that it reports the reason. Thread-safe.
 /// </summary>
 internal sealed class VotingGate
 {
