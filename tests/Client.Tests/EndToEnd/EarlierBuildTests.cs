@@ -4,8 +4,8 @@ using System.Text.Json;
 
 namespace Actors.Client.Tests.EndToEnd;
 
-/// <summary>The upgrade from the build of 26 November 2026, which knows no epochs: it must not vote beside this one, and nothing that it
-/// has stored is lost.</summary>
+/// <summary>The upgrade from a build before 0.3, which knows no epochs: it must not vote beside this one, and nothing that it has stored is
+/// lost.</summary>
 public sealed class EarlierBuildTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

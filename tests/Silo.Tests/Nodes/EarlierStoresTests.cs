@@ -7,8 +7,7 @@ namespace Actors.Silo.Tests;
 /// <summary>The stores of three nodes that were stopped in an orderly way. This version and all later ones must go on with them.</summary>
 public sealed class EarlierStoresTests
 {
-    /// <param name="stores">Those of the build of 18 December 2026 before there were epochs, formats and replaced disks (commit
-    /// 941e8c7), or those of 0.3.</param>
+    /// <param name="stores">The stores of a build without epochs and formats (commit 941e8c7), or those of 0.3.</param>
     [Theory]
     [InlineData("stores-format-3.zip")]
     [InlineData("stores-0.3.zip")]
