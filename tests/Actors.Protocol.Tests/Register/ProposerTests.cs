@@ -11,7 +11,7 @@ public sealed class ProposerTests
         Five = QuorumSystem.Of(5);
     private static readonly AcceptedPair FastPear = new(Ballot.Fast, Pear);
 
-    // A ballot that rose here was accepted without a single promise, and broke agreement in 447 of 60,000 schedules.
+    // If the ballot rose here, it would be accepted without a single promise, which breaks agreement.
     [Fact]
     public void The_ballot_is_the_same_in_both_phases_whatever_was_refused_in_between()
     {
