@@ -37,7 +37,7 @@ internal sealed class LocalNode(
     public NodeServices? Services => _run?.Services;
 
     /// <summary>Its part in the clustering, which starts before the silo; null if there is none.</summary>
-    public ClusterNode? Cluster => _run?.Cluster;
+    public MembershipHost? Cluster => _run?.Cluster;
 
     /// <summary>Operates the cluster through it; null if there is none.</summary>
     public NodeOperator? Operator => _run?.Operator;

@@ -49,7 +49,7 @@ internal sealed class LocalStatus(LocalNodes nodes, IClusterInspector inspector,
         get
         {
             var configured = new ClusterLayout(settings.Nodes.Select(node => node.Name), settings.Acceptors);
-            var cluster = nodes.All.Select(node => node.Cluster).OfType<ClusterNode>().FirstOrDefault();
+            var cluster = nodes.All.Select(node => node.Cluster).OfType<MembershipHost>().FirstOrDefault();
             return cluster?.Configuration.LayoutOf(StoreIds.Registers, configured) ?? configured;
         }
     }

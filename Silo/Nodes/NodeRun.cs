@@ -56,7 +56,7 @@ internal sealed partial class NodeRun
     public IPAddress? Address => _address;
 
     /// <summary>Its part in the clustering; null between two silos.</summary>
-    public ClusterNode? Cluster => _silo?.Cluster;
+    public MembershipHost? Cluster => _silo?.Cluster;
 
     /// <summary>Operates the cluster through it; null between two silos.</summary>
     public NodeOperator? Operator => _silo?.Operator;

@@ -17,7 +17,7 @@ internal sealed partial class NodeSilo(string name, IHost host, Action<IPAddress
     private bool _isStarted;
 
     /// <summary>Its part in the clustering, which starts before the rest.</summary>
-    public ClusterNode Cluster { get; } = host.Services.GetRequiredService<ClusterNode>();
+    public MembershipHost Cluster { get; } = host.Services.GetRequiredService<MembershipHost>();
 
     /// <summary>Operates the cluster through this node.</summary>
     public NodeOperator Operator { get; } = host.Services.GetRequiredService<NodeOperator>();

@@ -21,7 +21,7 @@ public class MetricsBenchmarks
     [
         (new Silent(), new Outcome(OutcomeKind.Decided, Sample.Proposal, 3, 0)),
     ];
-    private RegisterNode _node = null!;
+    private PaxosNode _node = null!;
     private MeterProvider? _provider;
 
     [Params(false, true)]
@@ -36,7 +36,7 @@ public class MetricsBenchmarks
                 .AddReader(new BaseExportingMetricReader(new Discard()))
                 .Build();
         var never = TimeSpan.FromHours(1);
-        var settings = new RegisterNodeSettings(
+        var settings = new PaxosNodeSettings(
             "n1",
             new ClusterLayout(["n1", "n2", "n3"], 3),
             new Nobody(),
@@ -46,7 +46,7 @@ public class MetricsBenchmarks
             TimeProvider.System,
             Measured: true
         );
-        _node = RegisterNode.Start(settings, new MemoryStore(), NullLogger.Instance);
+        _node = PaxosNode.Start(settings, new MemoryStore(), NullLogger.Instance);
     }
 
     [GlobalCleanup]

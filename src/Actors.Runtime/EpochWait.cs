@@ -7,7 +7,7 @@ namespace Actors.Runtime;
 /// <param name="settings">What the node is made of.</param>
 /// <param name="rules">Those of the node.</param>
 /// <param name="stopping">Cancelled when the node stops.</param>
-internal sealed class EpochWait(RegisterNodeSettings settings, NodeRules rules, CancellationToken stopping)
+internal sealed class EpochWait(PaxosNodeSettings settings, NodeRules rules, CancellationToken stopping)
 {
     private TaskCompletionSource _moved = NewSignal();
 

@@ -9,7 +9,7 @@ namespace Actors.Runtime;
 
 /// <summary>A proposer of a node, with its own queues. Its messages never share a batch with those of another proposer, because an acceptor
 /// answers a batch as a whole or not at all.</summary>
-internal sealed class NodeProposer(RegisterNodeSettings settings, ProposerLoop loop)
+internal sealed class NodeProposer(PaxosNodeSettings settings, ProposerLoop loop)
 {
     internal ProposerLoop Loop => loop;
 
@@ -39,7 +39,7 @@ internal sealed class NodeProposer(RegisterNodeSettings settings, ProposerLoop l
 internal sealed class NodeProposers : IDisposable
 {
     private readonly Lock _lock = new();
-    private readonly RegisterNodeSettings _settings;
+    private readonly PaxosNodeSettings _settings;
     private readonly NodeRules _rules;
     private readonly ProposerIds _ids;
     private readonly Func<string, AcceptorRequest, CancellationToken, Task<AcceptorAnswer>> _ask;
@@ -57,7 +57,7 @@ internal sealed class NodeProposers : IDisposable
     /// <param name="metrics">What the node counts; null for nothing.</param>
     /// <param name="logger">The node's, which never throws.</param>
     public NodeProposers(
-        RegisterNodeSettings settings,
+        PaxosNodeSettings settings,
         NodeRules rules,
         ProposerIds ids,
         Func<string, AcceptorRequest, CancellationToken, Task<AcceptorAnswer>> ask,

@@ -21,7 +21,7 @@ internal interface IClockNodes
 /// <summary>The nodes as a silo knows them. A client has no part in them.</summary>
 internal sealed class ClockNodes(IServiceProvider services) : IClockNodes
 {
-    private readonly SiloNode? _silo = services.GetService<SiloNode>();
+    private readonly RegisterHost? _silo = services.GetService<RegisterHost>();
 
     public string Own => field ??= _silo?.Name ?? new LockOptions().Owner;
 

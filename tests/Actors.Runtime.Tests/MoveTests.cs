@@ -169,11 +169,11 @@ public sealed class MoveTests
         new(layout, new ClusterLayout(layout.Nodes, layout.Quorums.Acceptors, layout.Epoch + 1), renewed);
 
     /// <summary>The only node of its layout, which does not vote.</summary>
-    private static RegisterNode StartAlone(TimeProvider? time = null, ConcurrentStore? store = null)
+    private static PaxosNode StartAlone(TimeProvider? time = null, ConcurrentStore? store = null)
     {
         var gate = new VotingGate();
         gate.Close("Its store is new.");
-        var settings = new RegisterNodeSettings(
+        var settings = new PaxosNodeSettings(
             "n1",
             Alone,
             new Nobody(),
@@ -182,6 +182,6 @@ public sealed class MoveTests
             MessageTimeout,
             time ?? TimeProvider.System
         );
-        return RegisterNode.Start(settings, store ?? new ConcurrentStore(), NullLogger.Instance, gate);
+        return PaxosNode.Start(settings, store ?? new ConcurrentStore(), NullLogger.Instance, gate);
     }
 }

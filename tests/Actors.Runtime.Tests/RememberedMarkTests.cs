@@ -132,7 +132,7 @@ public sealed class RememberedMarkTests
     [Fact]
     public async Task A_node_whose_memory_was_rolled_back_with_its_disk_stops_and_counts_no_vote()
     {
-        var settings = new RegisterNodeSettings(
+        var settings = new PaxosNodeSettings(
             "n1",
             TestNodes.Layout,
             new KnowsMore(),
@@ -141,7 +141,7 @@ public sealed class RememberedMarkTests
             TimeSpan.FromSeconds(30),
             TimeProvider.System
         );
-        using var node = RegisterNode.Start(settings, new ConcurrentStore(), NullLogger.Instance);
+        using var node = PaxosNode.Start(settings, new ConcurrentStore(), NullLogger.Instance);
         await node.RollCall;
         Assert.Null(node.NotVotingReason);
         await Assert.ThrowsAsync<NodeStoppedException>(() => node.ProposeAsync(TestNodes.Key(), TestNodes.Proposal("v"), Cancel));
@@ -149,13 +149,13 @@ public sealed class RememberedMarkTests
         await Assert.ThrowsAsync<NotVotingException>(() => node.ProcessAsync(new AcceptorRequest("n2", default, [Accept()])));
     }
 
-    private static RegisterNode Single(ConcurrentStore store, VotingGate gate, StoreMemory memory) =>
-        RegisterNode.Start(SettingsOf(), store, NullLogger.Instance, gate, memory);
+    private static PaxosNode Single(ConcurrentStore store, VotingGate gate, StoreMemory memory) =>
+        PaxosNode.Start(SettingsOf(), store, NullLogger.Instance, gate, memory);
 
-    private static RegisterNode Single(ConcurrentStore store, VotingGate gate, params string[] others) =>
-        RegisterNode.Start(SettingsOf(others), store, NullLogger.Instance, gate);
+    private static PaxosNode Single(ConcurrentStore store, VotingGate gate, params string[] others) =>
+        PaxosNode.Start(SettingsOf(others), store, NullLogger.Instance, gate);
 
-    private static RegisterNodeSettings SettingsOf(params string[] others) =>
+    private static PaxosNodeSettings SettingsOf(params string[] others) =>
         new(
             "n1",
             new ClusterLayout(["n1", .. others], 1),
@@ -180,9 +180,9 @@ public sealed class RememberedMarkTests
             await Task.Delay(1, Cancel);
     }
 
-    private static async Task<IReadOnlyList<StoreMark>> KnownAsync(RegisterNode node) => (await AskAsync(node)).Heard;
+    private static async Task<IReadOnlyList<StoreMark>> KnownAsync(PaxosNode node) => (await AskAsync(node)).Heard;
 
-    private static Task<AcceptorAnswer> AskAsync(RegisterNode node) => node.ProcessAsync(new AcceptorRequest("n9", default, []));
+    private static Task<AcceptorAnswer> AskAsync(PaxosNode node) => node.ProcessAsync(new AcceptorRequest("n9", default, []));
 
     /// <summary>Votes for everything, and knows more of the store of n1 than n1 does, which it has not said when n1 started.</summary>
     private sealed class KnowsMore : IAcceptorTransport

@@ -14,19 +14,19 @@ internal sealed class TestNodes : IAcceptorTransport, IDisposable
 {
     public static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3);
 
-    private readonly ConcurrentDictionary<string, RegisterNode> _nodes = new();
+    private readonly ConcurrentDictionary<string, PaxosNode> _nodes = new();
     private readonly ConcurrentDictionary<string, byte> _gone = new();
     private readonly ConcurrentDictionary<Held, byte> _holds = new();
     private readonly TaskCompletionSource _all = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly ConcurrentDictionary<string, ConcurrentStore> _stores = new();
-    private readonly Func<string, RegisterNodeSettings> _settings;
+    private readonly Func<string, PaxosNodeSettings> _settings;
     private readonly ILogger _logger;
 
-    private TestNodes(Func<TestNodes, string, RegisterNodeSettings> settings, ILogger logger) =>
+    private TestNodes(Func<TestNodes, string, PaxosNodeSettings> settings, ILogger logger) =>
         (_settings, _logger) = (node => settings(this, node), logger);
 
-    public RegisterNode this[string node] => _nodes[node];
+    public PaxosNode this[string node] => _nodes[node];
 
     /// <param name="time">The clock of the nodes.</param>
     /// <param name="patience">How long a node waits before it begins a classic round because of silence.</param>
@@ -54,7 +54,7 @@ internal sealed class TestNodes : IAcceptorTransport, IDisposable
         };
         var nodes = new TestNodes(
             (transport, node) =>
-                new RegisterNodeSettings(
+                new PaxosNodeSettings(
                     node,
                     Layout,
                     transport,
@@ -77,16 +77,16 @@ internal sealed class TestNodes : IAcceptorTransport, IDisposable
     public ConcurrentStore StoreOf(string node) => _stores[node];
 
     /// <summary>Stops a node and starts it again.</summary>
-    public RegisterNode Restart(string node, ConcurrentStore store)
+    public PaxosNode Restart(string node, ConcurrentStore store)
     {
         _nodes[node].Dispose();
         return Start(node, store);
     }
 
-    private RegisterNode Start(string node, ConcurrentStore store)
+    private PaxosNode Start(string node, ConcurrentStore store)
     {
         _stores[node] = store;
-        return _nodes[node] = RegisterNode.Start(_settings(node), store, _logger);
+        return _nodes[node] = PaxosNode.Start(_settings(node), store, _logger);
     }
 
     public static RegisterKey Key(int number = 1) => new($"orders/{number}");

@@ -19,9 +19,9 @@ public sealed class FormatFourTests
         using var data = new TempDirectory();
         await ZipFile.ExtractToDirectoryAsync(Path.Combine(AppContext.BaseDirectory, "Formats", "4", "stores.zip"), data.Path);
         await using var application = await StoredApplication.StartAsync(new Release("0.4"), data.Path, silo =>
-            silo.GetRequiredService<ClusterNode>().Formats = new FormatRange(FormatRange.First, 4)
+            silo.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, 4)
         );
-        var node = application.Services.GetRequiredService<ClusterNode>();
+        var node = application.Services.GetRequiredService<MembershipHost>();
         await using var locks = new LockService(application.Services.GetRequiredService<IRegisters>(), HeldLocks.Service);
         await using HeldLock first = await locks.AcquireAsync("first"),
             second = await locks.AcquireAsync("second");

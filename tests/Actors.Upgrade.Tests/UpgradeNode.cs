@@ -69,10 +69,10 @@ internal static class UpgradeNode
     // Compiled only if it is called: an earlier release may not have what these use.
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static int FormatOf(IServiceProvider services) => services.GetRequiredService<ClusterNode>().Configuration.Format;
+    private static int FormatOf(IServiceProvider services) => services.GetRequiredService<MembershipHost>().Configuration.Format;
 
     /// <summary>Makes this build one that reads later formats as well. Only tests can.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void ReadUpTo(IServiceProvider services, int format) =>
-        services.GetRequiredService<ClusterNode>().Formats = new FormatRange(FormatRange.First, format);
+        services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, format);
 }

@@ -73,7 +73,7 @@ internal sealed partial class EarlierSpellings(
         _areCopied = true;
     }
 
-    private static async Task<bool> IsUpgradedAsync(ClusterNode cluster)
+    private static async Task<bool> IsUpgradedAsync(MembershipHost cluster)
     {
         try
         {

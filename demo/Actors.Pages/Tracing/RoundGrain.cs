@@ -21,14 +21,14 @@ internal interface IRoundGrain : IGrainWithStringKey
 
 /// <inheritdoc cref="IRoundGrain"/>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant]
-internal sealed class RoundGrain(SiloNode node, RoundTrace trace) : PinnedGrain(node), IRoundGrain
+internal sealed class RoundGrain(RegisterHost node, RoundTrace trace) : PinnedGrain(node), IRoundGrain
 {
     /// <summary>Well below any response timeout. Watchers call again.</summary>
     private static readonly TimeSpan PatienceMax = TimeSpan.FromSeconds(10);
 
     public async Task<RoundBatch> WatchAsync(string key, long after, TimeSpan patience)
     {
-        var (register, here) = (new RegisterKey(key), SiloNode.Node);
+        var (register, here) = (new RegisterKey(key), RegisterHost.Node);
         ArgumentOutOfRangeException.ThrowIfLessThan(patience, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(patience, PatienceMax);
         var events = await trace.WatchAsync(register, after, patience);

@@ -13,7 +13,7 @@ namespace Actors.Server.Backups;
 /// backup replaces it.</summary>
 /// <param name="registers">The running store of the application's registers.</param>
 /// <param name="time">The clock.</param>
-internal sealed class BackupNode(Func<RegisterNode> registers, TimeProvider time)
+internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
 {
     /// <summary>How long the state is kept after it was last read. An interrupted backup can continue within that time.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromMinutes(10);

@@ -9,7 +9,7 @@ namespace Actors.Server.Backups;
 
 /// <summary>The part of one node in restoring a backup.</summary>
 /// <param name="registers">The running store of the application's registers.</param>
-internal sealed class RestoreNode(Func<RegisterNode> registers)
+internal sealed class RestoreNode(Func<PaxosNode> registers)
 {
     private const int IdBytes = 16;
 
@@ -51,7 +51,7 @@ internal sealed class RestoreNode(Func<RegisterNode> registers)
         return [];
     }
 
-    private static bool IsKept(RegisterNode store, RegisterKey key) =>
+    private static bool IsKept(PaxosNode store, RegisterKey key) =>
         SlotKey.IsFloor(key) || store.Layout.AcceptorsOf(key).Contains(store.Layout.IndexOf(store.Name));
 
     private static Guid IdOf(byte[] asked) => JsonSerializer.Deserialize(asked, WireJson.Default.Guid);

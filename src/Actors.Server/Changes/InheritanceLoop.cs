@@ -56,7 +56,7 @@ internal sealed partial class InheritanceLoop(
     /// <param name="name">The name of the store: see <see cref="StoreIds"/>.</param>
     /// <param name="store">The running store, which votes on nothing meanwhile.</param>
     /// <param name="cancellationToken">Ends it earlier; it goes on from there when it is begun again.</param>
-    public async Task RunAsync(string name, RegisterNode store, CancellationToken cancellationToken)
+    public async Task RunAsync(string name, PaxosNode store, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -73,7 +73,7 @@ internal sealed partial class InheritanceLoop(
         }
     }
 
-    private async Task InheritAsync(string name, RegisterNode store, CancellationToken cancellationToken)
+    private async Task InheritAsync(string name, PaxosNode store, CancellationToken cancellationToken)
     {
         // After a failure the store is read back first: it may not hold what was last written.
         await store.HearAsync([]);
@@ -121,7 +121,7 @@ internal sealed partial class InheritanceLoop(
     }
 
     /// <summary>A node that votes meanwhile rests after each part, so that callers do not notice.</summary>
-    private async Task StoreAsync(RegisterNode store, InheritanceStep step, bool isNew, CancellationToken cancellationToken)
+    private async Task StoreAsync(PaxosNode store, InheritanceStep step, bool isNew, CancellationToken cancellationToken)
     {
         var began = time.GetTimestamp();
         await store.InheritAsync(step);

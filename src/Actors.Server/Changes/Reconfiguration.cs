@@ -104,7 +104,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
     /// <summary>Takes care of one more store of the node, from now on.</summary>
     /// <param name="name">See <see cref="StoreIds"/>.</param>
     /// <param name="store">The running store.</param>
-    public async Task AttachAsync(string name, RegisterNode store)
+    public async Task AttachAsync(string name, PaxosNode store)
     {
         await _moving.WaitAsync();
         try
@@ -157,7 +157,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
         }
     }
 
-    private RegisterNode Clustering => Stores.Require(StoreIds.Clustering);
+    private PaxosNode Clustering => Stores.Require(StoreIds.Clustering);
 
     /// <summary>The register that decides the next configuration tells of it also when the node that asked for it has told
     /// no other.</summary>

@@ -13,10 +13,10 @@ internal sealed class RunningStores(TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    private readonly ConcurrentDictionary<string, RegisterNode> _stores = new();
+    private readonly ConcurrentDictionary<string, PaxosNode> _stores = new();
 
     /// <summary>All of them.</summary>
-    public IEnumerable<(string Name, RegisterNode Store)> All => _stores.Select(store => (store.Key, store.Value));
+    public IEnumerable<(string Name, PaxosNode Store)> All => _stores.Select(store => (store.Key, store.Value));
 
     /// <summary>How many acceptors the registers in each kind of store have that this node runs.</summary>
     public IReadOnlyDictionary<string, int> Acceptors =>
@@ -25,22 +25,22 @@ internal sealed class RunningStores(TimeProvider time)
             StringComparer.Ordinal
         );
 
-    public void Add(string name, RegisterNode store) => _stores[name] = store;
+    public void Add(string name, PaxosNode store) => _stores[name] = store;
 
     public void Remove(string name) => _stores.TryRemove(name, out _);
 
     /// <summary>The running store of a name; null if there is none.</summary>
-    public RegisterNode? Find(string name) => _stores.GetValueOrDefault(name);
+    public PaxosNode? Find(string name) => _stores.GetValueOrDefault(name);
 
     /// <summary>The running store of a name.</summary>
     /// <exception cref="BadHttpRequestException">There is none.</exception>
-    public RegisterNode Require(string name) =>
+    public PaxosNode Require(string name) =>
         Find(name) ?? throw new BadHttpRequestException($"Store '{name}' is not open.", StatusCodes.Status503ServiceUnavailable);
 
     /// <summary>The running store of a name, as soon as there is one.</summary>
-    public async Task<RegisterNode> GetAsync(string name, CancellationToken cancellationToken)
+    public async Task<PaxosNode> GetAsync(string name, CancellationToken cancellationToken)
     {
-        RegisterNode? store;
+        PaxosNode? store;
         while (!_stores.TryGetValue(name, out store))
             await Task.Delay(Pause, time, cancellationToken);
         return store;

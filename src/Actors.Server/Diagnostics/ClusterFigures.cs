@@ -8,7 +8,7 @@ namespace Actors.Server.Diagnostics;
 /// <summary>Asks every node for its figures.</summary>
 internal sealed class ClusterFigures(
     IGrainFactory grains,
-    SiloNode silo,
+    RegisterHost silo,
     LiveNodes nodes,
     IClusterManifestProvider manifests,
     IOptions<WriteOnceOptions> options,

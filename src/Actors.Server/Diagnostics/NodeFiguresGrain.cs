@@ -17,15 +17,15 @@ internal interface INodeFiguresGrain : IGrainWithStringKey
 
 /// <inheritdoc cref="INodeFiguresGrain"/>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType("nodeobserver")]
-internal sealed class NodeFiguresGrain(SiloNode node) : PinnedGrain(node), INodeFiguresGrain
+internal sealed class NodeFiguresGrain(RegisterHost node) : PinnedGrain(node), INodeFiguresGrain
 {
     public Task<NodeFigures> FiguresAsync()
     {
-        var counts = SiloNode.Node.Metrics!.Counts;
+        var counts = RegisterHost.Node.Metrics!.Counts;
         return Task.FromResult(
             new NodeFigures(
                 counts.Uptime,
-                SiloNode.Node.NotVotingReason,
+                RegisterHost.Node.NotVotingReason,
                 counts.Suspected,
                 counts.FastDecisions,
                 counts.ClassicDecisions,
@@ -40,8 +40,8 @@ internal sealed class NodeFiguresGrain(SiloNode node) : PinnedGrain(node), INode
                 counts.PeerMessages,
                 counts.Decided,
                 counts.StoreBytes,
-                SiloNode.Node.Layout.Quorums.Acceptors,
-                SiloNode.Inherits
+                RegisterHost.Node.Layout.Quorums.Acceptors,
+                RegisterHost.Inherits
             )
         );
     }

@@ -8,7 +8,7 @@ namespace Actors.Server.Grains;
 
 /// <summary>The endpoint of a node for clients. It runs where the call arrives, and keeps no state.</summary>
 [StatelessWorker(1), Reentrant, GrainType("node")]
-internal sealed class ClientEndpointGrain(SiloNode node) : Grain, IClientEndpointGrain
+internal sealed class ClientEndpointGrain(RegisterHost node) : Grain, IClientEndpointGrain
 {
     public Task<Handshake> HandshakeAsync() => node.HandshakeAsync();
 

@@ -11,8 +11,8 @@ namespace Actors.Server.Grains;
 
 /// <summary>The logs that a node appends to, for other nodes.</summary>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, KeepAlive, Reentrant]
-internal sealed class LogPeerGrain(SiloNode node) : PinnedGrain(node), ILogPeerGrain
+internal sealed class LogPeerGrain(RegisterHost node) : PinnedGrain(node), ILogPeerGrain
 {
     public Task<DecidedSlots?> AppendAsync(string log, long next, Proposal entries) =>
-        SiloNode.Registers.AppendForPeerAsync(new ForwardedEntries(log, next, SlotBatch.Decode(entries.Value)));
+        RegisterHost.Registers.AppendForPeerAsync(new ForwardedEntries(log, next, SlotBatch.Decode(entries.Value)));
 }

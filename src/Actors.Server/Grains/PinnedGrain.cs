@@ -3,17 +3,19 @@ using Actors.Server.Node;
 namespace Actors.Server.Grains;
 
 /// <summary>A grain that represents the node it is named after. The state is in the node, so a second activation does no harm.</summary>
-internal abstract class PinnedGrain(SiloNode node) : Grain
+internal abstract class PinnedGrain(RegisterHost node) : Grain
 {
     /// <summary>The node.</summary>
-    protected SiloNode SiloNode { get; } = node;
+    protected RegisterHost RegisterHost { get; } = node;
 
     /// <summary>Placement follows the membership, which may be wrong. A grain that answered in another node's name would
     /// vote twice.</summary>
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        if (this.GetPrimaryKeyString() != SiloNode.Name)
-            throw new InvalidOperationException($"{GetType().Name} '{this.GetPrimaryKeyString()}' cannot run on node '{SiloNode.Name}'.");
+        if (this.GetPrimaryKeyString() != RegisterHost.Name)
+            throw new InvalidOperationException(
+                $"{GetType().Name} '{this.GetPrimaryKeyString()}' cannot run on node '{RegisterHost.Name}'."
+            );
         return Task.CompletedTask;
     }
 }

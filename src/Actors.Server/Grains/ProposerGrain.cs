@@ -8,11 +8,11 @@ namespace Actors.Server.Grains;
 
 /// <summary>The proposer of a node, for callers that need this particular node.</summary>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, KeepAlive, Reentrant]
-internal sealed class ProposerGrain(SiloNode node) : PinnedGrain(node), IProposerGrain
+internal sealed class ProposerGrain(RegisterHost node) : PinnedGrain(node), IProposerGrain
 {
-    public Task<Outcome> ProposeAsync(string key, Proposal proposal) => SiloNode.Registers.ProposeAsync(new RegisterKey(key), proposal);
+    public Task<Outcome> ProposeAsync(string key, Proposal proposal) => RegisterHost.Registers.ProposeAsync(new RegisterKey(key), proposal);
 
-    public Task<Outcome> ReadAsync(string key) => SiloNode.Registers.ReadAsync(new RegisterKey(key));
+    public Task<Outcome> ReadAsync(string key) => RegisterHost.Registers.ReadAsync(new RegisterKey(key));
 
-    public Task<long> GetIncarnationAsync() => Task.FromResult(SiloNode.Node.Incarnation);
+    public Task<long> GetIncarnationAsync() => Task.FromResult(RegisterHost.Node.Incarnation);
 }

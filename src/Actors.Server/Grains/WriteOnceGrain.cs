@@ -9,7 +9,7 @@ namespace Actors.Server.Grains;
 /// activation owns the decision.
 /// </summary>
 [StatelessWorker(1), Reentrant, GrainType(TypeName)]
-internal sealed class WriteOnceGrain(SiloNode node) : Grain, IWriteOnceGrain
+internal sealed class WriteOnceGrain(RegisterHost node) : Grain, IWriteOnceGrain
 {
     /// <summary>The name of the grain's type on the wire.</summary>
     public const string TypeName = "writeonce";

@@ -4,7 +4,7 @@ using Actors.Server.Transport;
 namespace Actors.Server.Health;
 
 /// <summary>A silo that is a node serves while it votes. To see whether the other nodes vote, it asks them the way decisions do.</summary>
-internal sealed class NodeServing(SiloNode node, LiveNodes nodes) : IServing
+internal sealed class NodeServing(RegisterHost node, LiveNodes nodes) : IServing
 {
     public string Who => $"Node {node.Name}";
 

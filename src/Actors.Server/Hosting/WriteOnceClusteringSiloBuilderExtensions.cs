@@ -45,7 +45,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
     public static ISiloBuilder UseWriteOnceClustering(this ISiloBuilder builder, Action<WriteOnceClusteringOptions> configure)
     {
         builder.Services.Configure(configure);
-        if (builder.Services.Any(service => service.ServiceType == typeof(ClusterNode)))
+        if (builder.Services.Any(service => service.ServiceType == typeof(MembershipHost)))
             return builder;
         SettingWarnings.Add(builder.Services);
         builder
@@ -63,7 +63,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetService<HostNames>(),
             services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None
         ));
-        builder.Services.AddSingleton(services => new ClusterNode(
+        builder.Services.AddSingleton(services => new MembershipHost(
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId,
             services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value,
@@ -96,7 +96,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         ));
         builder.Services.AddSingleton<ISiloMembership>(services =>
             services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Votes
-                ? services.GetRequiredService<ClusterNode>()
+                ? services.GetRequiredService<MembershipHost>()
                 : services.GetRequiredService<MembershipGuest>()
         );
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Tls);
@@ -104,8 +104,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.AddSingleton<IConfigurationValidator>(services => services.GetRequiredService<OpenPortsValidator>());
         builder.UseTlsAtPorts();
         // What else votes on this silo does so only with the stores that this node has voted with.
-        builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<ClusterNode>().Gate));
-        builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<ClusterNode>().Memory));
+        builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Gate));
+        builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Memory));
         builder.Services.Replace(ServiceDescriptor.Singleton<ILocalSiloDetails, ClusterSiloDetails>());
         builder.Services.Configure<ClusterMembershipOptions>(options =>
         {

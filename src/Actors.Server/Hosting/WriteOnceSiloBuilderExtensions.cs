@@ -60,7 +60,7 @@ public static class WriteOnceSiloBuilderExtensions
     public static ISiloBuilder AddWriteOnce(this ISiloBuilder builder, Action<OptionsBuilder<WriteOnceOptions>> configure)
     {
         configure(builder.Services.AddOptions<WriteOnceOptions>());
-        if (builder.Services.Any(service => service.ServiceType == typeof(SiloNode)))
+        if (builder.Services.Any(service => service.ServiceType == typeof(RegisterHost)))
             return builder;
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddSingleton<NodeStore>();
@@ -70,14 +70,14 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.TryAddSingleton<VotingGate>();
         builder.Services.TryAddSingleton<StoreMemory>();
         builder.Services.TryAddSingleton<LiveNodes>();
-        builder.Services.AddSingleton<SiloNode>();
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, SiloNodeLifetime>();
+        builder.Services.AddSingleton<RegisterHost>();
+        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, RegisterHostLifetime>();
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ServingWait>();
         FailedStart.Add(builder.Services);
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, NodeGrains>();
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, StreamGrains>();
         builder.Services.AddSingleton(services =>
-            Votes(services) ? Of(services.GetRequiredService<SiloNode>().Registers) : Of(GuestRegisters(services))
+            Votes(services) ? Of(services.GetRequiredService<RegisterHost>().Registers) : Of(GuestRegisters(services))
         );
         builder.Services.AddSingleton<IServing>(services =>
             Votes(services)

@@ -48,7 +48,7 @@ internal sealed partial class MapExpiry(
     // By name, the latest entry of each.
     private readonly ConcurrentDictionary<string, ExpiringMap> _maps = new();
 
-    private SiloNode Silo => services.GetRequiredService<SiloNode>();
+    private RegisterHost Silo => services.GetRequiredService<RegisterHost>();
 
     public static void Add(IServiceCollection services)
     {

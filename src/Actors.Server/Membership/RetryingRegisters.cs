@@ -23,7 +23,7 @@ internal sealed class RetryingRegisters(
     /// <param name="proposer">The proposer that asks.</param>
     /// <param name="timeout">The deadline of a call.</param>
     /// <param name="time">The clock.</param>
-    public RetryingRegisters(RegisterNode node, NodeProposer proposer, TimeSpan timeout, TimeProvider time)
+    public RetryingRegisters(PaxosNode node, NodeProposer proposer, TimeSpan timeout, TimeProvider time)
         : this(
             (key, own, token) => own is null ? proposer.ReadAsync(key, token) : proposer.ProposeAsync(key, own, token),
             node.ForgetAsync,

@@ -12,7 +12,7 @@ internal static class ClusterSetup
     /// <param name="node">The node that was asked.</param>
     /// <param name="propose">Gets the register decided.</param>
     /// <returns>Null if no quorum answers.</returns>
-    public static async Task<Proposal?> FindAsync(RegisterNode node, Func<RegisterKey, Proposal, Task<Outcome>> propose)
+    public static async Task<Proposal?> FindAsync(PaxosNode node, Func<RegisterKey, Proposal, Task<Outcome>> propose)
     {
         // A node that votes has its own store, so it need not ask the acceptors of this register again: they may be down.
         var votes = node.NotVotingReason is null;
@@ -27,7 +27,7 @@ internal static class ClusterSetup
     }
 
     /// <summary>What the node's own store says; null if it does not know, or cannot be read.</summary>
-    private static Proposal? FindStored(RegisterNode node)
+    private static Proposal? FindStored(PaxosNode node)
     {
         try
         {

@@ -14,7 +14,7 @@ namespace Actors.Server.Node;
 
 /// <summary>What a node answers over its transport. A caller that means another node or another cluster does not reach its
 /// acceptors.</summary>
-internal sealed class NodeEndpoints(ClusterNode node)
+internal sealed class NodeEndpoints(MembershipHost node)
 {
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly GuestEndpoint _guests = new(node);

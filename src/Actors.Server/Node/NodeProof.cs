@@ -15,7 +15,7 @@ namespace Actors.Server.Node;
 /// whenever the cluster replaces the stores, and records at the end what the next start needs for it.
 /// </summary>
 /// <param name="node">The node.</param>
-/// <param name="own">The gate of the node's own acceptors. <see cref="ClusterNode.Gate"/> is that of its other stores.</param>
+/// <param name="own">The gate of the node's own acceptors. <see cref="MembershipHost.Gate"/> is that of its other stores.</param>
 /// <param name="stores">The other stores that it votes with.</param>
 /// <param name="registers">The registers by which nodes are known.</param>
 /// <param name="peers">The other nodes.</param>
@@ -26,7 +26,7 @@ namespace Actors.Server.Node;
 /// <param name="time">The clock.</param>
 /// <param name="stopping">Cancelled when the node is to stop.</param>
 internal sealed partial class NodeProof(
-    ClusterNode node,
+    MembershipHost node,
     VotingGate own,
     IReadOnlyList<IBoundStore> stores,
     RetryingRegisters registers,
@@ -39,7 +39,7 @@ internal sealed partial class NodeProof(
     CancellationToken stopping
 )
 {
-    private readonly ILogger _logger = loggers.CreateLogger<ClusterNode>();
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Start);
     private readonly TaskCompletionSource _isClear = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private CancellationTokenSource _proving = new();
     private Task _proof = Task.CompletedTask;
@@ -102,7 +102,7 @@ internal sealed partial class NodeProof(
     /// wrong one.</summary>
     /// <param name="running">The node's own store.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public async Task RecordStopAsync(RegisterNode running, CancellationToken cancellationToken)
+    public async Task RecordStopAsync(PaxosNode running, CancellationToken cancellationToken)
     {
         if (running.NotVotingReason is not null || Opened is not { } start)
             return;

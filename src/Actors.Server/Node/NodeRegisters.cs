@@ -8,7 +8,7 @@ namespace Actors.Server.Node;
 
 /// <summary>The registers as seen from inside a silo, by direct calls to its node. Services that are made before the silo
 /// starts may hold it.</summary>
-internal sealed class NodeRegisters(SiloNode silo, IGrainFactory grains, LiveNodes nodes, TimeSpan messageTimeout, TimeProvider time)
+internal sealed class NodeRegisters(RegisterHost silo, IGrainFactory grains, LiveNodes nodes, TimeSpan messageTimeout, TimeProvider time)
     : ILogRegisters,
         ILogPeers,
         IClusterInspector
@@ -16,7 +16,7 @@ internal sealed class NodeRegisters(SiloNode silo, IGrainFactory grains, LiveNod
     private readonly ForwardedAppends _served = new();
 
     /// <exception cref="SiloUnavailableException">The silo has not started yet, or is stopping.</exception>
-    private RegisterNode Node => silo.Node;
+    private PaxosNode Node => silo.Node;
 
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {

@@ -22,7 +22,7 @@ namespace Actors.Server.Node;
 /// <param name="logger">For the node.</param>
 /// <param name="time">The clock.</param>
 internal sealed partial class NodeStart(
-    RegisterNode node,
+    PaxosNode node,
     StartEngine engine,
     StartupQuorum meeting,
     RetryingRegisters registers,

@@ -21,7 +21,7 @@ internal sealed class BackupWait(ISiloMembership membership, ILogger<BackupWait>
     private async Task StartAsync(CancellationToken cancellationToken)
     {
         // A node that does not vote has lost its disk in a cluster that exists. It is to be replaced.
-        if (membership is not ClusterNode { Gate.NotVotingReason: null } node)
+        if (membership is not MembershipHost { Gate.NotVotingReason: null } node)
             return;
         var (waits, because) = (new WaitLog($"Node {node.Name}", logger, time), $"waits for a backup: {node.CommandOf("restore FILE")}.");
         while (node.AwaitsBackup)

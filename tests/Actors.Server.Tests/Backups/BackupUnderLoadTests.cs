@@ -20,7 +20,7 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
     private const int Callers = 8;
 
     private static readonly ClusterLayout Layout = new(["n1", "n2", "n3", "n4", "n5"], 3);
-    private readonly Dictionary<string, RegisterNode> _nodes = [];
+    private readonly Dictionary<string, PaxosNode> _nodes = [];
     private readonly Dictionary<string, BackupNode> _parts = [];
     private readonly TaskCompletionSource _all = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentQueue<RegisterKey>[] _decided =
@@ -34,7 +34,7 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
     {
         foreach (var name in Layout.Nodes)
         {
-            var settings = new RegisterNodeSettings(
+            var settings = new PaxosNodeSettings(
                 name,
                 Layout,
                 this,
@@ -43,7 +43,7 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
                 TimeSpan.FromSeconds(60),
                 TimeProvider.System
             );
-            var node = _nodes[name] = RegisterNode.Start(settings, new MemoryDisk().Open(), NullLogger.Instance);
+            var node = _nodes[name] = PaxosNode.Start(settings, new MemoryDisk().Open(), NullLogger.Instance);
             _parts[name] = new BackupNode(() => node, TimeProvider.System);
         }
         _all.SetResult();

@@ -28,8 +28,8 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
 
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero));
     private Dictionary<string, MemoryDisk> _disks = [];
-    private Dictionary<string, RegisterNode> _nodes = [];
-    private TaskCompletionSource<Dictionary<string, RegisterNode>> _started = new();
+    private Dictionary<string, PaxosNode> _nodes = [];
+    private TaskCompletionSource<Dictionary<string, PaxosNode>> _started = new();
     private Dictionary<string, BackupNode> _parts = [];
     private ClusterLayout _layout = Layout;
     private int _requests;
@@ -126,11 +126,11 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     private async Task StartAsync()
     {
         Dispose();
-        _started = new TaskCompletionSource<Dictionary<string, RegisterNode>>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var nodes = new Dictionary<string, RegisterNode>();
+        _started = new TaskCompletionSource<Dictionary<string, PaxosNode>>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var nodes = new Dictionary<string, PaxosNode>();
         foreach (var name in Layout.Nodes)
         {
-            var settings = new RegisterNodeSettings(
+            var settings = new PaxosNodeSettings(
                 name,
                 _layout,
                 this,
@@ -139,7 +139,7 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
                 TimeSpan.FromSeconds(60),
                 TimeProvider.System
             );
-            nodes[name] = RegisterNode.Start(settings, _disks[name].Open(), NullLogger.Instance);
+            nodes[name] = PaxosNode.Start(settings, _disks[name].Open(), NullLogger.Instance);
         }
         _nodes = nodes;
         _parts = nodes.ToDictionary(node => node.Key, node => new BackupNode(() => node.Value, _time));

@@ -181,5 +181,5 @@ public sealed class AutomaticChangesTests
 
     private static Task WaitAsync(string what, Func<bool> condition) => Eventually.IsAsync(what, () => Task.FromResult(condition()));
 
-    private static Task ProposeAsync(ClusterNode node) => node.DecideAsync(ClusterConfiguration.Serving.In(Later));
+    private static Task ProposeAsync(MembershipHost node) => node.DecideAsync(ClusterConfiguration.Serving.In(Later));
 }

@@ -164,7 +164,7 @@ public sealed class MembersTests
         }
     }
 
-    private static async Task SettledAsync(ClusterNode node)
+    private static async Task SettledAsync(MembershipHost node)
     {
         using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         while (
@@ -184,7 +184,7 @@ public sealed class MembersTests
     }
 
     /// <summary>All registers hold what was decided first.</summary>
-    private static async Task DecideAllAsync(ClusterNode node, string value)
+    private static async Task DecideAllAsync(MembershipHost node, string value)
     {
         foreach (var key in Keys)
         {

@@ -283,9 +283,9 @@ public sealed class ReplacementTests
     }
 
     /// <summary>A further store of a node, which speaks to no other.</summary>
-    private static RegisterNode StartRegisters(BareNodes nodes, string name, IRegisterStore disk)
+    private static PaxosNode StartRegisters(BareNodes nodes, string name, IRegisterStore disk)
     {
-        var settings = new RegisterNodeSettings(
+        var settings = new PaxosNodeSettings(
             name,
             new ClusterLayout(nodes.Names, 3),
             new SilentTransport(),
@@ -294,7 +294,7 @@ public sealed class ReplacementTests
             TimeSpan.FromSeconds(30),
             TimeProvider.System
         );
-        return RegisterNode.Start(settings, disk, NullLogger.Instance);
+        return PaxosNode.Start(settings, disk, NullLogger.Instance);
     }
 
     private static async Task LoseAsync(BareNodes nodes, string name)
@@ -321,7 +321,7 @@ public sealed class ReplacementTests
     }
 
     /// <summary>What a register holds after calls until the outcome is known.</summary>
-    private static async Task<string> DecideAsync(ClusterNode node, RegisterKey key, string value)
+    private static async Task<string> DecideAsync(MembershipHost node, RegisterKey key, string value)
     {
         var proposal = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(value), "text/plain"));
         while (true)

@@ -16,7 +16,7 @@ internal sealed class BareNodes : IAsyncDisposable
     public static TimeSpan Short { get; } = TimeSpan.FromSeconds(4);
 
     private readonly string _root = Directory.CreateTempSubdirectory("clustering-").FullName;
-    private readonly Dictionary<string, ClusterNode> _running = [];
+    private readonly Dictionary<string, MembershipHost> _running = [];
     private readonly Dictionary<string, string> _addresses;
 
     public BareNodes(int nodes = 3)
@@ -90,7 +90,7 @@ internal sealed class BareNodes : IAsyncDisposable
         await Task.WhenAll(started);
     }
 
-    public ClusterNode this[string name] => _running[name];
+    public MembershipHost this[string name] => _running[name];
 
     public WriteOnceMembershipTable Table(string name) => new(_running[name]);
 
@@ -99,7 +99,7 @@ internal sealed class BareNodes : IAsyncDisposable
     public string DirectoryOf(string name) => Path.Combine(_root, name);
 
     /// <summary>A node that has not started; the set does not own it.</summary>
-    public ClusterNode Create(string name, Action<WriteOnceClusteringOptions>? configure = null, params IBoundStore[] stores)
+    public MembershipHost Create(string name, Action<WriteOnceClusteringOptions>? configure = null, params IBoundStore[] stores)
     {
         var options = new WriteOnceClusteringOptions
         {
@@ -112,7 +112,7 @@ internal sealed class BareNodes : IAsyncDisposable
         foreach (var (node, address) in _addresses)
             options.Nodes.Add(node, address);
         configure?.Invoke(options);
-        return new ClusterNode(name, "test", options, stores, LoggerFactory.Create(logging => logging.AddProvider(Log)), Time)
+        return new MembershipHost(name, "test", options, stores, LoggerFactory.Create(logging => logging.AddProvider(Log)), Time)
         {
             WrapTransport = WrapTransport,
             Formats = Formats,
@@ -140,7 +140,7 @@ internal sealed class BareNodes : IAsyncDisposable
 
     public async Task StopAsync(string name)
     {
-        ClusterNode? node;
+        MembershipHost? node;
         lock (_running)
             _running.Remove(name, out node);
         if (node is not null)
@@ -156,17 +156,17 @@ internal sealed class BareNodes : IAsyncDisposable
     }
 }
 
-internal static class ClusterNodeExtensions
+internal static class MembershipHostExtensions
 {
     /// <summary>Gets a configuration decided, and tells no node. A busy machine may need more than one call.</summary>
-    public static Task DecideAsync(this ClusterNode node, ClusterConfiguration next) =>
+    public static Task DecideAsync(this MembershipHost node, ClusterConfiguration next) =>
         Eventually.IsAsync("the change is decided", async () =>
             (await node.Registers.ProposeAsync(NodeKeys.Configuration(next.Epoch), next.Proposal, CancellationToken.None)).Proposal
                 is not null
         );
 
     /// <summary>The configuration of a new cluster, which has taken one step more if a node came late.</summary>
-    public static async Task<ClusterConfiguration> InLatestFormatAsync(this ClusterNode node)
+    public static async Task<ClusterConfiguration> InLatestFormatAsync(this MembershipHost node)
     {
         await Eventually.IsAsync("the latest format has begun", () => Task.FromResult(node.Configuration.Format == node.Formats.Max));
         return node.Configuration;

@@ -93,7 +93,7 @@ internal sealed class SiloSet : IAsyncDisposable
         lock (_running)
             _running.Add(name, host);
         if (nodeFirst)
-            await host.Services.GetRequiredService<ClusterNode>().StartAsync(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(5));
+            await host.Services.GetRequiredService<MembershipHost>().StartAsync(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(5));
         try
         {
             await host.StartAsync().WaitAsync(TimeSpan.FromMinutes(5));
@@ -142,7 +142,7 @@ internal sealed class SiloSet : IAsyncDisposable
         IHost? host;
         lock (_running)
             _running.Remove(name, out host);
-        host!.Services.GetRequiredService<ClusterNode>().Abandon();
+        host!.Services.GetRequiredService<MembershipHost>().Abandon();
         try
         {
             await host.StopAsync(new CancellationToken(canceled: true));

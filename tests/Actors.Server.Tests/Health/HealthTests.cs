@@ -84,7 +84,7 @@ public sealed class HealthTests(ClusterFixture fixture)
             )
         );
 
-        var node = nodes.Services("n3").GetRequiredService<SiloNode>().Node;
+        var node = nodes.Services("n3").GetRequiredService<RegisterHost>().Node;
         await Eventually.IsAsync("it votes", () => Task.FromResult(node.NotVotingReason is null));
         var health = (await nodes.Services("n3").GetRequiredService<HealthCheckService>().CheckHealthAsync()).Entries["node"];
         Assert.Equal(HealthStatus.Unhealthy, health.Status);
@@ -95,7 +95,7 @@ public sealed class HealthTests(ClusterFixture fixture)
     public async Task A_node_that_membership_does_not_call_active_is_not_healthy()
     {
         var check = new NodeHealthCheck(
-            new NodeServing(fixture.Cluster.Services("n1").GetRequiredService<SiloNode>(), new LiveNodes(new NobodyActive())),
+            new NodeServing(fixture.Cluster.Services("n1").GetRequiredService<RegisterHost>(), new LiveNodes(new NobodyActive())),
             fixture.Cluster.Services("n1").GetRequiredService<SiloRegisters>()
         );
         var result = await check.CheckHealthAsync(Context(check));

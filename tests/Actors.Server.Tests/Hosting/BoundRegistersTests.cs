@@ -56,13 +56,13 @@ public sealed class BoundRegistersTests
         await Task.WhenAll(silos.Names.Select(silos.StopAsync));
         silos.After = silos.AddRegisters;
         await Task.WhenAll(silos.Names.Select(silos.StartAsync));
-        Assert.All(silos.Names, name => Assert.Null(silos.Services(name).GetRequiredService<ClusterNode>().NotVotingReason));
+        Assert.All(silos.Names, name => Assert.Null(silos.Services(name).GetRequiredService<MembershipHost>().NotVotingReason));
         var acknowledged = await DecideAsync(silos, "n3", "four");
 
         await silos.StopAsync("n3");
         Directory.Delete(silos.RegistersOf("n3"), recursive: true);
         await silos.StartAsync("n3");
-        Assert.Contains("store 'registers' is", silos.Services("n3").GetRequiredService<ClusterNode>().NotVotingReason);
+        Assert.Contains("store 'registers' is", silos.Services("n3").GetRequiredService<MembershipHost>().NotVotingReason);
         Assert.NotNull(silos.Services("n3").GetRequiredService<VotingGate>().NotVotingReason);
         Assert.Equal(acknowledged, await DecideAsync(silos, "n1", "another"));
 
@@ -70,7 +70,7 @@ public sealed class BoundRegistersTests
         silos.After = (_, _) => { };
         await silos.StopAsync("n3");
         await silos.StartAsync("n3");
-        Assert.Contains("store 'registers' is missing", silos.Services("n3").GetRequiredService<ClusterNode>().NotVotingReason);
+        Assert.Contains("store 'registers' is missing", silos.Services("n3").GetRequiredService<MembershipHost>().NotVotingReason);
     }
 
     /// <summary>Asks until the outcome is known.</summary>

@@ -122,7 +122,7 @@ public sealed class UseWriteOnceTests
         await nodes.KillAsync("n1");
 
         var greetings = new ConcurrentQueue<Greeting>();
-        var n2 = nodes.Services("n2").GetRequiredService<ClusterNode>();
+        var n2 = nodes.Services("n2").GetRequiredService<MembershipHost>();
         var welcome = n2.Welcome!;
         n2.Welcome = (greeting, caller) =>
         {

@@ -73,14 +73,14 @@ public sealed class ForgottenVersionsTests
         Assert.Equal(Many, (await nodes.Table("n3").ReadAll()).Version.Version);
     }
 
-    private static async Task AppendAsync(ClusterNode node, int first, int last)
+    private static async Task AppendAsync(MembershipHost node, int first, int last)
     {
         for (var version = first; version <= last; version++)
             Assert.True(await node.Versions.TryAppendAsync(new MemberTable(version, []), default));
     }
 
     /// <summary>How many versions a node's acceptor could still tell.</summary>
-    private static async Task<int> KeptAsync(ClusterNode node)
+    private static async Task<int> KeptAsync(MembershipHost node)
     {
         var kept = 0;
         for (var version = 1; version <= Many; version++)

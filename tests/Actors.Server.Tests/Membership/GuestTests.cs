@@ -106,7 +106,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         await using var nodes = new NodeSet();
         await StartNodesAsync(nodes);
         var later = FormatRange.Present.Max + 1;
-        var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<ClusterNode>()).ToList();
+        var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<MembershipHost>()).ToList();
         var present = (await Task.WhenAll(members.Select(member => member.InLatestFormatAsync())))[0];
         foreach (var member in members)
             member.Formats = new FormatRange(FormatRange.First, later);
@@ -131,16 +131,16 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         var cluster = nodes.Services("n1").GetRequiredService<IClusterOperator>();
         Assert.True((await cluster.GetStatusAsync(Token)).CanGoBack);
 
-        nodes.Services("n3").GetRequiredService<ClusterNode>().Formats = FormatRange.Present;
+        nodes.Services("n3").GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
 
-        await nodes.Services("n1").GetRequiredService<ClusterNode>().InLatestFormatAsync();
+        await nodes.Services("n1").GetRequiredService<MembershipHost>().InLatestFormatAsync();
         await DecideAsync(registers, "after");
         Assert.False((await cluster.GetStatusAsync(Token)).CanGoBack);
 
         IHost Build(string node, FormatRange formats)
         {
             var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, node))));
-            host.Services.GetRequiredService<ClusterNode>().Formats = formats;
+            host.Services.GetRequiredService<MembershipHost>().Formats = formats;
             return host;
         }
     }

@@ -276,7 +276,7 @@ public sealed class AmnesiaTests
     }
 
     /// <summary>What a register holds: on a busy machine, a majority may be silent for longer than one call waits.</summary>
-    private static async Task<string> DecideAsync(ClusterNode node, RegisterKey key, string value)
+    private static async Task<string> DecideAsync(MembershipHost node, RegisterKey key, string value)
     {
         string? decided = null;
         await Eventually.IsAsync($"{key} is decided", async () => (decided = await TryDecideAsync(node, key, value)) is not null);
@@ -284,7 +284,7 @@ public sealed class AmnesiaTests
     }
 
     /// <summary>What a register holds after one call; null if it is not known.</summary>
-    private static async Task<string?> TryDecideAsync(ClusterNode node, RegisterKey key, string value)
+    private static async Task<string?> TryDecideAsync(MembershipHost node, RegisterKey key, string value)
     {
         var outcome = await node.Registers.ProposeAsync(
             key,

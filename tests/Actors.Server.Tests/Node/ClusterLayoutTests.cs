@@ -161,7 +161,7 @@ public sealed class ClusterLayoutTests
         );
     }
 
-    private static async Task<string> RefusalAsync(ClusterNode node)
+    private static async Task<string> RefusalAsync(MembershipHost node)
     {
         await using (node)
             return (

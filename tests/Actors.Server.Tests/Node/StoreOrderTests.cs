@@ -25,7 +25,7 @@ public sealed class StoreOrderTests
                 ["n3"] = "127.0.0.1:3",
             },
         };
-        await using var node = new ClusterNode(
+        await using var node = new MembershipHost(
             "n1",
             "cluster",
             options,

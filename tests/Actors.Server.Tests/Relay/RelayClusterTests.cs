@@ -42,6 +42,6 @@ public sealed class RelayClusterTests
             return found!;
         }
 
-        bool Relays(string node) => nodes.Services(node).GetRequiredService<SiloNode>().Relay!.Counts.Keys > 0;
+        bool Relays(string node) => nodes.Services(node).GetRequiredService<RegisterHost>().Relay!.Counts.Keys > 0;
     }
 }

@@ -44,13 +44,13 @@ internal sealed class NodeSet : IAsyncDisposable
     public async Task StartAsync(Func<string, IHost> build)
     {
         await Task.WhenAll(Nodes.Keys.Select(node => StartAsync(node, build(node))));
-        var nodes = Nodes.Keys.Select(node => Services(node).GetService<ClusterNode>()).OfType<ClusterNode>().ToList();
+        var nodes = Nodes.Keys.Select(node => Services(node).GetService<MembershipHost>()).OfType<MembershipHost>().ToList();
         if (!nodes.TrueForAll(HasFormat))
             await Eventually.IsAsync("all vote in their latest format", () =>
                 Task.FromResult(nodes.TrueForAll(node => HasFormat(node) && node.NotVotingReason is null))
             );
 
-        bool HasFormat(ClusterNode node) => node.Configuration.Format >= nodes.Min(each => each.Formats.Max);
+        bool HasFormat(MembershipHost node) => node.Configuration.Format >= nodes.Min(each => each.Formats.Max);
     }
 
     /// <summary>Starts one node.</summary>

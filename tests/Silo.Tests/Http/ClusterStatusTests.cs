@@ -52,12 +52,12 @@ public sealed class ClusterStatusTests(ProcessCluster shared)
         return node;
     }
 
-    private static ClusterNode Bare(ProcessCluster cluster, Guid registers)
+    private static MembershipHost Bare(ProcessCluster cluster, Guid registers)
     {
         var options = new WriteOnceClusteringOptions { DataDirectory = Path.Combine(cluster.DataOf("n3"), "cluster") };
         foreach (var node in ProcessCluster.Nodes)
             options.Nodes[node] = cluster.TransportOf(node).Authority;
-        return new ClusterNode("n3", "actors", options, [new Registers(registers)], NullLoggerFactory.Instance, TimeProvider.System);
+        return new MembershipHost("n3", "actors", options, [new Registers(registers)], NullLoggerFactory.Instance, TimeProvider.System);
     }
 
     private sealed class Registers(Guid id) : IBoundStore

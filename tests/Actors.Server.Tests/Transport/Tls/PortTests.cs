@@ -67,7 +67,7 @@ public sealed class PortTests(TlsNodes cluster)
 
         Assert.Equal(gateways, await caller.AskAsync(port + 2, HttpMethod.Get, $"{Wire.FindGateways}?cluster=default"));
         Assert.Equal(describe, await caller.AskAsync(port + 2, HttpMethod.Get, Wire.Describe));
-        var node = cluster.Nodes.Services("n1").GetRequiredService<ClusterNode>();
+        var node = cluster.Nodes.Services("n1").GetRequiredService<MembershipHost>();
         var batch = BatchCodec.Encode(
             new AcceptorRequest("n2", default, [], []) { Epoch = node.Registers.Layout.Epoch },
             node.Registers.Layout
@@ -80,7 +80,7 @@ public sealed class PortTests(TlsNodes cluster)
     [Fact]
     public async Task A_direct_connection_speaks_for_the_certificate_of_its_caller()
     {
-        var silo = cluster.Nodes.Services("n1").GetRequiredService<SiloNode>();
+        var silo = cluster.Nodes.Services("n1").GetRequiredService<RegisterHost>();
         var n1 = new NodeAddress("127.0.0.1", cluster.PortOf("n1") + 2);
         var client = cluster.Certificates.Write(cluster.Certificates.Of(ClusterRole.OrleansClient, "shop"));
         using var certificates = CertificatesOf(client);
@@ -98,7 +98,7 @@ public sealed class PortTests(TlsNodes cluster)
             await Assert.ThrowsAnyAsync<IOException>(() => OpenAsync(own, ofOperator));
         var asN3 = own with
         {
-            Fingerprint = cluster.Nodes.Services("n1").GetRequiredService<ClusterNode>().Identity.Fingerprint,
+            Fingerprint = cluster.Nodes.Services("n1").GetRequiredService<MembershipHost>().Identity.Fingerprint,
             From = "n3",
         };
         foreach (var foreign in (Greeting[])[asN3 with { From = "n2" }, asN3 with { Fingerprint = own.Fingerprint }])
@@ -106,7 +106,7 @@ public sealed class PortTests(TlsNodes cluster)
         await Assert.ThrowsAnyAsync<IOException>(() => OpenAsync(asN3, certificates));
 
         // Without TLS, no certificate tells that another node answers at the address.
-        var welcome = cluster.Nodes.Services("n1").GetRequiredService<ClusterNode>().Welcome!;
+        var welcome = cluster.Nodes.Services("n1").GetRequiredService<MembershipHost>().Welcome!;
         Assert.Throws<InvalidDataException>(() => welcome(own with { Node = "n2" }, null));
 
         using var node = await OpenAsync(asN3, ofNode);
@@ -138,7 +138,7 @@ public sealed class PortTests(TlsNodes cluster)
     {
         await using var own = new TlsNodes();
         await own.InitializeAsync();
-        var node = own.Nodes.Services("n1").GetRequiredService<ClusterNode>();
+        var node = own.Nodes.Services("n1").GetRequiredService<MembershipHost>();
         var members = new ClusterMembers(
             node.Addresses.ToDictionary(other => other.Key, other => other.Value.ToString()),
             new Dictionary<string, int> { [StoreIds.Clustering] = 3 }
@@ -180,7 +180,7 @@ public sealed class PortTests(TlsNodes cluster)
     [Fact]
     public async Task A_direct_connection_ends_when_the_certificate_of_the_node_is_revoked()
     {
-        var silo = cluster.Nodes.Services("n1").GetRequiredService<SiloNode>();
+        var silo = cluster.Nodes.Services("n1").GetRequiredService<RegisterHost>();
         var greeting = new Greeting("n1", (await silo.HandshakeAsync()).Fingerprint);
         var client = cluster.Certificates.Write(cluster.Certificates.Of(ClusterRole.OrleansClient, "revoking"));
         using var certificates = CertificatesOf(client);

@@ -18,7 +18,7 @@ using Orleans.Configuration;
 namespace Actors.Server.Node;
 
 /// <summary>The node that a silo is, for as long as the silo runs. All grains of the silo are faces of it.</summary>
-internal sealed partial class SiloNode(
+internal sealed partial class RegisterHost(
     IOptions<WriteOnceOptions> options,
     IOptions<SiloOptions> silo,
     NodeStore store,
@@ -27,15 +27,16 @@ internal sealed partial class SiloNode(
     VotingGate gate,
     StoreMemory memory,
     TimeProvider time,
-    ILogger<SiloNode> logger,
-    ClusterNode? cluster = null,
+    ILoggerFactory loggers,
+    MembershipHost? cluster = null,
     INodeObserver? observer = null
 ) : ILifecycleParticipant<ISiloLifecycle>
 {
     private static readonly TimeSpan LongPollMax = TimeSpan.FromSeconds(10);
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Registers);
     private readonly LogThrottle _refused = new(time);
-    private RegisterNode? _node;
+    private PaxosNode? _node;
     private volatile string? _fingerprint;
     private DirectTransport? _direct;
 
@@ -43,7 +44,7 @@ internal sealed partial class SiloNode(
 
     public bool IsRunning => _node is not null;
 
-    public RegisterNode Node => _node ?? throw NotRunning();
+    public PaxosNode Node => _node ?? throw NotRunning();
 
     /// <summary>All nodes of the cluster; none unless this one runs.</summary>
     public IReadOnlyList<string> Nodes => _node?.Layout.Nodes ?? [];
@@ -185,7 +186,7 @@ internal sealed partial class SiloNode(
 
     public NodeView Describe() => new(Name, Answers: true, Node.NotVotingReason, Node.Incarnation, Node.StoreId);
 
-    private static async Task<byte[]> AnswerAsync(RegisterNode node, AcceptorRequest request) =>
+    private static async Task<byte[]> AnswerAsync(PaxosNode node, AcceptorRequest request) =>
         BatchCodec.Encode(await node.ProcessAsync(request, goesOnBriefly: true).ConfigureAwait(false));
 
     /// <summary>By identity registers nodes know each other and their stores: a client has no part in them.</summary>
@@ -226,7 +227,7 @@ internal sealed partial class SiloNode(
 
     public void Participate(ISiloLifecycle lifecycle)
     {
-        lifecycle.Subscribe(nameof(SiloNode), ServiceLifecycleStage.RuntimeStorageServices, Start, Stop);
+        lifecycle.Subscribe(nameof(RegisterHost), ServiceLifecycleStage.RuntimeStorageServices, Start, Stop);
         // Before the grains stop, which would wait for the requests that the relay holds.
         lifecycle.Subscribe(nameof(DecisionRelay), ServiceLifecycleStage.Active, static _ => Task.CompletedTask, CloseRelay);
     }
@@ -247,7 +248,7 @@ internal sealed partial class SiloNode(
         IAcceptorTransport transport = new GrainTransport(grains, nodes, Layout);
         if (cluster is not null)
             transport = _direct = cluster.DirectOr(transport, Layout);
-        var settings = new RegisterNodeSettings(
+        var settings = new PaxosNodeSettings(
             Name,
             layout,
             transport,
@@ -260,7 +261,7 @@ internal sealed partial class SiloNode(
             observer
         );
         _fingerprint = null;
-        var node = _node = RegisterNode.Start(settings, store.Take(), logger, gate, memory);
+        var node = _node = PaxosNode.Start(settings, store.Take(), _logger, gate, memory);
         Relay = new DecisionRelay(new RelaySource(Registers, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time);
         if (cluster is null)
             return;
@@ -286,12 +287,12 @@ internal sealed partial class SiloNode(
 }
 
 /// <summary>Starts and stops the node of a silo with the silo. A guest has no node.</summary>
-internal sealed class SiloNodeLifetime(IServiceProvider services, IOptions<WriteOnceOptions> options)
+internal sealed class RegisterHostLifetime(IServiceProvider services, IOptions<WriteOnceOptions> options)
     : ILifecycleParticipant<ISiloLifecycle>
 {
     public void Participate(ISiloLifecycle lifecycle)
     {
         if (options.Value.Votes)
-            services.GetRequiredService<SiloNode>().Participate(lifecycle);
+            services.GetRequiredService<RegisterHost>().Participate(lifecycle);
     }
 }

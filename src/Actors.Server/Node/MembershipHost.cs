@@ -20,7 +20,7 @@ namespace Actors.Server.Node;
 /// A node of a cluster that keeps its own membership: a store, its acceptors, and a server for the other nodes. Starts before the silo,
 /// which asks it who is in the cluster, and stops after it.
 /// </summary>
-internal sealed partial class ClusterNode
+internal sealed partial class MembershipHost
 {
     private static readonly RocksDbStoreOptions SmallStore = new()
     {
@@ -45,7 +45,7 @@ internal sealed partial class ClusterNode
     private IRegisterStore? _store;
     private int _generation;
     private NodeServer? _server;
-    private RegisterNode? _registers;
+    private PaxosNode? _registers;
     private RetryingRegisters? _identity;
     private readonly WaitLog _waits;
     private NodeProof? _proof;
@@ -61,7 +61,7 @@ internal sealed partial class ClusterNode
     /// <param name="time">The clock.</param>
     /// <param name="certificates">Those of this process; null without TLS.</param>
     /// <param name="address">The address of the node; null to find it by the options.</param>
-    public ClusterNode(
+    public MembershipHost(
         string name,
         string clusterId,
         WriteOnceClusteringOptions options,
@@ -76,7 +76,7 @@ internal sealed partial class ClusterNode
         Identity = ClusterIdentity.New(clusterId, options.Nodes.Keys);
         _refusesSince = time.GetUtcNow();
         _address = address ?? new OwnAddress(name, options, loggers.CreateLogger<OwnAddress>(), time);
-        _waits = new WaitLog($"Node {name}", loggers.CreateLogger<ClusterNode>(), time);
+        _waits = new WaitLog($"Node {name}", loggers.CreateLogger(LogCategories.Start), time);
         _peers = new PeerClient(
             name,
             Identity,
@@ -122,7 +122,7 @@ internal sealed partial class ClusterNode
 
     /// <summary>Its registers, those of the membership among them.</summary>
     /// <exception cref="InvalidOperationException">It has not started, or has stopped.</exception>
-    public RegisterNode Registers => _registers ?? throw NotRunning();
+    public PaxosNode Registers => _registers ?? throw NotRunning();
 
     /// <summary>For the acceptors of the node's other stores: open once the node has shown that all its stores are those it voted
     /// with.</summary>
@@ -279,7 +279,7 @@ internal sealed partial class ClusterNode
     /// <summary>Has the node take care of another of its stores, so that it is in the same epoch as the clustering.</summary>
     /// <param name="name">See <see cref="IBoundStore.Name"/>.</param>
     /// <param name="store">The running store.</param>
-    internal Task AttachAsync(string name, RegisterNode store) => _reconfiguration.AttachAsync(name, store);
+    internal Task AttachAsync(string name, PaxosNode store) => _reconfiguration.AttachAsync(name, store);
 
     /// <summary>What changes with the present configuration for the registers in another store of the node; null if it is the
     /// first.</summary>
@@ -299,7 +299,7 @@ internal sealed partial class ClusterNode
         using var either = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token, cancellationToken);
         try
         {
-            _proof = await OpenAsync(_loggers.CreateLogger<ClusterNode>(), either.Token);
+            _proof = await OpenAsync(_loggers.CreateLogger(LogCategories.Start), either.Token);
             _proof.Begin();
             _following = Task.WhenAll(
                 _reconfiguration.RunAsync(_proof.BeginAgainAsync, _proof.RefuseAsync, _stopping.Token),
@@ -346,7 +346,7 @@ internal sealed partial class ClusterNode
         return _store = store;
     }
 
-    private async Task<NodeProof> OpenAsync(ILogger<ClusterNode> logger, CancellationToken cancellationToken)
+    private async Task<NodeProof> OpenAsync(ILogger logger, CancellationToken cancellationToken)
     {
         var endpoint = new IPEndPoint(await _address.ListenAsync(cancellationToken), _peers.AddressOf(Name)!.Value.Port);
         _ownGate.Close("It is starting.");
@@ -371,7 +371,7 @@ internal sealed partial class ClusterNode
             LogFewAcceptors(logger, Name, Identity.ClusterId, Identity.Acceptors, Identity.Nodes.Count, CommandOf("acceptors 5"));
         _reconfiguration.Begin(store);
         var layout = Configuration.LayoutOf(StoreIds.Clustering, Identity.ToLayout());
-        var settings = new RegisterNodeSettings(
+        var settings = new PaxosNodeSettings(
             Name,
             layout,
             WrapTransport(new HttpTransport(_peers, () => _registers?.Layout ?? layout, _reconfiguration.Refresh)),
@@ -381,7 +381,7 @@ internal sealed partial class ClusterNode
             _time,
             Succession: Configuration.SuccessionOf(StoreIds.Clustering, Identity.ToLayout())
         );
-        _registers = RegisterNode.Start(settings, store, _loggers.CreateLogger<RegisterNode>(), _ownGate);
+        _registers = PaxosNode.Start(settings, store, _loggers.CreateLogger(LogCategories.Membership), _ownGate);
         await AttachAsync(StoreIds.Clustering, _registers);
         // What decides whether the node votes, and who is in the cluster, waits for nothing else and shares no batch that acceptors may
         // refuse for another's sake.

@@ -11,12 +11,12 @@ namespace Actors.Runtime;
 /// One running node: its store, the one thread of acceptors in front of it, and its proposer. Whatever speaks to it (grains, HTTP/2) is a
 /// face that keeps nothing, so it does not matter how many faces there are.
 /// </summary>
-internal sealed class RegisterNode : IDisposable
+internal sealed class PaxosNode : IDisposable
 {
     /// <summary>The most registers that the acceptors inherit between two answers: that takes about a millisecond.</summary>
     private const int InheritedAtOnceMax = 128;
 
-    private readonly RegisterNodeSettings _settings;
+    private readonly PaxosNodeSettings _settings;
     private readonly IRegisterStore _store;
     private readonly ILogger _logger;
     private readonly StoreMemory _memory;
@@ -26,8 +26,8 @@ internal sealed class RegisterNode : IDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly LogThrottle _violated;
 
-    private RegisterNode(
-        RegisterNodeSettings settings,
+    private PaxosNode(
+        PaxosNodeSettings settings,
         IRegisterStore store,
         StoreMark start,
         NodeMetrics? metrics,
@@ -64,8 +64,8 @@ internal sealed class RegisterNode : IDisposable
     /// The store cannot say durably that the node has started once more, or it was used by another node or under another layout. It is
     /// disposed of.
     /// </exception>
-    public static RegisterNode Start(
-        RegisterNodeSettings settings,
+    public static PaxosNode Start(
+        PaxosNodeSettings settings,
         IRegisterStore store,
         ILogger logger,
         VotingGate? gate = null,
@@ -89,7 +89,7 @@ internal sealed class RegisterNode : IDisposable
             store.Dispose();
             throw;
         }
-        var node = new RegisterNode(settings, store, start, metrics, logger, gate ?? new VotingGate(), memory ?? new StoreMemory());
+        var node = new PaxosNode(settings, store, start, metrics, logger, gate ?? new VotingGate(), memory ?? new StoreMemory());
         node.RollCall = new RollCallLoop(node._rules.RollCall, node.AskWhatWasSeenAsync, settings.Time).RunAsync(node._stopping.Token);
         metrics?.Publish(node.Suspects);
         var layout = settings.Layout;
@@ -127,7 +127,7 @@ internal sealed class RegisterNode : IDisposable
     /// <summary>The nodes and acceptors, in the epoch that the node is in.</summary>
     public ClusterLayout Layout => _rules.Layout;
 
-    /// <summary>What it has counted of itself; null unless <see cref="RegisterNodeSettings.Measured"/>.</summary>
+    /// <summary>What it has counted of itself; null unless <see cref="PaxosNodeSettings.Measured"/>.</summary>
     public NodeMetrics? Metrics { get; }
 
     /// <summary>Whether another node is skipped at present because it does not answer.</summary>

@@ -7,7 +7,7 @@ using Actors.Server.Membership;
 namespace Actors.Server.Node;
 
 /// <content>What its silo needs to find the others.</content>
-internal sealed partial class ClusterNode : ISiloMembership
+internal sealed partial class MembershipHost : ISiloMembership
 {
     private readonly HeartbeatExchange _exchange;
     private readonly ShutdownBarrier _barrier;

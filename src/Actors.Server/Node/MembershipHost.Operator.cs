@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Server.Node;
 
 /// <content>What operators ask it, and have it do.</content>
-internal sealed partial class ClusterNode
+internal sealed partial class MembershipHost
 {
     private readonly ConcurrentDictionary<string, DateTimeOffset> _lastAlive = new();
     private readonly Lock _refusalLock = new();

@@ -4,7 +4,7 @@ using Actors.Runtime.Tracing;
 
 namespace Actors.Runtime;
 
-/// <summary>What a <see cref="RegisterNode"/> is made of.</summary>
+/// <summary>What a <see cref="PaxosNode"/> is made of.</summary>
 /// <param name="Node">Its name, one of the layout's.</param>
 /// <param name="Layout">The nodes and the acceptors of each register: the same on every node, in an epoch.</param>
 /// <param name="Transport">The way to the other nodes.</param>
@@ -16,7 +16,7 @@ namespace Actors.Runtime;
 /// <param name="Measured">Whether it counts what it does, for <see cref="Metrics.WriteOnceMeter"/>.</param>
 /// <param name="Succession">What changes with the epoch of the layout; null if nothing does.</param>
 /// <param name="Observer">Sees its calls and messages; null for none.</param>
-internal sealed record RegisterNodeSettings(
+internal sealed record PaxosNodeSettings(
     string Node,
     ClusterLayout Layout,
     IAcceptorTransport Transport,
