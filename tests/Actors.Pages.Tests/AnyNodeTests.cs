@@ -86,6 +86,21 @@ public sealed class AnyNodeTests
     }
 
     [Fact]
+    public async Task A_wait_that_is_given_up_while_its_answer_arrives_has_no_result()
+    {
+        using var enough = new CancellationTokenSource();
+        var waiting = Any.WaitAsync(
+            (_, _) =>
+            {
+                enough.Cancel();
+                return Task.FromResult("too late");
+            },
+            enough.Token
+        );
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+    }
+
+    [Fact]
     public async Task A_register_that_holds_something_else_ends_the_wait()
     {
         var waiting = Any.WaitAsync(Call, CancellationToken.None);

@@ -53,7 +53,8 @@ public sealed partial class MapPage
             {
                 var copy = new MapCopy(Map, prefix);
                 await foreach (var changes in copy.FollowAsync(shown))
-                    Show(copy, changes);
+                    if (!shown.IsCancellationRequested)
+                        Show(copy, changes);
             }
             catch (Exception) when (shown.IsCancellationRequested)
             {

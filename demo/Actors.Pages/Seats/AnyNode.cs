@@ -46,32 +46,34 @@ internal sealed class AnyNode(INodeChooser seats, TimeProvider time)
     /// <param name="wait">The wait at one node. It ends when its token is cancelled.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="InvalidDataException">The register holds an invalid value.</exception>
-    /// <exception cref="OperationCanceledException">Only the token ends the wait early.</exception>
+    /// <exception cref="OperationCanceledException">Only the token ends the wait early. Once it is cancelled, there is no result: the page
+    /// shows something else by then.</exception>
     public async Task<T> WaitAsync<T>(Func<NodeAccess, CancellationToken, Task<T>> wait, CancellationToken cancellationToken)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        try
+        var first = await Task.WhenAny(FirstAsync(wait, ended.Token));
+        await ended.CancelAsync();
+        cancellationToken.ThrowIfCancellationRequested();
+        return await first;
+    }
+
+    private async Task<T> FirstAsync<T>(Func<NodeAccess, CancellationToken, Task<T>> wait, CancellationToken ended)
+    {
+        var waits = new Dictionary<string, Task<T>>();
+        while (true)
         {
-            var waits = new Dictionary<string, Task<T>>();
-            while (true)
+            foreach (var node in seats.Running().Except(waits.Keys).ToList())
+                waits.Add(node, seats.AskAsync(node, wait, ended));
+            var round = Task.Delay(Round, time, ended);
+            await Task.WhenAny([.. waits.Values, round]);
+            foreach (var (node, done) in waits.Where(pair => pair.Value.IsCompleted).ToList())
             {
-                foreach (var node in seats.Running().Except(waits.Keys).ToList())
-                    waits.Add(node, seats.AskAsync(node, wait, ended.Token));
-                var round = Task.Delay(Round, time, ended.Token);
-                await Task.WhenAny([.. waits.Values, round]);
-                foreach (var (node, done) in waits.Where(pair => pair.Value.IsCompleted).ToList())
-                {
-                    if (done.IsCompletedSuccessfully || done.Exception?.InnerException is InvalidDataException)
-                        return await done;
-                    waits.Remove(node);
-                }
-                // This avoids a tight loop at a node that ends every wait immediately.
-                await round;
+                if (done.IsCompletedSuccessfully || done.Exception?.InnerException is InvalidDataException)
+                    return await done;
+                waits.Remove(node);
             }
-        }
-        finally
-        {
-            await ended.CancelAsync();
+            // This avoids a tight loop at a node that ends every wait immediately.
+            await round;
         }
     }
 }
