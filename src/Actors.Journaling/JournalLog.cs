@@ -9,7 +9,6 @@ namespace Actors.Journaling;
 /// The content of one journal, in a log of its own. A writer proposes each record for the slot after the last one that it knows. If another
 /// writer has that slot, this one is refused, and must read the journal again.
 /// </summary>
-/// <remarks>Slots have no gaps, because a record is proposed only after the one before it was decided.</remarks>
 /// <param name="slots">The log.</param>
 /// <param name="time">The clock.</param>
 /// <param name="stopping">Fires when the silo begins to stop.</param>
@@ -17,15 +16,17 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
 {
     private const int SlotsMin = 256;
 
-    private long _start,
-        _next;
+    private readonly AppendCursor _cursor = new(
+        (slot, own, ended) => JournalRetry.UntilKnownAsync(token => slots.DecideAsync(slot, own, token), time, stopping, ended)
+    );
+    private long _start;
     private int _snapshotSlots = 1;
 
     /// <summary>The format of the content; null if there is none.</summary>
     public string? FormatKey { get; private set; }
 
     /// <summary>Whether the journal is so much longer than its first write that it should be replaced.</summary>
-    public bool IsLong => _next - _start > Math.Max(SlotsMin, 2 * _snapshotSlots);
+    public bool IsLong => _cursor.Next - _start > Math.Max(SlotsMin, 2 * _snapshotSlots);
 
     /// <summary>Finds the end of the journal.</summary>
     /// <returns>False if the journal was deleted.</returns>
@@ -33,11 +34,11 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
     {
         while (true)
         {
-            var known = _next;
-            _next = await UntilKnownAsync(token => slots.FindEndAsync(known, token), cancellationToken).ConfigureAwait(false);
-            if (_next == 0)
+            var known = _cursor.Next;
+            _cursor.Next = await UntilKnownAsync(token => slots.FindEndAsync(known, token), cancellationToken).ConfigureAwait(false);
+            if (_cursor.Next == 0)
                 return true;
-            var last = await UntilKnownAsync(token => slots.ReadAsync(_next - 1, token), cancellationToken).ConfigureAwait(false);
+            var last = await UntilKnownAsync(token => slots.ReadAsync(_cursor.Next - 1, token), cancellationToken).ConfigureAwait(false);
             if (last != TrimmedSlot.Proposal)
             {
                 var record = JournalRecord.Decode(last!.Value);
@@ -45,7 +46,7 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
                 return record.Kind != JournalRecordKind.End;
             }
             // Either the content was replaced meanwhile, and the journal is longer now. Or it was deleted and trimmed as a whole.
-            if (_next == known)
+            if (_cursor.Next == known)
                 return false;
         }
     }
@@ -55,9 +56,9 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
     public async Task<IReadOnlyList<ReadOnlyMemory<byte>>?> ReadAsync(CancellationToken cancellationToken)
     {
         var (content, parts) = (new List<ReadOnlyMemory<byte>>(), new List<ReadOnlyMemory<byte>>());
-        for (var from = _start; from < _next; from += LogSlots.BlockMax)
+        for (var from = _start; from < _cursor.Next; from += LogSlots.BlockMax)
         {
-            var block = Enumerable.Range(0, (int)Math.Min(LogSlots.BlockMax, _next - from)).Select(i => from + i).ToArray();
+            var block = Enumerable.Range(0, (int)Math.Min(LogSlots.BlockMax, _cursor.Next - from)).Select(i => from + i).ToArray();
             foreach (var winner in await UntilKnownAsync(token => slots.ReadAsync(block, token), cancellationToken).ConfigureAwait(false))
             {
                 if (winner is null || winner == TrimmedSlot.Proposal)
@@ -85,9 +86,9 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
     /// <inheritdoc cref="AppendAsync"/>
     public async Task ReplaceAsync(ReadOnlySequence<byte> value, string formatKey, CancellationToken cancellationToken)
     {
-        var start = _next;
+        var start = _cursor.Next;
         await WriteAsync(value, formatKey, start, cancellationToken).ConfigureAwait(false);
-        _snapshotSlots = (int)(_next - start);
+        _snapshotSlots = (int)(_cursor.Next - start);
         Trim(start);
     }
 
@@ -95,8 +96,8 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
     /// <inheritdoc cref="AppendAsync"/>
     public async Task EndAsync(CancellationToken cancellationToken)
     {
-        await ProposeAsync(new JournalRecord(JournalRecordKind.End, _next, 0, "", default), cancellationToken).ConfigureAwait(false);
-        Trim(_next);
+        await ProposeAsync(new JournalRecord(JournalRecordKind.End, _cursor.Next, 0, "", default), cancellationToken).ConfigureAwait(false);
+        Trim(_cursor.Next);
     }
 
     private async Task WriteAsync(ReadOnlySequence<byte> value, string formatKey, long? start, CancellationToken cancellationToken)
@@ -117,14 +118,18 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
         (_start, FormatKey) = (start ?? _start, formatKey);
     }
 
-    private async Task ProposeAsync(JournalRecord record, CancellationToken cancellationToken)
-    {
-        var own = new Proposal(ProposalId.New(), record.Encode());
-        var winner = await UntilKnownAsync(token => slots.DecideAsync(_next, own, token), cancellationToken).ConfigureAwait(false);
-        if (winner != own)
-            throw new InconsistentStateException($"Another writer has written slot {_next} of {slots.Name}. Read the journal again.");
-        _next++;
-    }
+    private Task<Proposal?> ProposeAsync(JournalRecord record, CancellationToken cancellationToken) =>
+        _cursor.AppendAsync(
+            propose: () => new Proposal(ProposalId.New(), record.Encode()),
+            learn: (own, winner) =>
+            {
+                if (winner != own)
+                    throw new InconsistentStateException(
+                        $"Another writer has written slot {_cursor.Next} of {slots.Name}. Read the journal again."
+                    );
+            },
+            cancellationToken: cancellationToken
+        );
 
     /// <summary>In the background: only space is lost if it fails, until the next time.</summary>
     private void Trim(long below) =>

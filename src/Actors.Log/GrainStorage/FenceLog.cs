@@ -13,19 +13,22 @@ internal sealed class FenceLog(GrainLog log)
     /// <exception cref="RegisterException">The outcome is unknown. The token, if there is one, is never used.</exception>
     public async Task<(long Slot, long Token)> TakeAsync()
     {
-        var (slot, last) = await FindLastAsync(0).ConfigureAwait(false);
-        while (true)
-        {
-            var token = TokenIn(last) + 1;
-            var own = new Proposal(ProposalId.New(), Entry(slot, token));
-            last = await log.ProposeAsync(slot, own).ConfigureAwait(false);
-            if (last.Id == own.Id)
-            {
-                log.Trim(slot - 1, slot, needed: slot);
-                return (slot, token);
-            }
-            (slot, last) = last == TrimmedSlot.Proposal ? await FindLastAsync(slot).ConfigureAwait(false) : (slot + 1, last);
-        }
+        var (end, last) = await FindLastAsync(0).ConfigureAwait(false);
+        var cursor = log.CursorAt(end);
+        await cursor
+            .AppendAsync(
+                propose: () => new Proposal(ProposalId.New(), Entry(cursor.Next, TokenIn(last) + 1)),
+                learn: (_, winner) => last = winner,
+                findEnd: async () =>
+                {
+                    (end, last) = await FindLastAsync(cursor.Next).ConfigureAwait(false);
+                    return end;
+                }
+            )
+            .ConfigureAwait(false);
+        var slot = cursor.Next - 1;
+        log.Trim(slot - 1, slot, needed: slot);
+        return (slot, TokenIn(last));
     }
 
     /// <summary>Whether the token in a slot is the last one.</summary>

@@ -15,9 +15,8 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
 
     public string Name => slots.Name;
 
-    /// <summary>The winner of a slot, which may be another proposal.</summary>
-    /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public Task<Proposal> ProposeAsync(long slot, Proposal own) => AskAsync(token => slots.DecideAsync(slot, own, token));
+    /// <summary>A writer that proposes for the given slot first.</summary>
+    public AppendCursor CursorAt(long next) => new((slot, own, _) => AskAsync(token => slots.DecideAsync(slot, own, token)), next);
 
     /// <summary>The winner of a slot; null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>

@@ -80,28 +80,25 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     public async Task<StateVersion> TakeAsync(StateVersion latest)
     {
-        while (true)
-        {
-            var own = new Proposal(ProposalId.New(), latest.Record?.Value ?? StateRecord.Cleared);
-            var winner = await log.ProposeAsync(latest.End, own).ConfigureAwait(false);
-            if (winner == TrimmedSlot.Proposal)
-            {
-                latest = await FindAsync(latest.End).ConfigureAwait(false);
-                continue;
-            }
-            var next = StateRecord.IsPart(winner, out _)
-                ? latest with
+        var cursor = log.CursorAt(latest.End);
+        var before = latest.Slot;
+        await cursor
+            .AppendAsync(
+                propose: () => new Proposal(ProposalId.New(), latest.Record?.Value ?? StateRecord.Cleared),
+                learn: (_, winner) =>
                 {
-                    End = latest.End + 1,
-                }
-                : new StateVersion(latest.End, winner, latest.End + 1);
-            if (winner.Id == own.Id)
-                Trim(latest.Slot, next.Slot, own.Value);
-            latest = next;
-            if (winner.Id == own.Id)
-                return latest;
-        }
+                    if (!StateRecord.IsPart(winner, out long _))
+                        (before, latest) = (latest.Slot, new StateVersion(cursor.Next, winner, cursor.Next + 1));
+                },
+                findEnd: async () => (latest = await FindAsync(cursor.Next).ConfigureAwait(false)).End
+            )
+            .ConfigureAwait(false);
+        Trim(before, latest.Slot, latest.Record!.Value);
+        return latest;
     }
+
+    /// <summary>The position of an activation that has read a version.</summary>
+    public StatePosition PositionAt(StateVersion read, string? etag) => new(this, etag, read.Slot, log.CursorAt(read.End));
 
     /// <summary>Writes a state.</summary>
     /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
@@ -135,7 +132,7 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
         {
             var part = rest[..Math.Min(rest.Length, StateRecord.PartBytesMax)];
             await AppendAsync(position, () => StateRecord.Part(position.Version, part), isVersion: false).ConfigureAwait(false);
-            places.Add(position.Next - 1);
+            places.Add(position.Cursor.Next - 1);
         }
         await WriteVersionAsync(position, StateRecord.List(new([.. places], Blocks.Sha256Of(new(state))))).ConfigureAwait(false);
     }
@@ -149,25 +146,25 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     }
 
     /// <summary>Writes a record into the next slot that no version takes.</summary>
-    private async Task<Proposal> AppendAsync(StatePosition position, Func<RegisterValue> record, bool isVersion)
-    {
-        while (true)
-        {
-            var (slot, own) = (position.Next, new Proposal(ProposalId.New(), record()));
-            // Before it is sent, because it may win from then on.
-            if (isVersion)
-                position.Open.Add(own.Id);
-            var winner = await log.ProposeAsync(slot, own).ConfigureAwait(false);
-            if (position.Open.Contains(winner.Id))
-                position.Version = slot;
-            else if (winner.Id != own.Id && !StateRecord.IsPart(winner, out _))
-                throw Stale(position.ETag, slot, winner);
-            position.Open.Clear();
-            position.Next = slot + 1;
-            if (winner.Id == own.Id)
+    private Task<Proposal> AppendAsync(StatePosition position, Func<RegisterValue> record, bool isVersion) =>
+        position.Cursor.AppendAsync(
+            propose: () =>
+            {
+                var own = new Proposal(ProposalId.New(), record());
+                // Before it is sent, because it may win from then on.
+                if (isVersion)
+                    position.Open.Add(own.Id);
                 return own;
-        }
-    }
+            },
+            learn: (own, winner) =>
+            {
+                if (position.Open.Contains(winner.Id))
+                    position.Version = position.Cursor.Next;
+                else if (winner.Id != own.Id && !StateRecord.IsPart(winner, out _))
+                    throw Stale(position.ETag, position.Cursor.Next, winner);
+                position.Open.Clear();
+            }
+        )!;
 
     /// <summary>Parts are forgotten with their version.</summary>
     private void Trim(long before, long latest, RegisterValue record) =>

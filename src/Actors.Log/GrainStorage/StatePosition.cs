@@ -7,8 +7,8 @@ namespace Actors.Log.GrainStorage;
 /// <param name="log">The log.</param>
 /// <param name="etag">The ETag that the activation has had since; null for none.</param>
 /// <param name="version">The slot of the last version that the activation has read or written; -1 for none.</param>
-/// <param name="next">The first slot that it does not know to be decided. No slot between the two has a version.</param>
-internal sealed class StatePosition(StateLog log, string? etag, long version, long next)
+/// <param name="cursor">Where it writes next. No slot between the two has a version.</param>
+internal sealed class StatePosition(StateLog log, string? etag, long version, AppendCursor cursor)
 {
     public StateLog Log => log;
 
@@ -18,8 +18,8 @@ internal sealed class StatePosition(StateLog log, string? etag, long version, lo
     /// <inheritdoc cref="StatePosition" path="/param[@name='version']"/>
     public long Version { get; set; } = version;
 
-    /// <inheritdoc cref="StatePosition" path="/param[@name='next']"/>
-    public long Next { get; set; } = next;
+    /// <inheritdoc cref="StatePosition" path="/param[@name='cursor']"/>
+    public AppendCursor Cursor => cursor;
 
     /// <summary>All versions that the activation has proposed for the next slot, with unknown outcome. If one of them has won, the
     /// activation recognises it as its own.</summary>

@@ -40,7 +40,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
             Forget(grainState);
         // Later writes build on what was read now. An earlier write that lands later was not seen, so it no longer counts as the
         // activation's own.
-        _positions.AddOrUpdate(grainState, new StatePosition(log, grainState.ETag, latest.Slot, latest.End));
+        _positions.AddOrUpdate(grainState, log.PositionAt(latest, grainState.ETag));
     }
 
     /// <inheritdoc/>
@@ -102,7 +102,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         if (latest.Record is not null)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
-        await log.WriteAsync(new StatePosition(log, etag: null, latest.Slot, latest.End), bytes).ConfigureAwait(false);
+        await log.WriteAsync(log.PositionAt(latest, etag: null), bytes).ConfigureAwait(false);
     }
 
     /// <summary>The state of a grain that has none.</summary>
@@ -153,7 +153,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         var version = await (etag is null ? log.FindAsync(0) : log.FindAsync(etag)).ConfigureAwait(false);
         if (etag is null && StateRecord.IsState(version.Record))
             throw log.Stale(etag, version.Slot, version.Record);
-        var position = new StatePosition(log, etag, version.Slot, version.End);
+        var position = log.PositionAt(version, etag);
         _positions.AddOrUpdate(grainState, position);
         return position;
     }

@@ -14,14 +14,14 @@ internal sealed class ProgressLog(LogSlots slots)
     private const int TrimEvery = 16;
 
     private readonly Guid _agent = Guid.NewGuid();
-    private long _next;
+    private readonly AppendCursor _cursor = new(slots.DecideAsync);
     private QueueProgress _last = QueueProgress.None;
 
     /// <summary>How far the queue was delivered, by any agent.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<QueueProgress> ReadAsync(CancellationToken cancellationToken)
     {
-        (_next, var last) = await slots.FindLastAsync(_next, TrimEvery, cancellationToken).ConfigureAwait(false);
+        (_cursor.Next, var last) = await slots.FindLastAsync(_cursor.Next, TrimEvery, cancellationToken).ConfigureAwait(false);
         return _last = last is null ? QueueProgress.None : Read(last);
     }
 
@@ -33,40 +33,38 @@ internal sealed class ProgressLog(LogSlots slots)
     public async Task<QueueProgress> ClaimAsync(long end, CancellationToken cancellationToken)
     {
         await ReadAsync(cancellationToken).ConfigureAwait(false);
-        while (!await TryWriteAsync(_last.Within(end), cancellationToken).ConfigureAwait(false)) { }
+        await TryWriteAsync(() => _last.Within(end), cancellationToken).ConfigureAwait(false);
         return _last;
     }
 
     /// <summary>Records progress.</summary>
     /// <returns>False if another agent has claimed the queue, and nothing was recorded.</returns>
     /// <exception cref="RegisterException">The outcome is unknown. Record again.</exception>
-    public async Task<bool> TryRecordAsync(Func<QueueProgress, QueueProgress> change, CancellationToken cancellationToken)
-    {
-        while (_last.Agent == _agent)
-            if (await TryWriteAsync(change(_last), cancellationToken).ConfigureAwait(false))
-                return true;
-        return false;
-    }
+    public Task<bool> TryRecordAsync(Func<QueueProgress, QueueProgress> change, CancellationToken cancellationToken) =>
+        TryWriteAsync(() => _last.Agent == _agent ? change(_last) : null, cancellationToken);
 
-    /// <summary>Proposes a record for the next slot. The winner may be an earlier attempt of this agent.</summary>
-    private async Task<bool> TryWriteAsync(QueueProgress progress, CancellationToken cancellationToken)
-    {
-        var own = new Proposal(
-            ProposalId.New(),
-            new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(progress with { Agent = _agent }), ContentType)
-        );
-        var winner = await slots.DecideAsync(_next, own, cancellationToken).ConfigureAwait(false);
-        if (winner == TrimmedSlot.Proposal)
-        {
-            // Other agents have written much since.
-            await ReadAsync(cancellationToken).ConfigureAwait(false);
-            return false;
-        }
-        _last = Read(winner);
-        if (++_next % TrimEvery == 0)
-            slots.TrimSoon(_next - 1);
-        return winner.Id == own.Id;
-    }
+    /// <summary>Appends a record, unless it is null. A slot that is lost may go to an earlier attempt of this agent.</summary>
+    private async Task<bool> TryWriteAsync(Func<QueueProgress?> record, CancellationToken cancellationToken) =>
+        await _cursor
+            .AppendAsync(
+                propose: () => record() is { } progress ? new Proposal(ProposalId.New(), Encode(progress with { Agent = _agent })) : null,
+                learn: (_, winner) =>
+                {
+                    _last = Read(winner);
+                    if ((_cursor.Next + 1) % TrimEvery == 0)
+                        slots.TrimSoon(_cursor.Next);
+                },
+                findEnd: async () =>
+                {
+                    await ReadAsync(cancellationToken).ConfigureAwait(false);
+                    return _cursor.Next;
+                },
+                cancellationToken
+            )
+            .ConfigureAwait(false)
+            is not null;
+
+    private static RegisterValue Encode(QueueProgress progress) => new(JsonSerializer.SerializeToUtf8Bytes(progress), ContentType);
 
     private static QueueProgress Read(Proposal winner) => JsonSerializer.Deserialize<QueueProgress>(winner.Value.Bytes.Span)!;
 }
