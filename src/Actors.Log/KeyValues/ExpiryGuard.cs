@@ -16,15 +16,19 @@ internal sealed class ExpiryGuard(KeyValueMachine machine)
     public Task WaitForUseAsync(CancellationToken cancellationToken) => _slots.WaitAsync(0, cancellationToken);
 
     /// <summary>Ends all items that expire, and then waits until the map may have another one.</summary>
-    public async Task RunOnceAsync(CancellationToken cancellationToken)
+    public async Task RunOnceAsync(CancellationToken cancellationToken) =>
+        await WaitForItemAsync(await ExpireAllAsync(cancellationToken).ConfigureAwait(false), cancellationToken).ConfigureAwait(false);
+
+    /// <summary>Waits until this slot or a later one may set an item that expires.</summary>
+    public async Task WaitForItemAsync(long slot, CancellationToken cancellationToken)
     {
-        var slot = await ExpireAllAsync(cancellationToken).ConfigureAwait(false);
         while (!MaySetExpiry(await _slots.WaitAsync(slot, cancellationToken).ConfigureAwait(false)))
             slot++;
     }
 
+    /// <summary>Ends all items that expire.</summary>
     /// <returns>A slot before which the map has no item that expires.</returns>
-    private async Task<long> ExpireAllAsync(CancellationToken cancellationToken)
+    public async Task<long> ExpireAllAsync(CancellationToken cancellationToken)
     {
         var expiry = new ExpiryWatch(machine.Time);
         await using var map = machine.New(MachineRole.Onlooker, expiry);

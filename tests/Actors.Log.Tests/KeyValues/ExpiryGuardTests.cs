@@ -26,7 +26,7 @@ public sealed class ExpiryGuardTests
         await using (var map = new KeyValueMap(_registers, options: options))
         {
             await map.SetAsync("stays", [1], cancellationToken: Token);
-            woken = guard.RunOnceAsync(stop.Token);
+            woken = guard.WaitForItemAsync(await guard.ExpireAllAsync(Token), stop.Token);
             await map.SetAsync("stays", [2], cancellationToken: Token);
             Assert.Equal((false, 2), (woken.IsCompleted, _registers.Decided.Count));
             await map.TransactAsync(t => t.Set("goes", [1], expiresAfter: Second), cancellationToken: Token);
