@@ -46,5 +46,16 @@ public sealed class BenchmarkPageTests : IDisposable
         Assert.False(Directory.Exists(PathOf("benchmarks")));
     }
 
+    [Fact]
+    public void The_page_of_this_repository_shows_its_measurements_and_nothing_else()
+    {
+        var docs = Path.Combine(BenchOptions.Repository, "docs");
+        var page = File.ReadAllText(Path.Combine(docs, "benchmarks.md"));
+        File.WriteAllText(PathOf("benchmarks.md"), page);
+        var build = page.Split('\n').Single(line => line.StartsWith("Version ", StringComparison.Ordinal));
+        new BenchmarkPage(_docs).Write(build, Section.All, Path.Combine(docs, "benchmarks"));
+        Assert.Equal(page, File.ReadAllText(PathOf("benchmarks.md")));
+    }
+
     private string PathOf(string file) => Path.Combine(_docs, file);
 }

@@ -8,7 +8,7 @@ namespace Actors.Bench.Pages;
 internal sealed class BenchmarkPage(string docs)
 {
     /// <summary>The place in the page that names the version and the machine.</summary>
-    public const string Build = "build";
+    private const string Build = "build";
 
     private const string End = "<!-- end -->",
         Folder = "benchmarks";
