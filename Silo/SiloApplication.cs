@@ -3,10 +3,10 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Actors.Protocol.Node;
+using Actors.Settings;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http;
 using Actors.Silo.Http.Callers;
-using Actors.Silo.Http.Targets;
 using Actors.Silo.Nodes;
 using Microsoft.Extensions.Hosting.Systemd;
 

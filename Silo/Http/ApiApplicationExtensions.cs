@@ -1,24 +1,15 @@
-using Actors.ClusterClient.Tls;
 using Actors.Demo;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
-using Actors.Protocol.Register;
-using Actors.Server.Operator;
-using Actors.Server.Transport;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
-using Actors.Silo.Http.Cluster;
-using Actors.Silo.Http.Headers;
 using Actors.Silo.Http.Health;
-using Actors.Silo.Http.KeyValues;
-using Actors.Silo.Http.Locks;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Metrics;
 using Actors.Silo.Http.Nodes;
 using Actors.Silo.Http.Orders;
 using Actors.Silo.Http.Pages;
 using Actors.Silo.Http.Problems;
-using Actors.Silo.Http.Registers;
 using Actors.Silo.Http.Targets;
 using Actors.Silo.Http.Users;
 using Actors.Silo.Nodes;
@@ -34,44 +25,13 @@ internal static class ApiApplicationExtensions
     public static void AddApi(this WebApplicationBuilder builder, SiloSettings settings)
     {
         CallerLines.AddTo(builder.Services);
-        SiloClustering.AddCertificates(builder.Services, settings);
-        builder.WebHost.UseUrls([.. settings.Urls]);
-        builder.WebHost.ConfigureKestrel(kestrel =>
-        {
-            kestrel.AddServerHeader = false;
-            kestrel.Limits.MaxRequestBodySize = RegisterValue.MaxBytes;
-            kestrel.Limits.KeepAliveTimeout = settings.Connections.Idle;
-            var services = kestrel.ApplicationServices;
-            var limit = new ConnectionLimit(
-                "HTTP",
-                settings.Connections.Http,
-                "--http-connections",
-                services.GetRequiredService<ILogger<ConnectionLimit>>(),
-                services.GetRequiredService<TimeProvider>()
-            );
-            var certificates = services.GetService<ClusterCertificates>();
-            var areShown = settings.Login.Kind == LoginKind.Certificates;
-            kestrel.ConfigureEndpointDefaults(listen =>
-            {
-                listen.Use(limit.Bound);
-                if (areShown)
-                    listen.Use(next => connection => CertifiedCallers.WatchAsync(certificates!, connection, next));
-            });
-            if (certificates is not null)
-                kestrel.ConfigureHttpsDefaults(https =>
-                {
-                    https.ServerCertificateSelector = (_, _) => certificates.Own;
-                    https.OnAuthenticate = (_, tls) => certificates.ShowTo(tls);
-                    if (areShown)
-                        CertifiedCallers.Demand(https, certificates);
-                });
-        });
+        builder.Listen(settings);
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = StopWithin);
         builder.Services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
         builder.Services.AddSingleton<IProblemDetailsWriter, ProblemWriter>();
         builder.Services.AddProblemDetails();
         builder.Services.AddLogin(settings.Login);
-        builder.Services.AddExceptionHandler<ExceptionProblems>();
+        builder.Services.AddExceptionHandler<ProblemWriter>();
         builder.Services.AddSingleton(DemoKeys.Space);
         builder.Services.AddSingleton<OrderHistory>();
         builder.Services.AddSingleton(services => new KeyValueMap(
@@ -113,7 +73,7 @@ internal static class ApiApplicationExtensions
             static (context, next) =>
             {
                 // Kestrel leaves the body away, whatever the method is called from here on. A watch would never end.
-                if (HttpMethods.IsHead(context.Request.Method) && !MapReads.IsWatch(context.Request))
+                if (HttpMethods.IsHead(context.Request.Method) && !context.Request.IsWatch())
                     context.Request.Method = HttpMethods.Get;
                 return next(context);
             }
@@ -127,20 +87,14 @@ internal static class ApiApplicationExtensions
         application.Use(
             new DiskReserve(() => DiskReserve.FreeAt(settings.Data), application.Services.GetRequiredService<TimeProvider>()).CheckAsync
         );
-        application.Use(RefusedHeaders.RefuseAsync);
         application.UseAntiforgery();
-        var api = application.MapGroup("").WithMetadata(new ApiEndpoint());
+        var api = application.MapGroup("").WithMetadata(new ApiEndpoint()).WithWriteOnceProblems();
+        api.MapRegistersAndCluster();
         var served = api.MapGroup("").RequireNode();
-        served.MapRegisters();
         served.MapOrders();
         served.MapOrderHistory();
-        var spelled = served.MapGroup("").AddEndpointFilter(EarlierSpellings.CopyAsync);
-        spelled.MapKeyValues();
-        spelled.MapLocks();
         served.MapUserList();
         served.MapUserOfTheDay();
-        api.MapCluster();
-        api.MapBackups();
         api.MapHealth();
         api.MapSwitches();
         api.MapMetricsExport();

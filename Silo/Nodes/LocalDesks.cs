@@ -14,12 +14,12 @@ internal interface IOrderDesks
 }
 
 /// <summary>An order desk at each node of this process, which uses the grains of that node. They take turns: see
-/// <see cref="LocalNodes.TryAsync"/>.</summary>
-internal sealed class LocalDesks(LocalNodes nodes, TimeProvider time, OrderHistory history) : IOrderDesks
+/// <see cref="LocalRegisters.TryAsync"/>.</summary>
+internal sealed class LocalDesks(LocalNodes nodes, LocalRegisters turns, TimeProvider time, OrderHistory history) : IOrderDesks
 {
     public async Task<T> AskAsync<T>(Func<OrderDesk, CancellationToken, Task<T>> ask, CancellationToken cancellationToken)
     {
-        var answer = await nodes.TryAsync(
+        var answer = await turns.TryAsync(
             async (node, ended) => new StrongBox<T>(await ask(new OrderDesk(node.Grains, time, history), ended)),
             cancellationToken
         );

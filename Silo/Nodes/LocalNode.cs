@@ -60,7 +60,7 @@ internal sealed class LocalNode(
         {
             if (!IsWanted)
             {
-                var silos = new NodeSilos(address, settings, cuts, shared, loggers);
+                var silos = new DemoSilos(address, settings, cuts, shared, loggers);
                 _run = new NodeRun(
                     Name,
                     silos.Open,

@@ -6,14 +6,8 @@ namespace Actors.Silo.Nodes;
 /// <summary>The nodes that run in this process.</summary>
 internal sealed class LocalNodes
 {
-    private readonly NodeCuts _cuts;
-    private uint _turn;
-
-    public LocalNodes(SiloSettings settings, NodeCuts cuts, SharedServices shared, ILoggerFactory loggers, TimeProvider time)
-    {
-        _cuts = cuts;
+    public LocalNodes(SiloSettings settings, NodeCuts cuts, SharedServices shared, ILoggerFactory loggers, TimeProvider time) =>
         All = [.. settings.LocalNodes.Select(address => new LocalNode(address, settings, cuts, shared, loggers, time, OnChanged))];
-    }
 
     /// <summary>All nodes, running or not, in the order of the settings.</summary>
     public IReadOnlyList<LocalNode> All { get; }
@@ -64,35 +58,6 @@ internal sealed class LocalNodes
                 await failure.CancelAsync();
             }
         }
-    }
-
-    /// <summary>
-    /// Makes a call through the nodes in turn, so that racing callers use different nodes. If a node stops during the call, another one
-    /// repeats it. A node that is cut off is asked only if there is no other.
-    /// </summary>
-    /// <returns>Null if no node runs.</returns>
-    public async Task<TResult?> TryAsync<TResult>(
-        Func<NodeServices, CancellationToken, Task<TResult>> call,
-        CancellationToken cancellationToken
-    )
-        where TResult : class
-    {
-        var turn = Interlocked.Increment(ref _turn);
-        for (uint i = 0; i < 2 * All.Count; i++)
-        {
-            var node = All[(int)((turn + i) % All.Count)];
-            if (_cuts.IsCut(node.Name) != i >= All.Count || node.Services is not { } services)
-                continue;
-            try
-            {
-                return await services.CallAsync(call, cancellationToken);
-            }
-            catch (SiloUnavailableException)
-            {
-                // The node was stopped meanwhile.
-            }
-        }
-        return null;
     }
 
     /// <summary>Raises <see cref="Changed"/>.</summary>

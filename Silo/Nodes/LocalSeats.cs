@@ -16,14 +16,12 @@ internal sealed class LocalSeats(LocalNodes nodes, LocalStatus status) : INodeCh
     {
         if (_nodes[node].Services is not { } running)
             throw new NoQuorumException($"Node {node} does not run.");
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(running.Stopping, cancellationToken);
         try
         {
-            return await running.CallAsync(
-                (services, ended) => call(new NodeAccess(services.Grains, services.Registers), ended),
-                cancellationToken
-            );
+            return await call(new NodeAccess(running.Grains, running.Registers), either.Token);
         }
-        catch (SiloUnavailableException exception)
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested && running.HasStopped(exception))
         {
             throw new UnknownOutcomeException($"Node {node} stopped during the call.", "It may yet take effect.", exception);
         }

@@ -15,14 +15,14 @@ namespace Actors.Silo.Nodes;
 internal sealed partial class NodeRun
 {
     private readonly string _name;
-    private readonly Func<NodeSilo> _open;
+    private readonly Func<DemoSilo> _open;
     private readonly Action _changed;
     private readonly ILogger _logger;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _sayGoodbye;
-    private volatile NodeSilo? _silo;
+    private volatile DemoSilo? _silo;
     private volatile NodeServices? _services;
     private volatile string _lastAttempt = "";
     private volatile IPAddress? _address;
@@ -33,7 +33,7 @@ internal sealed partial class NodeRun
     /// <param name="changed">Called when the node begins or ceases to serve.</param>
     /// <param name="logger">The node's.</param>
     /// <param name="time">The clock.</param>
-    public NodeRun(string name, Func<NodeSilo> open, Task after, Action changed, ILogger logger, TimeProvider time)
+    public NodeRun(string name, Func<DemoSilo> open, Task after, Action changed, ILogger logger, TimeProvider time)
     {
         (_name, _open, _changed, _logger, _time) = (name, open, changed, logger, time);
         // On the thread pool, because the node opens its store and its sockets before the first await.
@@ -134,7 +134,7 @@ internal sealed partial class NodeRun
         }
     }
 
-    private void Serve(NodeSilo? silo)
+    private void Serve(DemoSilo? silo)
     {
         _services = silo?.Services;
         if (silo is not null)

@@ -34,24 +34,8 @@ internal sealed record NodeServices(
             services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping
         );
 
-    /// <summary>Makes a call that ends when the node stops, because Orleans may lose the answers of a stopping silo.</summary>
-    /// <exception cref="SiloUnavailableException">The node stops. The call may have arrived.</exception>
-    public async Task<TResult> CallAsync<TResult>(
-        Func<NodeServices, CancellationToken, Task<TResult>> call,
-        CancellationToken cancellationToken
-    )
-    {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(Stopping, cancellationToken);
-        try
-        {
-            return await call(this, either.Token);
-        }
-        catch (Exception exception)
-            when (!cancellationToken.IsCancellationRequested
-                && (Stopping.IsCancellationRequested || exception is RegisterException { InnerException: SiloUnavailableException })
-            )
-        {
-            throw new SiloUnavailableException("The node stops.", exception);
-        }
-    }
+    /// <summary>Whether a call has failed because the node stops. It may have arrived.</summary>
+    public bool HasStopped(Exception failure) =>
+        Stopping.IsCancellationRequested
+        || failure is SiloUnavailableException or RegisterException { InnerException: SiloUnavailableException };
 }

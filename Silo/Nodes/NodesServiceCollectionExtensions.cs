@@ -2,9 +2,9 @@ using Actors.Infrastructure;
 using Actors.Pages.Cluster;
 using Actors.Pages.Seats;
 using Actors.Pages.Tracing;
+using Actors.Server.Clustering;
 using Actors.Server.Diagnostics;
 using Actors.Server.Maps;
-using Actors.Server.Operator;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
 
@@ -27,7 +27,8 @@ internal static class NodesServiceCollectionExtensions
         services.AddSingleton<IClusterFigures, LocalFigures>();
         services.AddSingleton<LocalStatus>();
         services.AddSingleton<IClusterStatus>(provider => provider.GetRequiredService<LocalStatus>());
-        services.AddSingleton(provider => new OperatorCalls(() => provider.GetRequiredService<LocalStatus>().Operator));
+        // Nodes come and go.
+        services.AddTransient<IClusterOperator>(provider => provider.GetRequiredService<LocalStatus>().Operator);
         services.AddSingleton<LocalRegisters>();
         services.AddSingleton<IRegisters>(provider => provider.GetRequiredService<LocalRegisters>());
         services.AddSingleton<IClusterInspector>(provider => provider.GetRequiredService<LocalRegisters>());

@@ -39,6 +39,7 @@ app.MapPost("/carts/{cart}/{item}", (string cart, string item, IGrainFactory gra
 app.MapGet("/silos", async (IGrainFactory grains) =>
     (await grains.GetGrain<IManagementGrain>(0).GetHosts()).Values.CountBy(status => $"{status}").ToDictionary()
 );
+app.MapWriteOnceApi("/api");
 app.MapWriteOnceDashboard("/cluster");
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 app.Run();

@@ -1,4 +1,3 @@
-using System.Net;
 using Actors.Server.Operator;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
@@ -13,11 +12,9 @@ internal static class LocalOnly
         "This page has no authorization, so it only opens at http://localhost on the machine of the application. Add "
         + "RequireAuthorization(...) to MapWriteOnceDashboard, or AllowAnonymous() if every caller may see keys and values.";
 
-    private static readonly string[] Proxies = ["Forwarded", "Via", "X-Real-IP"];
-
     /// <summary>Refuses a caller from elsewhere.</summary>
     public static ValueTask<object?> FilterAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
-        IsDecided(context.HttpContext.GetEndpoint()?.Metadata) || IsLocal(context.HttpContext)
+        IsDecided(context.HttpContext.GetEndpoint()?.Metadata) || context.HttpContext.IsLocal()
             ? next(context)
             : ValueTask.FromResult<object?>(TypedResults.Text(Refusal, statusCode: StatusCodes.Status403Forbidden));
 
@@ -26,7 +23,7 @@ internal static class LocalOnly
         context.GetEndpoint()?.Metadata is { } metadata
             && metadata.GetMetadata<IAuthorizeData>() is not null
             && metadata.GetMetadata<IAllowAnonymous>() is null
-        || IsLocal(context);
+        || context.IsLocal();
 
     /// <summary>Why a request may not change anything; null if it may. Besides the caller, it depends on the page that sends it.</summary>
     public static string? WhyNotSteer(HttpContext context) =>
@@ -39,21 +36,4 @@ internal static class LocalOnly
 
     private static bool IsDecided(EndpointMetadataCollection? metadata) =>
         metadata?.GetMetadata<IAuthorizeData>() is not null || metadata?.GetMetadata<IAllowAnonymous>() is not null;
-
-    /// <summary>A proxy on this machine calls for others, and a foreign name that leads here belongs to a foreign page.</summary>
-    private static bool IsLocal(HttpContext context) =>
-        (context.Connection.RemoteIpAddress is null || IPAddress.IsLoopback(context.Connection.RemoteIpAddress))
-        && !IsProxied(context.Request)
-        && (
-            context.Request.Host.Host == "localhost"
-            || (IPAddress.TryParse(context.Request.Host.Host, out var host) && IPAddress.IsLoopback(host))
-        );
-
-    /// <summary>Whether a proxy gives itself away. With few settings, nginx does so by HTTP/1.0 alone, which no browser uses, and its
-    /// latest versions not at all.</summary>
-    private static bool IsProxied(HttpRequest request) =>
-        HttpProtocol.IsHttp10(request.Protocol)
-        || request.Headers.Keys.Any(name =>
-            name.StartsWith("X-Forwarded", StringComparison.OrdinalIgnoreCase) || Proxies.Contains(name, StringComparer.OrdinalIgnoreCase)
-        );
 }

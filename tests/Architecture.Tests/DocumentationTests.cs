@@ -69,7 +69,7 @@ public sealed partial class DocumentationTests
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "http.md"));
         var types = string.Concat(
-            new[] { "Silo/Http/Problems/ProblemTypes.cs", "src/Actors.Server/Operator/OperatorProblems.cs" }.Select(file =>
+            new[] { "Silo/Http/Problems/DemoProblems.cs", "src/Actors.Server/Http/ProblemTypes.cs" }.Select(file =>
                 File.ReadAllText(Path.Combine(Repository.Root, file))
             )
         );

@@ -26,6 +26,7 @@ public sealed class RoomsTests
             "Actors.Runtime",
             "Actors.Storage.RocksDb",
         ],
+        ["Actors.AspNetCore"] = ["Actors.Server"],
         ["Actors.Dashboard"] = ["Actors.Server"],
         ["Actors.Scheduling"] = ["Actors.Log", "Actors.Server"],
         ["Actors.Streaming"] = ["Actors.Log", "Actors.Server"],
@@ -43,7 +44,7 @@ public sealed class RoomsTests
         ["NightlyJob"] = [],
         ["Orders"] = [],
         ["Seats.Tests"] = [],
-        ["Silo"] = ["Actors.Abstractions", "Actors.Demo", "Actors.Log", "Actors.Pages", "Actors.Server"],
+        ["Silo"] = ["Actors.Abstractions", "Actors.AspNetCore", "Actors.Demo", "Actors.Log", "Actors.Pages", "Actors.Server"],
         ["Client"] =
         [
             "Actors.Abstractions",

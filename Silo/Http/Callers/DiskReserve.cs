@@ -1,3 +1,4 @@
+using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 using Microsoft.AspNetCore.Authorization;
@@ -5,7 +6,7 @@ using Microsoft.AspNetCore.Authorization;
 namespace Actors.Silo.Http.Callers;
 
 /// <summary>Registers stay permanently, so callers could fill the disk, and a node with a full disk does not vote. While little of it is
-/// free, this server changes nothing for writers but what is <see cref="ServedOnFullDisk"/>.</summary>
+/// free, this server lets writers only renew and release locks: otherwise they would lose what they hold.</summary>
 /// <param name="free">Tells how many bytes are free.</param>
 /// <param name="time">The clock.</param>
 internal sealed class DiskReserve(Func<long> free, TimeProvider time)
@@ -43,7 +44,7 @@ internal sealed class DiskReserve(Func<long> free, TimeProvider time)
         return Volatile.Read(ref _free) < BytesLeast && context.GetEndpoint() is { } endpoint && TakesSpace(endpoint)
             ? throw new ProblemException(
                 StatusCodes.Status507InsufficientStorage,
-                ProblemTypes.DiskAlmostFull,
+                DemoProblems.DiskAlmostFull,
                 "The disk is almost full",
                 "This node keeps the last GiB of its disk for itself. Callers can still read, renew locks and release them. "
                     + "Give it a larger disk."
@@ -52,6 +53,6 @@ internal sealed class DiskReserve(Func<long> free, TimeProvider time)
     }
 
     private static bool TakesSpace(Endpoint endpoint) =>
-        endpoint.Metadata.GetMetadata<ServedOnFullDisk>() is null
+        endpoint is not RouteEndpoint { RoutePattern.RawText: "/locks/{name}/renew" or "/locks/{name}/release" }
         && endpoint.Metadata.GetOrderedMetadata<IAuthorizeData>().Any(required => required.Policy == nameof(CallerRole.Writer));
 }

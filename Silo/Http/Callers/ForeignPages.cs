@@ -1,3 +1,4 @@
+using Actors.Server.Http;
 using Actors.Server.Operator;
 using Actors.Silo.Http.Problems;
 
@@ -21,7 +22,7 @@ internal static class ForeignPages
         CanChange(context.Request) && context.Request.IsOfForeignPage()
             ? throw new ProblemException(
                 StatusCodes.Status403Forbidden,
-                ProblemTypes.ForeignPage,
+                DemoProblems.ForeignPage,
                 "This comes from a page of another server",
                 $"The browser says Origin '{context.Request.Headers.Origin}', {BrowserRequest.FetchSite} "
                     + $"'{context.Request.Headers[BrowserRequest.FetchSite]}', and the request is for '{context.Request.Host}'. "

@@ -1,3 +1,4 @@
+using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Problems;
 using Microsoft.Extensions.Primitives;
@@ -24,14 +25,14 @@ internal sealed class RequestHosts(SiloSettings settings)
         else if (!Uri.TryCreate($"http://{host.Value}/", UriKind.Absolute, out var read) || read is not { PathAndQuery: "/", UserInfo: "" })
             throw new ProblemException(
                 StatusCodes.Status400BadRequest,
-                ProblemTypes.MalformedRequest,
+                DemoProblems.MalformedRequest,
                 "The header Host is malformed",
                 $"'{host.Value}' is no name or address, with or without a port."
             );
         else if (!IsServed(read, host.Host))
             throw new ProblemException(
                 StatusCodes.Status421MisdirectedRequest,
-                ProblemTypes.ForeignHost,
+                DemoProblems.ForeignHost,
                 "This is another server",
                 $"'{host.Host}' is no name of this server. Use its IP address, or start "
                     + $"it with --allowed-hosts {host.Host} if the name is its own."

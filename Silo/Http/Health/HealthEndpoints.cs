@@ -1,3 +1,4 @@
+using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -21,7 +22,7 @@ internal static class HealthEndpoints
                     checks,
                     WriteOnceHealthChecksBuilderExtensions.Node,
                     "ready",
-                    ProblemTypes.NotReady,
+                    DemoProblems.NotReady,
                     "This node does not vote and serve",
                     cancellationToken
                 )
@@ -37,7 +38,7 @@ internal static class HealthEndpoints
                     checks,
                     WriteOnceHealthChecksBuilderExtensions.Quorum,
                     "quorum",
-                    ProblemTypes.NoQuorum,
+                    DemoProblems.NoQuorum,
                     "Too few nodes vote",
                     cancellationToken
                 )

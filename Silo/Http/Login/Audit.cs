@@ -1,11 +1,10 @@
 using System.Security.Claims;
 using System.Threading.RateLimiting;
 using Actors.Runtime;
+using Actors.Server.Http;
 using Actors.Server.Operator;
-using Actors.Silo.Http.Headers;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Silo.Http.Login;
 
@@ -28,10 +27,13 @@ internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) :
     {
         if (HttpMethods.IsGet(context.Request.Method) || context.GetEndpoint()?.Metadata.GetMetadata<ApiEndpoint>() is null)
             return;
-        var level = policy.Requirements.OfType<RoleRequirement>().Any(role => role.Least == CallerRole.Operator)
-            ? LogLevel.Information
-            : LogLevel.Debug;
-        if (_logger.IsEnabled(level))
+        var level = policy.Requirements.OfType<RoleRequirement>().Max(role => (CallerRole?)role.Least) switch
+        {
+            CallerRole.Operator => LogLevel.Information,
+            CallerRole.Writer => LogLevel.Debug,
+            _ => LogLevel.None,
+        };
+        if (level != LogLevel.None && _logger.IsEnabled(level))
             context.Response.OnCompleted(() =>
             {
                 LogLine(level, LineOf(context, "done", context.Response.StatusCode));
@@ -40,18 +42,18 @@ internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) :
     }
 
     /// <summary>Logs a request that is refused because of its caller: one every 10 s for each caller and reason.</summary>
-    public void Denied(HttpContext context, ProblemDetails problem)
+    public void Denied(HttpContext context, ProblemException problem)
     {
         var caller = context.User.Identity?.Name ?? context.Connection.RemoteIpAddress?.ToString();
-        using var permit = _said.IsDue($"{caller} {problem.Detail}") ? _denials.AttemptAcquire() : null;
+        using var permit = _said.IsDue($"{caller} {problem.Message}") ? _denials.AttemptAcquire() : null;
         if (permit is not { IsAcquired: true })
             Interlocked.Increment(ref _unlogged);
         else if (_logger.IsEnabled(LogLevel.Warning))
             LogLine(
                 LogLevel.Warning,
-                LineOf(context, "denied", problem.Status!.Value) with
+                LineOf(context, "denied", problem.Status) with
                 {
-                    Reason = problem.Detail,
+                    Reason = problem.Message,
                     Unlogged = Interlocked.Exchange(ref _unlogged, 0) is > 0 and var unlogged ? unlogged : null,
                 }
             );

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Threading.RateLimiting;
-using Actors.Server.Operator;
+using Actors.Server.Http;
 using Actors.Silo.Http.Problems;
 
 namespace Actors.Silo.Http.Login;
@@ -25,27 +25,28 @@ internal static class CallerLimit
                     })
                 ),
                 PartitionedRateLimiter.Create<HttpContext, (string?, IPAddress?)>(context =>
-                    MapReads.IsWatch(context.Request)
+                    context.Request.IsWatch()
                         ? RateLimitPartition.GetConcurrencyLimiter(IdOf(context), _ => new ConcurrencyLimiterOptions { PermitLimit = rate })
                         : RateLimitPartition.GetNoLimiter<(string?, IPAddress?)>(("", null))
                 )
             );
-            limits.OnRejected = async (rejected, _) =>
+            limits.OnRejected = (rejected, _) =>
             {
-                var services = rejected.HttpContext.RequestServices;
-                var problem = Problem.New(
+                var problem = new ProblemException(
                     StatusCodes.Status429TooManyRequests,
-                    ProblemTypes.TooManyRequests,
+                    DemoProblems.TooManyRequests,
                     "Too many requests",
                     $"Each caller may send {rate} requests a second here, and have as many watches open (--caller-rate). "
                         + "Ask again in a second."
                 );
-                services.GetRequiredService<Audit>().Denied(rejected.HttpContext, problem);
-                await services
-                    .GetRequiredService<IProblemDetailsService>()
-                    .WriteAsync(new ProblemDetailsContext { HttpContext = rejected.HttpContext, ProblemDetails = problem });
+                rejected.HttpContext.RequestServices.GetRequiredService<Audit>().Denied(rejected.HttpContext, problem);
+                return new(problem.WriteAsync(rejected.HttpContext));
             };
         });
+
+    /// <summary>Whether the caller wants events, so that the answer does not end.</summary>
+    public static bool IsWatch(this HttpRequest request) =>
+        request.GetTypedHeaders().Accept.Any(type => type.MediaType == "text/event-stream");
 
     private static (string? Name, IPAddress? Address) IdOf(HttpContext context) =>
         context.User.Identity?.Name is { Length: > 0 } name ? (name, null) : (null, context.Connection.RemoteIpAddress);

@@ -1,17 +1,18 @@
+using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Problems;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Policy;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Actors.Silo.Http.Login;
 
 /// <summary>Answers callers that may not do what they ask for. This is the only place that does so.</summary>
-internal sealed class Denials(SiloSettings settings, IProblemDetailsService problems, Audit audit) : IAuthorizationMiddlewareResultHandler
+internal sealed class Denials(SiloSettings settings, Audit audit) : IAuthorizationMiddlewareResultHandler
 {
-    /// <summary>The title of the problem of a caller whose role or keys are too few.</summary>
-    public const string Forbidden = "The caller may not do this";
+    /// <summary>The problem of a caller whose role or keys are too few.</summary>
+    public static ProblemException Forbidden(string reason) =>
+        new(StatusCodes.Status403Forbidden, DemoProblems.Forbidden, "The caller may not do this", reason);
 
     public async Task HandleAsync(RequestDelegate next, HttpContext context, AuthorizationPolicy policy, PolicyAuthorizationResult result)
     {
@@ -34,38 +35,32 @@ internal sealed class Denials(SiloSettings settings, IProblemDetailsService prob
             if (context.Response.Headers.WWWAuthenticate.Count == 0)
                 context.Response.Headers.WWWAuthenticate = ShownKey.Scheme;
         }
-        context.Response.StatusCode = problem.Status!.Value;
-        await problems.WriteAsync(new ProblemDetailsContext { HttpContext = context, ProblemDetails = problem });
+        await problem.WriteAsync(context);
     }
 
     /// <summary>Programs accept anything, or JSON.</summary>
     private static bool IsForBrowser(HttpRequest request) =>
         HttpMethods.IsGet(request.Method) && request.GetTypedHeaders().Accept.Any(type => type.MediaType == "text/html");
 
-    private ProblemDetails Unknown(HttpContext context) =>
+    private ProblemException Unknown(HttpContext context) =>
         settings.Login.Kind == LoginKind.Certificates
-            ? Problem.New(
+            ? new ProblemException(
                 StatusCodes.Status403Forbidden,
-                ProblemTypes.NoCertificate,
+                DemoProblems.NoCertificate,
                 "Show a certificate",
                 context.Request.IsHttps
                     ? "This server answers only callers with a certificate of its cluster: "
                         + "'client cluster certificates client NAME' makes one."
                     : "This server answers only callers with a certificate of its cluster. Use its https:// address."
             )
-            : Problem.New(
+            : new ProblemException(
                 StatusCodes.Status401Unauthorized,
-                ProblemTypes.NoLogin,
+                DemoProblems.NoLogin,
                 "Show a key",
                 $"{(ShownKey.Of(context.Request) is null ? "This server answers only callers with a key" : "The key is not valid here")}. "
                     + "Send it in the header 'Authorization: Bearer KEY'; the command line takes --key-file."
             );
 
-    private static ProblemDetails Refused(PolicyAuthorizationResult result) =>
-        Problem.New(
-            StatusCodes.Status403Forbidden,
-            ProblemTypes.Forbidden,
-            Forbidden,
-            string.Join(' ', result.AuthorizationFailure!.FailureReasons.Select(reason => reason.Message).Distinct())
-        );
+    private static ProblemException Refused(PolicyAuthorizationResult result) =>
+        Forbidden(string.Join(' ', result.AuthorizationFailure!.FailureReasons.Select(reason => reason.Message).Distinct()));
 }

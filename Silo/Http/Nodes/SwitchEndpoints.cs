@@ -1,3 +1,4 @@
+using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 using Actors.Silo.Nodes;
@@ -59,7 +60,7 @@ internal static class SwitchEndpoints
         context.HttpContext.RequestServices.GetRequiredService<NodeSwitches>().Refusal is { } refusal
             ? throw new ProblemException(
                 StatusCodes.Status409Conflict,
-                ProblemTypes.NotSwitchable,
+                DemoProblems.NotSwitchable,
                 "The nodes cannot be switched here",
                 refusal
             )
@@ -72,7 +73,7 @@ internal static class SwitchEndpoints
             ? name
             : throw new ProblemException(
                 StatusCodes.Status404NotFound,
-                ProblemTypes.NodeNotFound,
+                DemoProblems.NodeNotFound,
                 "There is no such node",
                 $"The nodes are {string.Join(", ", switches.Nodes.Select(node => node.Node))}."
             );

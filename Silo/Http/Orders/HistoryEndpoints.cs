@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Actors.Demo;
+using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 
@@ -36,7 +37,7 @@ internal static class HistoryEndpoints
         if (first < 0)
             throw new ProblemException(
                 StatusCodes.Status400BadRequest,
-                ProblemTypes.MalformedRequest,
+                DemoProblems.MalformedRequest,
                 "The request is malformed",
                 $"Slots are numbered from 0; from is {first}."
             );

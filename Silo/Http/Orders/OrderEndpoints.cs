@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Actors.Demo;
 using Actors.Protocol.Register;
+using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 using Actors.Silo.Nodes;
@@ -25,7 +26,9 @@ internal static class OrderEndpoints
         orders
             .MapPost("", PlaceAsync)
             .For(CallerRole.Writer)
-            .WithRetryAdvice("The order may still be placed: send it again with the same id. Without an id, it would be a second order.")
+            .WithWriteOnceProblems(
+                "The order may still be placed: send it again with the same id. Without an id, it would be a second order."
+            )
             .WithSummary("Places an order")
             .WithDescription("If you send it again with the same id and content, it is the same order.")
             .Produces<OrderModel>(StatusCodes.Status201Created)
@@ -50,7 +53,7 @@ internal static class OrderEndpoints
                 SettleAsync(id, desks, (desk, ended) => desk.CancelAsync(id, ended), cancellationToken)
             )
             .For(CallerRole.Writer)
-            .WithRetryAdvice(SettleAdvice)
+            .WithWriteOnceProblems(SettleAdvice)
             .WithSummary("Cancels an order, unless it was shipped")
             .Produces<OrderModel>()
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -60,7 +63,7 @@ internal static class OrderEndpoints
                 SettleAsync(id, desks, (desk, ended) => desk.ShipAsync(id, ended), cancellationToken)
             )
             .For(CallerRole.Writer)
-            .WithRetryAdvice(SettleAdvice)
+            .WithWriteOnceProblems(SettleAdvice)
             .WithSummary("Ships an order, unless it was cancelled")
             .Produces<OrderModel>()
             .ProducesProblem(StatusCodes.Status404NotFound)
@@ -72,16 +75,16 @@ internal static class OrderEndpoints
         if (request.Problems() is { Count: > 0 } problems)
             throw new ProblemException(
                 StatusCodes.Status400BadRequest,
-                ProblemTypes.InvalidOrder,
+                DemoProblems.InvalidOrder,
                 "The order is invalid",
                 "Correct the members that errors lists, and send it again."
             )
             {
-                Problem = { Extensions = { ["errors"] = problems } },
+                Extensions = { ["errors"] = problems },
             };
         var order = request.ToOrder();
         if (order.Problem() is { } problem)
-            throw new ProblemException(StatusCodes.Status400BadRequest, ProblemTypes.InvalidOrder, "The order is invalid", problem);
+            throw new ProblemException(StatusCodes.Status400BadRequest, DemoProblems.InvalidOrder, "The order is invalid", problem);
         var proposal = ProposalId.New();
         var placement = await desks.AskAsync((desk, ended) => desk.PlaceAsync(order, proposal, ended), cancellationToken);
         return placement.Result switch
@@ -90,7 +93,7 @@ internal static class OrderEndpoints
             PlaceResult.Repeated => TypedResults.Ok(OrderModel.Of(placement.Order)),
             _ => throw new ProblemException(
                 StatusCodes.Status409Conflict,
-                ProblemTypes.OrderExists,
+                DemoProblems.OrderExists,
                 "Another order has this id",
                 $"GET /orders/{order.Id} shows it. Give yours another id, or none."
             ),
@@ -128,7 +131,7 @@ internal static class OrderEndpoints
         {
             throw new ProblemException(
                 StatusCodes.Status409Conflict,
-                ProblemTypes.NotAnOrder,
+                DemoProblems.NotAnOrder,
                 "This is no order",
                 "The order's register holds a value that is no order. Use another id."
             );
@@ -144,7 +147,7 @@ internal static class OrderEndpoints
     private static ProblemException NotFound(string id) =>
         new(
             StatusCodes.Status404NotFound,
-            ProblemTypes.OrderNotFound,
+            DemoProblems.OrderNotFound,
             "There is no such order",
             $"No order '{id}' was ever placed. POST /orders places one."
         );
@@ -153,7 +156,7 @@ internal static class OrderEndpoints
     {
         var exception = new ProblemException(
             StatusCodes.Status409Conflict,
-            ProblemTypes.AlreadyDecided,
+            DemoProblems.AlreadyDecided,
             $"The order is {order.State}",
             "The other request won, and this never changes. The order is part of this answer."
         );
@@ -163,7 +166,7 @@ internal static class OrderEndpoints
                 .EnumerateObject()
                 .Select(member => (member.Name, member.Value))
         )
-            exception.Problem.Extensions.Add(name, value);
+            exception.Extensions.Add(name, value);
         return exception;
     }
 }

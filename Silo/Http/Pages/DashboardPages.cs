@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
 using Actors.Silo.Http.Nodes;
@@ -31,7 +32,7 @@ internal sealed class DashboardPages(
         if (machine.Refusal is { } open)
             throw new ProblemException(
                 StatusCodes.Status403Forbidden,
-                ProblemTypes.NoDashboard,
+                DemoProblems.NoDashboard,
                 "The dashboard is not served here",
                 $"It is not served: {open}."
             );
@@ -51,7 +52,7 @@ internal sealed class DashboardPages(
         {
             throw new ProblemException(
                 StatusCodes.Status404NotFound,
-                ProblemTypes.NodeNotFound,
+                DemoProblems.NodeNotFound,
                 "There is no such silo",
                 $"{address.Message}. {PagesExtensions.Dashboard} shows all silos."
             );
@@ -60,7 +61,7 @@ internal sealed class DashboardPages(
         {
             throw new ProblemException(
                 StatusCodes.Status503ServiceUnavailable,
-                ProblemTypes.NotReady,
+                DemoProblems.NotReady,
                 "A silo does not answer the dashboard",
                 $"It may have stopped: {PagesExtensions.Dashboard} shows those that run. {exception.Message.Split('\n')[0].TrimEnd()}"
             );
@@ -94,7 +95,7 @@ internal sealed class DashboardPages(
         {
             throw new ProblemException(
                 StatusCodes.Status503ServiceUnavailable,
-                ProblemTypes.Starting,
+                DemoProblems.Starting,
                 "The dashboard is starting",
                 "It is not connected to a node yet. Ask again."
             );

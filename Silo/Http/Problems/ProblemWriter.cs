@@ -1,49 +1,50 @@
 using Actors.Protocol.Register;
-using Actors.Server.Operator;
-using Microsoft.AspNetCore.Http.Features;
+using Actors.Server.Http;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Actors.Silo.Http.Problems;
 
-/// <summary>Writes every problem as RFC 9457 JSON, even if the caller does not accept it: the alternative is an empty answer. Only the
-/// watch of a browser is put off instead, if the problem can pass.</summary>
-internal sealed class ProblemWriter : IProblemDetailsWriter
+/// <summary>Answers with a problem where no endpoint of the API does: for middleware and pages that throw, and for the bare statuses of
+/// ASP.NET Core.</summary>
+internal sealed class ProblemWriter : IExceptionHandler, IProblemDetailsWriter
 {
-    private const string RetryAfterSeconds = "1";
+    public async ValueTask<bool> TryHandleAsync(HttpContext context, Exception exception, CancellationToken cancellationToken)
+    {
+        // The caller has gone, so there is no answer and no log line: a caller could fill the log with these.
+        if (
+            exception is ConnectionResetException
+            || (exception is IOException or OperationCanceledException && cancellationToken.IsCancellationRequested)
+        )
+            return true;
+        if (ProblemException.Of(exception) is not { } problem)
+            return false;
+        await problem.WriteAsync(context);
+        return true;
+    }
 
     public bool CanWrite(ProblemDetailsContext context) => true;
 
-    public async ValueTask WriteAsync(ProblemDetailsContext context)
+    public ValueTask WriteAsync(ProblemDetailsContext context)
     {
-        var (http, problem) = (context.HttpContext, context.ProblemDetails);
-        var status = problem.Status ??= http.Response.StatusCode;
-        // The framework's own types are links to the RFC of the status.
-        if (problem.Type?.Contains(':', StringComparison.Ordinal) ?? true)
-            problem.Type = ProblemTypes.Of(status);
-        problem.Title ??= ReasonPhrases.GetReasonPhrase(status);
-        if (status is StatusCodes.Status429TooManyRequests or >= 500 && MapReads.IsEventSource(http.Request))
+        var http = context.HttpContext;
+        var status = context.ProblemDetails.Status ?? http.Response.StatusCode;
+        var (type, detail) = status switch
         {
-            await MapReads.PutOffAsync(http, $"{status} {problem.Type}");
-            return;
-        }
-        problem.Detail ??= Advice(status, http.Request);
-        problem.Instance ??= http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget.Split('?')[0];
-        http.Response.StatusCode = status;
-        http.Response.Headers.CacheControl = "no-store";
-        if (status == StatusCodes.Status503ServiceUnavailable)
-            http.Response.Headers.RetryAfter = RetryAfterSeconds;
-        // Without the token of the request: if the caller has gone, this is not a failure.
-        await http.Response.WriteAsJsonAsync(problem, options: null, "application/problem+json");
-    }
-
-    private static string? Advice(int status, HttpRequest request) =>
-        status switch
-        {
-            StatusCodes.Status404NotFound => "There is nothing here. The calls that exist are in /openapi/v1.json.",
-            StatusCodes.Status405MethodNotAllowed => $"{request.Method} cannot be done here; the header Allow says what can.",
-            StatusCodes.Status413PayloadTooLarge =>
-                $"A body has at most {RegisterValue.MaxBytes} bytes. Store what is larger elsewhere, and its address here.",
-            StatusCodes.Status415UnsupportedMediaType => "Send the body as application/json.",
-            _ => null,
+            StatusCodes.Status404NotFound => (
+                DemoProblems.NotFound,
+                "There is nothing here. The calls that exist are in /openapi/v1.json."
+            ),
+            StatusCodes.Status405MethodNotAllowed => (
+                DemoProblems.MethodNotAllowed,
+                $"{http.Request.Method} cannot be done here; the header Allow says what can."
+            ),
+            StatusCodes.Status413PayloadTooLarge => (DemoProblems.TooLarge, $"A body has at most {RegisterValue.MaxBytes} bytes."),
+            StatusCodes.Status415UnsupportedMediaType => (DemoProblems.UnsupportedMediaType, "Send the body as application/json."),
+            >= 500 => (DemoProblems.InternalError, "This is a bug. The log of the server has the cause."),
+            _ => (DemoProblems.MalformedRequest, "/openapi/v1.json describes the calls."),
         };
+        return new(new ProblemException(status, type, ReasonPhrases.GetReasonPhrase(status), detail).WriteAsync(http));
+    }
 }

@@ -1,4 +1,6 @@
+using System.ComponentModel;
 using Actors.Demo;
+using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 
@@ -26,7 +28,7 @@ internal static class UserListEndpoints
         users
             .MapPost("", AddAsync)
             .For(CallerRole.Writer)
-            .WithRetryAdvice(Advice)
+            .WithWriteOnceProblems(Advice)
             .WithSummary("Adds a user to the list")
             .WithDescription("The list has at most 1000 users. A user that is already on it keeps the place.")
             .Produces<UserModel>(StatusCodes.Status201Created)
@@ -36,8 +38,7 @@ internal static class UserListEndpoints
         users
             .MapDelete("/{name}", RemoveAsync)
             .For(CallerRole.Writer)
-            .WithRetryAdvice(Advice)
-            .WithKey("The name, percent-encoded; '/' and %2F are the same.", "Ada")
+            .WithWriteOnceProblems(Advice)
             .WithSummary("Removes a user from the list")
             .WithDescription("The users of earlier days stay.")
             .Produces(StatusCodes.Status204NoContent)
@@ -47,26 +48,30 @@ internal static class UserListEndpoints
     private static async Task<IResult> AddAsync(UserModel user, UserList list, CancellationToken cancellationToken)
     {
         if (UserList.ProblemOf(user.Name) is { } problem)
-            throw new ProblemException(StatusCodes.Status400BadRequest, ProblemTypes.InvalidUser, "The user is invalid", problem);
+            throw new ProblemException(StatusCodes.Status400BadRequest, DemoProblems.InvalidUser, "The user is invalid", problem);
         return await list.AddAsync(user.Name!, cancellationToken) switch
         {
             UserListResult.Changed => TypedResults.Created($"/users/{Uri.EscapeDataString(user.Name!)}", user),
             UserListResult.Unchanged => TypedResults.Ok(user),
             _ => throw new ProblemException(
                 StatusCodes.Status409Conflict,
-                ProblemTypes.UsersFull,
+                DemoProblems.UsersFull,
                 "The list is full",
                 $"It has {UserList.CountMax} users. DELETE /users/NAME makes room."
             ),
         };
     }
 
-    private static async Task<IResult> RemoveAsync(string name, UserList list, CancellationToken cancellationToken) =>
+    private static async Task<IResult> RemoveAsync(
+        [Description("Percent-encoded; '/' and %2F are the same.")] string name,
+        UserList list,
+        CancellationToken cancellationToken
+    ) =>
         UserList.ProblemOf(name) is null && await list.RemoveAsync(name, cancellationToken) == UserListResult.Changed
             ? TypedResults.NoContent()
             : throw new ProblemException(
                 StatusCodes.Status404NotFound,
-                ProblemTypes.UserNotFound,
+                DemoProblems.UserNotFound,
                 "There is no such user",
                 $"'{name}' is not on the list. GET /users shows it."
             );

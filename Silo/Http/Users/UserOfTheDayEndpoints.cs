@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Globalization;
 using Actors.Demo;
+using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 
@@ -16,7 +17,7 @@ internal static class UserOfTheDayEndpoints
             .MapGet("/user-of-the-day", FindAsync)
             .For(CallerRole.Writer)
             .WithTags("User of the day")
-            .WithRetryAdvice("The user of a day never changes. It is safe to ask again.")
+            .WithWriteOnceProblems("The user of a day never changes. It is safe to ask again.")
             .WithSummary("Tells the user of a day")
             .WithDescription(
                 "Today's, in UTC, if no date is given. The first request for a day "
@@ -36,7 +37,7 @@ internal static class UserOfTheDayEndpoints
         if (day > users.Today)
             throw new ProblemException(
                 StatusCodes.Status409Conflict,
-                ProblemTypes.FutureDate,
+                DemoProblems.FutureDate,
                 "That day has not come yet",
                 $"Today is {Format(users.Today)} in UTC. Ask again on the day."
             );
@@ -45,13 +46,13 @@ internal static class UserOfTheDayEndpoints
                 day < UserOfTheDay.First
                     ? new ProblemException(
                         StatusCodes.Status409Conflict,
-                        ProblemTypes.PastDate,
+                        DemoProblems.PastDate,
                         "That day is too long ago",
                         $"Users are picked for days from {Format(UserOfTheDay.First)} on."
                     )
                     : new ProblemException(
                         StatusCodes.Status409Conflict,
-                        ProblemTypes.NoUsers,
+                        DemoProblems.NoUsers,
                         "There is no user to pick",
                         $"The list of users is empty, and {Format(day)} has no user yet. POST /users adds one; then ask again."
                     )
@@ -69,7 +70,7 @@ internal static class UserOfTheDayEndpoints
             var key = UserOfTheDay.KeyOf(day);
             throw new ProblemException(
                 StatusCodes.Status409Conflict,
-                ProblemTypes.NotAUser,
+                DemoProblems.NotAUser,
                 "This is no user",
                 $"The day's register holds a value that is no user's name. GET /registers/{key} shows it."
             );
@@ -81,7 +82,7 @@ internal static class UserOfTheDayEndpoints
             ? day
             : throw new ProblemException(
                 StatusCodes.Status400BadRequest,
-                ProblemTypes.MalformedDate,
+                DemoProblems.MalformedDate,
                 "The date is malformed",
                 $"'{date}' is no day; write one as {Format(new DateOnly(2025, 12, 31))}."
             );

@@ -83,7 +83,6 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.AddProblems();
         builder.Services.AddSingleton<NodeOperator>();
         ApplicationMap.Add(builder.Services);
-        builder.Services.AddSingleton<MapEndpoints>();
         builder.Services.AddSingleton<ApplicationEndpoints>();
         builder.Services.AddSingleton<OperatorEndpoints>();
         builder.Services.AddSingleton(services => new MembershipGuest(

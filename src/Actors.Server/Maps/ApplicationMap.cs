@@ -27,16 +27,7 @@ internal sealed class ApplicationMap(IServiceProvider services, TimeProvider tim
             await use(given);
             return;
         }
-        KeyValueMap own;
-        lock (_lock)
-        {
-            own = _own ??= new KeyValueMap(
-                services.GetRequiredService<IRegisters>(),
-                time: time,
-                loggers: services.GetService<ILoggerFactory>()
-            );
-            _uses++;
-        }
+        var own = Open();
         try
         {
             await use(own);
@@ -44,6 +35,17 @@ internal sealed class ApplicationMap(IServiceProvider services, TimeProvider tim
         finally
         {
             _ = CloseLaterAsync();
+        }
+    }
+
+    /// <summary>Opens the map with the default name. Except through <see cref="UseAsync"/>, it stays open until the process ends.</summary>
+    public KeyValueMap Open()
+    {
+        lock (_lock)
+        {
+            _own ??= new KeyValueMap(services.GetRequiredService<IRegisters>(), time: time, loggers: services.GetService<ILoggerFactory>());
+            _uses++;
+            return _own;
         }
     }
 

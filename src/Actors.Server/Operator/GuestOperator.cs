@@ -2,6 +2,7 @@ using Actors.ClusterClient.Tls;
 using Actors.Operations;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Http;
 using Actors.Server.Membership;
 using Actors.Server.Problems;
 using Actors.Server.Transport;
@@ -21,9 +22,12 @@ internal sealed class GuestOperator(
     IOptions<WriteOnceClusteringOptions> options,
     TimeProvider time,
     ClusterCertificates? certificates = null
-) : IClusterOperator, IDisposable
+) : IClusterOperator, IBackupSource, IDisposable
 {
     private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false);
+
+    /// <summary>The node that has begun the latest backup or restore for a caller of the HTTP API. It alone can go on with it.</summary>
+    private volatile OperatorClient? _keeper;
 
     public async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default)
     {
@@ -73,6 +77,10 @@ internal sealed class GuestOperator(
         IProgress<BackupProgress>? progress = null,
         CancellationToken cancellationToken = default
     ) => RunAsync(node => new BackupJob(node, progress, time).RestoreAsync(backup, cancellationToken), cancellationToken);
+
+    public async Task<IBackupNode> FindBackupNodeAsync(bool begins, CancellationToken cancellationToken) =>
+        // It has no connection of its own, so the one before needs no disposal.
+        _keeper = begins || _keeper is null ? (await FindAsync(cancellationToken)).Node : _keeper;
 
     public void Dispose() => _way.Dispose();
 

@@ -6,6 +6,7 @@ using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
+using Actors.Server.Http;
 using Actors.Server.Node;
 using Actors.Server.Problems;
 using Microsoft.AspNetCore.Http;
@@ -21,6 +22,7 @@ namespace Actors.Server.Operator;
 /// <param name="time">The clock.</param>
 internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems, IServiceProvider services, TimeProvider time)
     : IClusterOperator,
+        IBackupSource,
         IBackupNode
 {
     /// <summary>Makes the list of problems.</summary>
@@ -40,10 +42,6 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
             Silo?.GetService<IClusterFigures>() is { } figures ? await figures.AskAsync(cancellationToken) : null,
             services.GetRequiredService<RecentLines>().All
         );
-
-    /// <summary>The nodes of the cluster, and those that answer although they were removed.</summary>
-    public async Task<IReadOnlyList<string>> FindNamesAsync(CancellationToken cancellationToken) =>
-        [.. (await node.StatusAsync(cancellationToken)).Select(status => status.Node)];
 
     public Task<string?> ReplaceAsync(string name, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
         node.ReplaceAsync(name, othersMayBeDown, cancellationToken);
@@ -85,6 +83,8 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
         IProgress<BackupProgress>? progress = null,
         CancellationToken cancellationToken = default
     ) => new BackupJob(this, progress, time).RestoreAsync(backup, cancellationToken);
+
+    public Task<IBackupNode> FindBackupNodeAsync(bool begins, CancellationToken cancellationToken) => Task.FromResult<IBackupNode>(this);
 
     public Task<BackupHeader> BeginBackupAsync(CancellationToken cancellationToken) =>
         UnlessRefused(async () =>

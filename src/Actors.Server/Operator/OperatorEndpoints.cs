@@ -1,7 +1,7 @@
 using Actors.ClusterClient.Tls;
 using Actors.Operations;
 using Actors.Runtime;
-using Actors.Server.Node;
+using Actors.Server.Http;
 using Actors.Server.Problems;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
@@ -10,8 +10,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Operator;
 
-/// <summary>Answers operators on the port of the cluster transport, also before the silo serves. Paths, bodies and problems are those of
-/// the demo server's HTTP.</summary>
+/// <summary>Answers operators on the port of the cluster transport, also before the silo serves. The calls that the HTTP API
+/// has too go to its handlers.</summary>
 /// <param name="node">Changes the cluster and backs it up.</param>
 /// <param name="application">Shows what the application keeps.</param>
 /// <param name="loggers">For the audit log: a line for each change.</param>
@@ -23,7 +23,8 @@ internal sealed partial class OperatorEndpoints(
     TimeProvider time
 )
 {
-    private readonly OperatorCalls _calls = new(() => node);
+    private readonly ClusterHandlers _cluster = new(_ => node);
+    private readonly BackupHandlers _backups = new(_ => node);
     private readonly SharedAnswer<ProblemList> _problems = new(
         async () => (await node.GetStatusAsync()).ProblemList,
         WatchedProblems.Interval,
@@ -47,72 +48,63 @@ internal sealed partial class OperatorEndpoints(
                     LogLine(LineOf(context, caller));
                     return Task.CompletedTask;
                 });
+            using var share = _bodies.Open();
+            context.Features.Set(share);
+            OperatorDialect.Translate(context.Request, path);
             await AnswerAsync(context, path);
         }
         catch (Exception exception) when (!context.RequestAborted.IsCancellationRequested && !context.Response.HasStarted)
         {
-            await context.RefuseAsync(exception);
+            await OperatorDialect.ProblemOf(exception).WriteAsync(context);
         }
     }
 
     private Task AnswerAsync(HttpContext context, string[] path)
     {
-        var (query, end) = (context.Request.Query, context.RequestAborted);
-        var othersMayBeDown = bool.TryParse(query["othersMayBeDown"], out var may) && may;
+        var query = context.Request.Query;
+        var force = bool.TryParse(query["othersMayBeDown"], out var may) && may;
         return (context.Request.Method, path) switch
         {
-            ("GET", ["cluster"]) => context.WriteAsync(node.GetStatusAsync(end)),
-            ("GET", ["problems"]) => node.Problems.IsMember
-                ? context.WriteAsync(_problems.GetAsync())
-                : throw new InvalidOperationException("Its silo does not run."),
-            ("GET", ["support"]) => context.WriteAsync(node.ReportAsync(end)),
-            ("POST", ["cluster", "replace", var name]) => AcceptAsync(
+            ("GET", ["cluster"]) => ClusterHandlers.ShowAsync(context, node.GetStatusAsync),
+            ("GET", ["problems"]) => ListProblemsAsync(context),
+            ("GET", ["support"]) => ReportAsync(context),
+            ("POST", ["cluster", "replace", var name]) => _cluster.ReplaceAsync(context, name, query["address"], force),
+            ("POST", ["cluster", "add", var name]) when query["address"] is [{ } address] => _cluster.AddAsync(
                 context,
-                _calls.ReplaceAsync(name, query["address"], othersMayBeDown, end)
+                name,
+                address,
+                force
             ),
-            ("POST", ["cluster", "add", var name]) when query["address"] is [{ } address] => AcceptAsync(
+            ("POST", ["cluster", "remove", var name]) => _cluster.RemoveAsync(context, name, force),
+            ("POST", ["cluster", "acceptors", var count]) when int.TryParse(count, out var acceptors) => _cluster.SetAcceptorsAsync(
                 context,
-                _calls.AddAsync(name, address, othersMayBeDown, end)
+                acceptors,
+                force
             ),
-            ("POST", ["cluster", "remove", var name]) => AcceptAsync(context, _calls.RemoveAsync(name, othersMayBeDown, end)),
-            ("POST", ["cluster", "acceptors", var count]) when int.TryParse(count, out var acceptors) => AcceptAsync(
-                context,
-                _calls.SetAcceptorsAsync(acceptors, othersMayBeDown, end)
-            ),
-            ("POST", ["cluster", "backups"]) => context.WriteAsync(_calls.BeginBackupAsync(end)),
-            ("GET", ["cluster", "backups", var id]) when Guid.TryParse(id, out var backup) => ReadBackupAsync(context, backup),
-            ("POST", ["cluster", "backups", var id, "end"]) when Guid.TryParse(id, out var backup) => _calls.EndBackupAsync(backup, end),
+            ("POST", ["cluster", "backups"]) => _backups.BeginAsync(context),
+            ("GET", ["cluster", "backups", var id]) when Guid.TryParse(id, out var backup) => _backups.ReadAsync(context, backup),
+            ("POST", ["cluster", "backups", var id, "end"]) when Guid.TryParse(id, out var backup) => _backups.EndAsync(context, backup),
             ("POST", ["cluster", "restores"])
-                when Guid.TryParse(query["backup"], out var backup) && int.TryParse(query["format"], out var format) => context.WriteAsync(
-                _calls.BeginRestoreAsync(backup, format, end)
+                when Guid.TryParse(query["backup"], out var backup) && int.TryParse(query["format"], out var format) =>
+                _backups.BeginRestoreAsync(context, backup, format),
+            ("POST", ["cluster", "restores", var id, "parts"]) when Guid.TryParse(id, out var restore) => _backups.RestoreAsync(
+                context,
+                restore
             ),
-            ("POST", ["cluster", "restores", var id, "parts"]) when Guid.TryParse(id, out var restore) => RestoreAsync(context, restore),
-            ("POST", ["cluster", "restores", var id, "end"]) when Guid.TryParse(id, out var restore) => _calls.EndRestoreAsync(
-                restore,
-                end
+            ("POST", ["cluster", "restores", var id, "end"]) when Guid.TryParse(id, out var restore) => _backups.EndRestoreAsync(
+                context,
+                restore
             ),
             _ => application.AnswerAsync(context, path),
         };
     }
 
-    private async Task ReadBackupAsync(HttpContext context, Guid backup) =>
-        await context.WriteAsync(
-            await _calls.ReadBackupAsync(backup, context.Request.Query["after"], context.RequestAborted),
-            "application/octet-stream"
+    private async Task ListProblemsAsync(HttpContext context) =>
+        await context.WriteJsonAsync(
+            node.Problems.IsMember ? await _problems.GetAsync() : throw ProblemException.NotReady("Its silo does not run.")
         );
 
-    private async Task RestoreAsync(HttpContext context, Guid restore)
-    {
-        using var share = _bodies.Open();
-        var page = await NodeEndpoints.ReadBodyAsync(context, Wire.BodyBytesMax, share);
-        await _calls.RestoreAsync(restore, page, context.RequestAborted);
-    }
-
-    private static async Task AcceptAsync(HttpContext context, Task change)
-    {
-        await change;
-        context.Response.StatusCode = StatusCodes.Status202Accepted;
-    }
+    private async Task ReportAsync(HttpContext context) => await context.WriteJsonAsync(await node.ReportAsync(context.RequestAborted));
 
     /// <summary>The parts of the path below <see cref="Wire.Operator"/>, as the caller has written them: keys may have dots and
     /// slashes.</summary>

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Problems;
 using Microsoft.Extensions.Configuration;
@@ -23,7 +24,9 @@ public sealed class ReleasedHttpTests(MemoryServer server) : IClassFixture<Memor
     public async Task Calls_and_answers_stay()
     {
         using var document = await server.Client.GetAsync("/openapi/v1.json");
-        var problems = typeof(ProblemTypes).GetFields(BindingFlags.Public | BindingFlags.Static).Select(field => field.GetValue(null));
+        var problems = new[] { typeof(ProblemTypes), typeof(DemoProblems) }
+            .SelectMany(types => types.GetFields(BindingFlags.Public | BindingFlags.Static))
+            .Select(field => field.GetValue(null));
         Released.Require(
             "http-calls.txt",
             [.. new OpenApiText(await document.JsonAsync()).Lines(), .. problems.Select(type => $"problem {type}")]

@@ -1,5 +1,5 @@
 using Actors.Protocol.Register;
-using Actors.Silo.Http.Registers;
+using Actors.Server.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Actors.Silo.Tests;
@@ -15,11 +15,12 @@ public sealed class ClaimedLengthTests
         var read = ReadAsync();
         Assert.True(read.IsCompletedSuccessfully);
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, RegisterValue.MaxBytes / 4);
-        Assert.Equal([1, 2, 3], (await read).Value.Bytes.ToArray());
+        Assert.Equal([1, 2, 3], await read);
 
-        static Task<Proposal> ReadAsync() =>
-            RegisterRequest.ReadProposalAsync(
-                new DefaultHttpContext { Request = { ContentLength = RegisterValue.MaxBytes, Body = new MemoryStream([1, 2, 3]) } }.Request
-            );
+        static Task<byte[]> ReadAsync() =>
+            new DefaultHttpContext
+            {
+                Request = { ContentLength = RegisterValue.MaxBytes, Body = new MemoryStream([1, 2, 3]) },
+            }.ReadBodyAsync(RegisterValue.MaxBytes);
     }
 }

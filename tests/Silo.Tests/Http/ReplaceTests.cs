@@ -7,16 +7,6 @@ namespace Actors.Silo.Tests;
 public sealed class ReplaceTests(SharedSilo silo)
 {
     [Theory]
-    [InlineData("n3", HttpStatusCode.Conflict, "not-replaceable", "n3 votes: its stores are not lost.")]
-    [InlineData("n4", HttpStatusCode.NotFound, "node-not-found", "The nodes are n1, n2, n3.")]
-    public async Task What_makes_no_sense_is_refused(string node, HttpStatusCode status, string type, string detail)
-    {
-        using var answer = await silo.Client.PostAsync($"/cluster/replace/{node}", null);
-        var problem = await answer.RequireProblemAsync(status, type);
-        Assert.Equal(detail, problem.GetProperty("detail").GetString());
-    }
-
-    [Theory]
     [InlineData("Sec-Fetch-Site", "same-origin")]
     [InlineData("Origin", null)]
     public async Task No_page_has_a_node_replaced_not_even_one_of_this_server(string header, string? value)

@@ -1,8 +1,8 @@
 using System.Net;
+using System.Text.RegularExpressions;
 using Actors.Silo.Http.Login;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.AspNetCore.StaticAssets;
 
 namespace Actors.Silo.Tests;
@@ -74,15 +74,12 @@ public sealed class RoleTests(LoginServer server) : IClassFixture<LoginServer>
         : endpoint.Metadata.GetOrderedMetadata<IAuthorizeData>() is [{ Policy: { } role }] ? role
         : "MISSING";
 
+    /// <summary>The server turns HEAD into GET.</summary>
     private static IReadOnlyList<string> MethodsOf(RouteEndpoint endpoint) =>
-        endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is { Count: > 0 } methods ? methods : ["GET"];
+        endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is { Count: > 0 } methods
+            ? [.. methods.Except(["HEAD"])]
+            : ["GET"];
 
     /// <summary>A path that leads to the endpoint: 1 is a name and a number.</summary>
-    private static string PathOf(RouteEndpoint endpoint)
-    {
-        var segments = endpoint.RoutePattern.PathSegments.Select(segment =>
-            string.Concat(segment.Parts.Select(part => part is RoutePatternLiteralPart literal ? literal.Content : "1"))
-        );
-        return $"/{string.Join('/', segments)}";
-    }
+    private static string PathOf(RouteEndpoint endpoint) => $"/{Regex.Replace(endpoint.RoutePattern.RawText!, "{.*?}", "1").Trim('/')}";
 }

@@ -104,6 +104,16 @@ public sealed class TargetTests(MemoryServer server) : IClassFixture<MemoryServe
         Assert.Equal(200, (await AcquireAsync($"/locks/{prefix}/{other}", "bert")).Status);
     }
 
+    [Theory]
+    [InlineData("..")]
+    [InlineData("../health/live")]
+    [InlineData("%2E%2E/%2E%2E/openapi")]
+    public async Task A_key_may_begin_with_dots(string key)
+    {
+        Assert.Equal(201, (await SendAsync("PUT", $"/registers/{key}?x=y", key)).Status);
+        Assert.EndsWith($"\r\n\r\n{key}", (await SendAsync("GET", $"/registers/{key}")).Answer, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_key_with_dots_is_no_other_endpoint()
     {

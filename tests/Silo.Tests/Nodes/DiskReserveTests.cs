@@ -1,6 +1,6 @@
+using Actors.Server.Http;
 using Actors.Silo.Http.Callers;
 using Actors.Silo.Http.Login;
-using Actors.Silo.Http.Problems;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -68,7 +68,7 @@ public sealed class DiskReserveTests
         }
         catch (ProblemException problem)
         {
-            Assert.Equal((507, "disk-almost-full"), (problem.Problem.Status, problem.Problem.Type));
+            Assert.Equal((507, "disk-almost-full"), (problem.Status, problem.Type));
             return false;
         }
     }

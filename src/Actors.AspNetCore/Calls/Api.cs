@@ -1,0 +1,95 @@
+using Actors.Log.KeyValues;
+using Actors.Log.Locks;
+using Actors.Operations;
+using Actors.Protocol.Register;
+using Actors.Server.Clustering;
+using Actors.Server.Http;
+using Actors.Server.Maps;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Actors.AspNetCore.Calls;
+
+/// <summary>What the calls of one <c>MapWriteOnceApi</c> share: the roles, and the services of the application. It asks for these when a
+/// request needs them, because a silo has them only after its start.</summary>
+internal sealed class Api
+{
+    private static readonly KeySpace NoOwnedKeys = new();
+
+    private readonly IServiceProvider _services;
+    private readonly WriteOnceApiOptions _options;
+    private readonly Lock _lock = new();
+    private KeyValueMap? _map;
+    private LockService? _locks;
+
+    public Api(IServiceProvider services, WriteOnceApiOptions options)
+    {
+        (_services, _options) = (services, options);
+        Reader = new(nameof(options.ReaderPolicy), options.ReaderPolicy, followsGroup: true);
+        Writer = new(nameof(options.WriterPolicy), options.WriterPolicy, followsGroup: true);
+        // A group often admits every user that has logged in.
+        Operator = new(nameof(options.OperatorPolicy), options.OperatorPolicy, followsGroup: false);
+        Time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        Keys = services.GetService<KeySpace>() ?? NoOwnedKeys;
+        Stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+    }
+
+    public Role Reader { get; }
+
+    public Role Writer { get; }
+
+    public Role Operator { get; }
+
+    public TimeProvider Time { get; }
+
+    /// <summary>Which registers are reserved.</summary>
+    public KeySpace Keys { get; }
+
+    /// <summary>Ends waits and watches.</summary>
+    public CancellationToken Stopping { get; }
+
+    public IRegisters Registers => field ??= _services.GetRequiredService<IRegisters>();
+
+    /// <summary>The application's map, or else the one with the default name.</summary>
+    public KeyValueMap MapOf(HttpContext context)
+    {
+        if (context.RequestServices.GetService<KeyValueMap>() is { } given)
+            return given;
+        lock (_lock)
+            return _map ??= (_services.GetService<ApplicationMap>() ?? Own(new ApplicationMap(_services, Time))).Open();
+    }
+
+    /// <summary>The application's locks, or else those with the default name.</summary>
+    public LockService LocksOf(HttpContext context)
+    {
+        if (context.RequestServices.GetService<LockService>() is { } given)
+            return given;
+        lock (_lock)
+            return _locks ??= Own(new LockService(Registers, time: Time, loggers: _services.GetService<ILoggerFactory>()));
+    }
+
+    public Task<ClusterStatus> GetStatusAsync(HttpContext context, CancellationToken cancellationToken) =>
+        _options.GetStatus?.Invoke(cancellationToken) ?? OfSilo<IClusterOperator>(context).GetStatusAsync(cancellationToken);
+
+    /// <returns>The key.</returns>
+    /// <exception cref="ProblemException">The caller may not change it.</exception>
+    public string Writable(HttpContext context, string key) =>
+        _options.RefuseWrite?.Invoke(context, key) is { } reason ? throw Role.Forbidden(reason) : key;
+
+    /// <summary>A service that not every process with registers has.</summary>
+    /// <exception cref="ProblemException">This one lacks it.</exception>
+    public static T OfSilo<T>(HttpContext context) => context.RequestServices.GetService<T>() ?? throw NoSilo();
+
+    public static ProblemException NoSilo() =>
+        ProblemException.NotFound("Only a silo with UseWriteOnce has this call. Ask a node or a guest.");
+
+    /// <summary>Closes something when the application has stopped.</summary>
+    private T Own<T>(T opened)
+        where T : IAsyncDisposable
+    {
+        _services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopped.Register(() => _ = opened.DisposeAsync().AsTask());
+        return opened;
+    }
+}

@@ -1,0 +1,83 @@
+using Actors.Server.Http;
+using Actors.Server.Operator;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Authorization.Policy;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Actors.AspNetCore.Calls;
+
+/// <summary>The callers of some endpoints: those that the application names, or else those on its machine.</summary>
+/// <param name="option">The option that names the policy.</param>
+/// <param name="policy">Its value.</param>
+/// <param name="followsGroup">Whether the authorization of the group is enough if there is no policy.</param>
+internal sealed partial class Role(string option, string? policy, bool followsGroup)
+{
+    private bool _hasWarned;
+
+    /// <summary>Lets only this role reach some endpoints.</summary>
+    public TBuilder Guard<TBuilder>(TBuilder route)
+        where TBuilder : IEndpointConventionBuilder => (policy is null ? route : route.RequireAuthorization(policy)).WithMetadata(this);
+
+    /// <summary>Refuses a caller that the application's authorization has not checked for this role.</summary>
+    /// <param name="context">The request.</param>
+    /// <param name="metadata">That of its endpoint.</param>
+    /// <exception cref="ProblemException">The caller does not have the role.</exception>
+    public async ValueTask RequireAsync(HttpContext context, EndpointMetadataCollection metadata)
+    {
+        // With AllowAnonymous on the group, ASP.NET Core skips every policy, also that of a role.
+        var isOpen = metadata.GetMetadata<IAllowAnonymous>() is not null;
+        var isChecked = policy is not null ? !isOpen : followsGroup && (isOpen || metadata.GetMetadata<IAuthorizeData>() is not null);
+        if (!isChecked && !await HasAsync(context))
+            throw Refusal(context);
+    }
+
+    /// <summary>Whether the policy admits the caller or, without one, whether the caller is on this machine. A page of another site is not,
+    /// even in a browser here, and whatever CORS allows it.</summary>
+    public async Task<bool> HasAsync(HttpContext context)
+    {
+        var services = context.RequestServices;
+        if (policy is null)
+        {
+            if (!context.IsLocal() || context.Request.IsOfForeignPage())
+                return false;
+            if (
+                !_hasWarned
+                && !Interlocked.Exchange(ref _hasWarned, true)
+                && !services.GetRequiredService<IHostEnvironment>().IsDevelopment()
+            )
+                LogNoPolicy(services.GetRequiredService<ILoggerFactory>().CreateLogger("Actors.AspNetCore"), option);
+            return true;
+        }
+        var demands = await services.GetRequiredService<IAuthorizationPolicyProvider>().GetPolicyAsync(policy)
+            ?? throw new InvalidOperationException($"{option} is '{policy}', and the application has no such authorization policy.");
+        var evaluator = services.GetRequiredService<IPolicyEvaluator>();
+        return (await evaluator.AuthorizeAsync(demands, await evaluator.AuthenticateAsync(demands, context), context, context)).Succeeded;
+    }
+
+    /// <summary>The problem of a caller that may not do what it asks for.</summary>
+    public static ProblemException Forbidden(string detail) =>
+        new(StatusCodes.Status403Forbidden, ProblemTypes.Forbidden, "The caller may not do this", detail);
+
+    private ProblemException Refusal(HttpContext context)
+    {
+        if (policy is not null)
+            return Forbidden($"This call is for the callers of {option}.");
+        var advice =
+            $"This call has no authorization, so it answers only at localhost, on the machine of the application. Set {option} in "
+            + (followsGroup ? "MapWriteOnceApi, or add RequireAuthorization(...) or AllowAnonymous() to it." : "MapWriteOnceApi.");
+        return context.IsLocal()
+            ? new(StatusCodes.Status403Forbidden, ProblemTypes.ForeignPage, "This comes from a page of another server", advice)
+            : Forbidden(advice);
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "MapWriteOnceApi has no {Option}, and has admitted a caller because it is on this machine. A proxy on this machine that "
+            + "adds no X-Forwarded-For looks the same: behind one, set the policy."
+    )]
+    private static partial void LogNoPolicy(ILogger logger, string option);
+}

@@ -1,0 +1,29 @@
+using Actors.Operations;
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.AspNetCore;
+
+/// <summary>Who may call the HTTP API. Each policy is the name of an authorization policy of the application. No role includes another: if
+/// writers may also read, the policy of readers admits them.</summary>
+public sealed class WriteOnceApiOptions
+{
+    /// <summary>Admits callers that read registers, the map, locks and the status of the cluster. Default: null, the callers that
+    /// <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on the group admits; without these, callers on this machine.</summary>
+    public string? ReaderPolicy { get; set; }
+
+    /// <summary>Admits callers that propose values, change the map and use locks. Default: null, as for
+    /// <see cref="ReaderPolicy"/>.</summary>
+    public string? WriterPolicy { get; set; }
+
+    /// <summary>Admits callers that change the nodes, make and restore backups, and read reserved keys. Default: null, only callers on this
+    /// machine, whatever the group admits.</summary>
+    public string? OperatorPolicy { get; set; }
+
+    /// <summary>Gets the request and each key that a writer is about to change: of a register, of the map, or the name of a lock. Returns
+    /// why the caller may not, for an answer 403; null if it may. Default: null, writers change all keys.</summary>
+    public Func<HttpContext, string, string?>? RefuseWrite { get; set; }
+
+    /// <summary>Makes the answer of <c>GET cluster</c>, for a process that has several silos. Default: null, the service
+    /// <see cref="Server.Clustering.IClusterOperator"/> makes it.</summary>
+    public Func<CancellationToken, Task<ClusterStatus>>? GetStatus { get; set; }
+}

@@ -1,0 +1,120 @@
+using Actors.AspNetCore.Calls;
+using Actors.Operations;
+using Actors.Server.Http;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.OpenApi;
+
+namespace Actors.AspNetCore.Routes;
+
+/// <summary>A map whose values can change. A change can depend on the version that the caller has seen.</summary>
+internal static class MapRoutes
+{
+    private const string Advice =
+        "The change may still take effect: ask again with the same Idempotency-Key. If you sent none, look with GET before you repeat it.";
+    private const string Condition = "\"42\"",
+        ChangeId = "6f1b1f0e-4f3a-4c55-9f0e-3a1d2c4b5a69";
+    private const int LimitMax = 1000;
+
+    public static void MapKeyValues(this IEndpointRouteBuilder routes, Api api)
+    {
+        var group = routes
+            .MapGroup("")
+            .WithTags("Key-value map")
+            .WithKey("1 to 512 characters, percent-encoded; '/' and %2F are the same, and %00 cannot be sent.", "config/limits")
+            .ProducesProblem(StatusCodes.Status400BadRequest)
+            .ProducesProblem(StatusCodes.Status503ServiceUnavailable)
+            .ProducesProblem(StatusCodes.Status504GatewayTimeout);
+        var items = new KeyRoutes(group, "kv", "key", api.Reader);
+        items
+            .MapAll("GET", api.Reader, context => MapHandlers.ListAsync(context, api.MapOf(context), LimitMax, api.Time, api.Stopping))
+            .WithSummary("Lists keys and their values, or tells each change of them")
+            .WithDescription(
+                "Linearizable. All items of a page are of one version of the map, in ordinal order of their keys; next is the address of "
+                    + "the next page. With 'Accept: text/event-stream' the answer does not end: it has an event for each item that is "
+                    + "present, and then one for each change. An event has an id where a watch can go on, that is, behind the last change "
+                    + "of a transaction. A comment with the present id follows every 15 s without an event."
+            )
+            .WithQuery("prefix", JsonSchemaType.String, "What the keys begin with. Default: all keys.")
+            .WithQuery("after", JsonSchemaType.String, "For a list: the last key of the page before.")
+            .WithQuery("limit", JsonSchemaType.Integer, $"For a list: the most items, 1 to {LimitMax}. Default: 100.")
+            .WithHeader(MapReads.LastEventId, "For events: go on behind this one. If that is no longer possible: too-old (410).", "57")
+            .Produces<MapList>()
+            .ProducesProblem(StatusCodes.Status410Gone);
+        items
+            .MapAll("POST", api.Writer, context =>
+                MapHandlers.TransactAsync(context, api.MapOf(context), key => api.Writable(context, key))
+            )
+            .WithJsonBody<TransactionRequest>()
+            .WithWriteOnceProblems(
+                "The changes may still be made: ask again with the same Idempotency-Key. If you sent none, look with GET before you "
+                    + "repeat them."
+            )
+            .WithSummary("Changes several keys together")
+            .WithDescription(
+                "If all conditions of 'if' hold, the changes of 'then' are made, otherwise those of 'else': all of them or none, and no "
+                    + "caller sees a part. At most 128 conditions and changes, and 64 KiB. Linearizable, and done "
+                    + "once for an Idempotency-Key."
+            )
+            .WithHeader(
+                RequestParts.IdempotencyKey,
+                "Names the changes: a retry with it is the same request. Default: a new one.",
+                ChangeId,
+                "uuid"
+            )
+            .Produces<TransactionModel>()
+            .ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status413PayloadTooLarge)
+            .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
+            .ProducesProblem(StatusCodes.Status507InsufficientStorage);
+        items
+            .Map("GET,HEAD", "", api.Reader, (HttpContext context, string key) => MapHandlers.FindAsync(context, api.MapOf(context), key))
+            .WithSummary("Shows the value of a key")
+            .WithDescription("Linearizable. The ETag is the version.")
+            .WithReadConditions()
+            .WithValue(StatusCodes.Status200OK, "The value.")
+            .ProducesProblem(StatusCodes.Status404NotFound);
+        items
+            .Map("PUT", "", api.Writer, (HttpContext context, string key) =>
+                MapHandlers.SetAsync(context, api.MapOf(context), api.Writable(context, key))
+            )
+            .WithSummary("Sets the value of a key")
+            .WithDescription("At most 40 KiB. Linearizable, and done once for an Idempotency-Key.")
+            .WithWriteOnceProblems(Advice)
+            .WithHeader("If-Match", "Only if the value has this ETag: one, and not *.", Condition)
+            .WithHeader("If-None-Match", "* sets it only if there is none.", "*")
+            .WithHeader(RequestParts.ExpiresAfter, "Removes it after so many seconds, unless it is set again. Default: never.", "30")
+            .WithHeader(
+                RequestParts.IdempotencyKey,
+                "Names the change: a retry with it is the same change. Default: a new one.",
+                ChangeId,
+                "uuid"
+            )
+            .WithAnyBody()
+            .Produces(StatusCodes.Status201Created)
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status412PreconditionFailed)
+            .ProducesProblem(StatusCodes.Status413PayloadTooLarge)
+            .ProducesProblem(StatusCodes.Status422UnprocessableEntity)
+            .ProducesProblem(StatusCodes.Status507InsufficientStorage);
+        items
+            .Map("DELETE", "", api.Writer, (HttpContext context, string key) =>
+                MapHandlers.RemoveAsync(context, api.MapOf(context), api.Writable(context, key))
+            )
+            .WithSummary("Removes a key and its value")
+            .WithDescription("Linearizable, and done once for an Idempotency-Key.")
+            .WithWriteOnceProblems(Advice)
+            .WithHeader("If-Match", "Only if the value has this ETag: one, or * for any.", Condition)
+            .WithHeader(
+                RequestParts.IdempotencyKey,
+                "Names the change: a retry with it is the same change. Default: a new one.",
+                ChangeId,
+                "uuid"
+            )
+            .Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status404NotFound)
+            .ProducesProblem(StatusCodes.Status412PreconditionFailed)
+            .ProducesProblem(StatusCodes.Status422UnprocessableEntity);
+    }
+}

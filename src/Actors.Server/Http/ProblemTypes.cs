@@ -1,0 +1,42 @@
+namespace Actors.Server.Http;
+
+/// <summary>The <c>type</c> of each problem: part of the API, and never changed.</summary>
+internal static class ProblemTypes
+{
+    public const string MalformedRequest = "malformed-request",
+        MalformedKey = "malformed-key",
+        MalformedCondition = "malformed-condition",
+        MalformedContentType = "malformed-content-type",
+        MalformedIdempotencyKey = "malformed-idempotency-key",
+        MalformedPreference = "malformed-preference",
+        UnsupportedHeader = "unsupported-header",
+        InvalidLock = "invalid-lock",
+        Forbidden = "forbidden",
+        ForeignPage = "foreign-page",
+        ReservedKey = "reserved-key",
+        NotFound = "not-found",
+        Undecided = "undecided",
+        KeyNotFound = "key-not-found",
+        LockFree = "lock-free",
+        NodeNotFound = "node-not-found",
+        MethodNotAllowed = "method-not-allowed",
+        LockHeld = "lock-held",
+        LockLost = "lock-lost",
+        NotReplaceable = "not-replaceable",
+        NotChangeable = "not-changeable",
+        NoBackup = "no-backup",
+        TooOld = "too-old",
+        PreconditionFailed = "precondition-failed",
+        TooLarge = "too-large",
+        UnsupportedMediaType = "unsupported-media-type",
+        IdempotencyKeyReused = "idempotency-key-reused",
+        BrokenRegister = "broken-register",
+        StateDiverged = "state-diverged",
+        Stopping = "stopping",
+        NotReady = "not-ready",
+        NoQuorum = "no-quorum",
+        LogFull = "log-full",
+        VersionPending = "version-pending",
+        UnknownOutcome = "unknown-outcome",
+        QuotaExceeded = "quota-exceeded";
+}

@@ -1,0 +1,51 @@
+using System.Buffers;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Actors.Server.Transport;
+
+/// <summary>Reads the body of a request.</summary>
+internal static class RequestBody
+{
+    /// <param name="context">The request.</param>
+    /// <param name="bytesMax">The most bytes, also if the server has a lower limit.</param>
+    /// <param name="share">Counts the bytes; null on a port without a <see cref="BodyBudget"/>.</param>
+    /// <exception cref="BadHttpRequestException">It is larger, or says so; or there is no room for it at present.</exception>
+    public static async Task<byte[]> ReadAsync(HttpContext context, int bytesMax, BodyBudget.Share? share)
+    {
+        if (context.Request.ContentLength > bytesMax)
+            throw TooLarge(context, bytesMax);
+        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit && limit.MaxRequestBodySize < bytesMax)
+            limit.MaxRequestBodySize = bytesMax;
+        // Grows with what has come: nothing is set aside for what a caller claims and does not send.
+        var (reader, body) = (context.Request.BodyReader, new ArrayBufferWriter<byte>());
+        while (true)
+        {
+            var read = await reader.ReadAsync(context.RequestAborted);
+            try
+            {
+                if (body.WrittenCount + read.Buffer.Length > bytesMax)
+                    throw TooLarge(context, bytesMax);
+                share?.Take(read.Buffer.Length);
+                if (read.IsCompleted && body.WrittenCount == 0)
+                    return read.Buffer.ToArray();
+                foreach (var part in read.Buffer)
+                    body.Write(part.Span);
+                if (read.IsCompleted)
+                    return body.WrittenSpan.ToArray();
+            }
+            finally
+            {
+                reader.AdvanceTo(read.Buffer.End);
+            }
+        }
+    }
+
+    private static BadHttpRequestException TooLarge(HttpContext context, int bytesMax)
+    {
+        // The server may close the connection and not read the rest. The caller must not send its next request on it.
+        if (HttpProtocol.IsHttp11(context.Request.Protocol))
+            context.Response.Headers.Connection = "close";
+        return new($"The body has more than {bytesMax} bytes, its limit.", StatusCodes.Status413PayloadTooLarge);
+    }
+}
