@@ -33,9 +33,9 @@ internal sealed class DashboardPages
     /// <summary>The pages need nothing of the application's own Blazor, if it has any.</summary>
     private static readonly ServiceProvider None = new ServiceCollection().BuildServiceProvider();
 
-    private const string Advice = "Too few nodes may answer this silo: see the page of the cluster.";
+    private const string Advice = "This silo may have no quorum: see the cluster page.";
 
-    private const string SteerAdvice = "It may still take effect: look at the page before you ask again.";
+    private const string SteerAdvice = "The action may still take effect: check the page before you retry.";
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
@@ -208,7 +208,7 @@ internal sealed class DashboardPages
         SteerAsync(
             context,
             form => _services.GetServices<IFailedDeliveries>().Of($"{form["provider"]}")?.Find($"{form["id"]}", $"{form["action"]}"),
-            _ => "these events were sent again or removed before.",
+            _ => "these events were already resent or removed.",
             aborted
         );
 

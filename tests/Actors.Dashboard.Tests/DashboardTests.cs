@@ -22,7 +22,7 @@ public sealed partial class DashboardTests(Application application)
     {
         application.Cluster.Nodes = [("n1", null), ("n2", null), ("n3", $"Node 'n3' does not answer. {Attack}")];
         // Two nodes that answer learn 300 registers a second each, and three keep every register.
-        var page = await UntilAsync("/cluster", "of 3 nodes answer</dt><dd>2<", "a second</dt><dd>200<", "data-status=\"n3-Silent\"");
+        var page = await UntilAsync("/cluster", "of 3 nodes answer</dt><dd>2<", "per second</dt><dd>200<", "data-status=\"n3-Silent\"");
         Assert.Contains("data-node=\"n1\" data-how=\"votes\"", page, StringComparison.Ordinal);
         Assert.Contains("data-node=\"n3\" data-how=\"does not answer\"", page, StringComparison.Ordinal);
         Assert.Contains("data-skips=\"n1-n3-skips\"", page, StringComparison.Ordinal);
@@ -41,7 +41,7 @@ public sealed partial class DashboardTests(Application application)
         Assert.Contains("id=\"node-n17\"", page, StringComparison.Ordinal);
         Assert.DoesNotContain("id=\"node-n18\"", page, StringComparison.Ordinal);
         Assert.Contains("href=\"/cluster?node=n18\"", page, StringComparison.Ordinal);
-        Assert.Contains("<strong>n3</strong> is skipped by n1, n2", page, StringComparison.Ordinal);
+        Assert.Contains("<strong>n3</strong> is suspected by n1, n2", page, StringComparison.Ordinal);
         Assert.True(page.Length < 100_000, $"It has {page.Length} characters, every second.");
     }
 
@@ -114,7 +114,7 @@ public sealed partial class DashboardTests(Application application)
     public async Task Without_a_quorum_a_visitor_is_told_where_to_look()
     {
         application.Registers.Fault = RegisterFaults.NoQuorum.When(call => call.Key.Value.Contains("cut-off", StringComparison.Ordinal));
-        var page = await UntilAsync("/cluster/locks?service=cut-off", "see the page of the cluster");
+        var page = await UntilAsync("/cluster/locks?service=cut-off", "see the cluster page");
         Assert.DoesNotContain("same id", page, StringComparison.Ordinal);
     }
 

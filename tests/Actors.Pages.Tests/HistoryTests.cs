@@ -72,9 +72,9 @@ public sealed class HistoryTests(Browser browser, SharedSilo silo)
         await Expect(visitor.Page.Locator("[data-log-empty]")).ToContainTextAsync("Nothing was appended yet");
         await visitor.Page.Locator("[data-log-name]").FillAsync("users");
         await visitor.Page.Keyboard.PressAsync("Enter");
-        await Expect(visitor.Page.Locator("#log-title")).ToHaveTextAsync("The latest of the log “users”");
+        await Expect(visitor.Page.Locator("#log-title")).ToHaveTextAsync("Latest slots of “users”");
         await visitor.OpenAsync("/log");
-        await Expect(visitor.Page.Locator("#log-title")).ToHaveTextAsync("The latest of the log “orders”");
+        await Expect(visitor.Page.Locator("#log-title")).ToHaveTextAsync("Latest slots of “orders”");
         visitor.AssertQuiet();
     }
 
@@ -93,7 +93,7 @@ public sealed class HistoryTests(Browser browser, SharedSilo silo)
         await using var visitor = await browser.VisitAsync();
         await visitor.OpenStepAsync(8, "log");
         await visitor.Page.Locator("[data-real-log]").ClickAsync();
-        await Expect(visitor.Page.Locator("#log-title")).ToHaveTextAsync("The latest of the log “orders”");
+        await Expect(visitor.Page.Locator("#log-title")).ToHaveTextAsync("Latest slots of “orders”");
         visitor.AssertQuiet();
     }
 }

@@ -15,7 +15,7 @@ public sealed class NodeHistory(string name)
     public string Name => name;
 
     /// <summary>The latest report.</summary>
-    internal NodeReport Latest { get; private set; } = new(name, "It has not been asked yet.", null);
+    internal NodeReport Latest { get; private set; } = new(name, "The node has not been polled yet.", null);
 
     /// <summary>The rates between the last two looks; null if the node did not answer both, or started in between.</summary>
     internal NodeRates? Rates => _looks.Count == 0 ? null : _looks.Last().Rates;

@@ -19,18 +19,18 @@ public sealed record Plot(
     /// <summary>All of them.</summary>
     public static readonly IReadOnlyList<Plot> All =
     [
-        Of("learned", "Registers decided a second", FigureText.Rate, rates => rates.LearnedPerSecond),
-        Of("decisions", "By its own proposer", FigureText.Rate, rates => rates.DecisionsPerSecond),
-        Of("median", "Half decided within", FigureText.Seconds, rates => rates.Median?.TotalSeconds),
-        Of("p99", "99 % decided within", FigureText.Seconds, rates => rates.P99?.TotalSeconds),
-        Of("fast", "In the fast round", FigureText.Share, rates => rates.FastShare) with
+        Of("learned", "Registers decided per second", FigureText.Rate, rates => rates.LearnedPerSecond),
+        Of("decisions", "Own decisions per second", FigureText.Rate, rates => rates.DecisionsPerSecond),
+        Of("median", "Latency p50", FigureText.Seconds, rates => rates.Median?.TotalSeconds),
+        Of("p99", "Latency p99", FigureText.Seconds, rates => rates.P99?.TotalSeconds),
+        Of("fast", "Fast-round share", FigureText.Share, rates => rates.FastShare) with
         {
             Ceiling = 1,
         },
-        Of("fsync", "Synced write (fsync)", FigureText.Seconds, rates => rates.StoreWrite?.TotalSeconds),
+        Of("fsync", "Write latency (fsync)", FigureText.Seconds, rates => rates.StoreWrite?.TotalSeconds),
         Of("batch", "Messages per write", FigureText.Number, rates => rates.AcceptorBatch),
         Of("sent", "Messages per batch sent", FigureText.Number, rates => rates.PeerBatch),
-        new("store", "Store on disk", FigureText.Bytes, node => node.StoreSizes()),
+        new("store", "Store size", FigureText.Bytes, node => node.StoreSizes()),
     ];
 
     private static Plot Of(string key, string name, Func<double, string> show, Func<NodeRates, double?> figure) =>
