@@ -29,7 +29,7 @@ internal static class ClientParsers
                 items.Add(new OrderItem(token.Value[..colon], quantity));
             else
             {
-                result.AddError($"'{token.Value}' is no item: write SKU:QUANTITY.");
+                result.AddError($"'{token.Value}' is not an item: write SKU:QUANTITY.");
                 return null;
             }
         }
@@ -41,7 +41,7 @@ internal static class ClientParsers
         var text = result.Tokens[0].Value;
         if (DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date))
             return date;
-        result.AddError($"'{text}' is no date: write YYYY-MM-DD.");
+        result.AddError($"'{text}' is not a date: write YYYY-MM-DD.");
         return null;
     }
 
@@ -57,7 +57,7 @@ internal static class ClientParsers
                 addresses.Add(address);
             else
             {
-                result.AddError($"'{name}' is no address: write http://HOST:PORT.");
+                result.AddError($"'{name}' is not an address: write http://HOST:PORT.");
                 return null;
             }
         }
@@ -73,7 +73,7 @@ internal static class ClientParsers
                 victims.AddRange(some);
             else
             {
-                result.AddError($"'{token.Value}' is no process of a node: write NAME=PID:COMMAND, or NAME=PID,...");
+                result.AddError($"'{token.Value}' is not a process of a node: write NAME=PID:COMMAND, or NAME=PID,...");
                 return null;
             }
         }
@@ -92,7 +92,7 @@ internal static class ClientParsers
                 ids.Add(id);
             else
             {
-                result.AddError($"'{name}' is no process id.");
+                result.AddError($"'{name}' is not a process id.");
                 return null;
             }
         }

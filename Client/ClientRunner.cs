@@ -13,7 +13,7 @@ internal sealed class ClientRunner(GlobalOptions options, IConnector connector, 
 {
     private readonly Option<Uri[]> _http = new("--http")
     {
-        Description = "Ask over the HTTP of these nodes, in turn, instead of as an Orleans client.",
+        Description = "Call these nodes over HTTP, with failover, instead of as an Orleans client.",
         HelpName = "URL,...",
         CustomParser = ClientParsers.Addresses,
     };

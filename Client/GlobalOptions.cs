@@ -22,13 +22,13 @@ internal sealed class GlobalOptions(string cluster, string? key)
             CustomParser = result => ParseCluster(result.Tokens[0].Value, result),
         };
 
-    public Option<double> Timeout { get; } = Seconds("--timeout", "Seconds that a call may take.", 15);
+    public Option<double> Timeout { get; } = Seconds("--timeout", "Timeout of a call, in seconds.", 15);
 
     public Option<double> ConnectTimeout { get; } = Seconds("--connect-timeout", "Seconds to keep trying to connect.", 5);
 
-    public Option<bool> Json { get; } = new("--json") { Description = "Print one JSON object, errors too.", Recursive = true };
+    public Option<bool> Json { get; } = new("--json") { Description = "Print the result or error as JSON.", Recursive = true };
 
-    public TlsFiles Tls { get; } = new("The certificate of this caller. Without --http, its role is orleans-client or node.");
+    public TlsFiles Tls { get; } = new("The client certificate. Without --http, it needs the role orleans-client or node.");
 
     public Option<string?> KeyFile { get; } =
         new("--key-file")

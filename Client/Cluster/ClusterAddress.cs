@@ -17,7 +17,7 @@ internal sealed record ClusterAddress(IReadOnlyList<NodeEndpoint> Nodes)
                 nodes.Add(node);
             else
             {
-                problem = $"'{part}' is no node: write NAME=HOST:PORT with a base port of 1 to 65534.";
+                problem = $"'{part}' is not a node: write NAME=HOST:PORT with a base port of 1 to 65534.";
                 return null;
             }
         }

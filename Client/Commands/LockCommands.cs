@@ -6,7 +6,7 @@ namespace Actors.Client.Commands;
 internal static class LockCommands
 {
     public static Command Create(ClientRunner runner) =>
-        new ToolCommand("lock", "Locks with leases and fencing tokens. What they protect must refuse smaller tokens than it has seen.")
+        new ToolCommand("lock", "Locks with leases and fencing tokens. The protected resource must refuse stale tokens.")
         {
             LockAcquireCommand.Create(runner),
             LockRenewCommand.Create(runner),
@@ -20,7 +20,7 @@ internal static class LockCommands
     public static Option<double> Lease() =>
         new("--lease")
         {
-            Description = "For how many seconds: 0.1 to 86400.",
+            Description = "The lease in seconds: 0.1 to 86400.",
             HelpName = "SECONDS",
             DefaultValueFactory = _ => 30,
             CustomParser = Parsers.Seconds,

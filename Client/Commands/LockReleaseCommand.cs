@@ -8,11 +8,7 @@ internal static class LockReleaseCommand
     public static Command Create(ClientRunner runner)
     {
         var (name, token) = (LockCommands.Name(), LockCommands.Token());
-        var command = new ToolCommand(
-            "release",
-            "Give a lock back. Exit code 1 if it was lost before.",
-            "lock release nightly-job --token 7"
-        )
+        var command = new ToolCommand("release", "Release a lock. Exit code 1 if it was lost before.", "lock release nightly-job --token 7")
         {
             name,
             token,

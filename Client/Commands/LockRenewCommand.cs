@@ -10,7 +10,7 @@ internal static class LockRenewCommand
         var (name, token, lease) = (LockCommands.Name(), LockCommands.Token(), LockCommands.Lease());
         var command = new ToolCommand(
             "renew",
-            "Hold a lock for longer, from now on. Exit code 1 if it is lost.",
+            "Renew the lease of a lock, counted from now. Exit code 1 if the lock is lost.",
             "lock renew nightly-job --token 7 --lease 5"
         )
         {

@@ -6,7 +6,7 @@ namespace Actors.Client.Commands;
 internal static class OrderCommand
 {
     public static Command Create(ClientRunner runner) =>
-        new ToolCommand("order", "Orders of which each is shipped or cancelled, never both.")
+        new ToolCommand("order", "Orders, each either shipped or cancelled, never both.")
         {
             OrderPlaceCommand.Create(runner),
             OrderShowCommand.Create(runner),

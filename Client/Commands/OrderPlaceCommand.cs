@@ -9,26 +9,26 @@ internal static class OrderPlaceCommand
     {
         var id = new Option<string?>("--id")
         {
-            Description = "By default a fresh one.",
+            Description = "The order's id. Default: a new id.",
             HelpName = "ID",
             CustomParser = ClientParsers.OrderId,
         };
         var customer = new Option<string>("--customer")
         {
-            Description = "Who orders.",
+            Description = "The customer's name.",
             HelpName = "NAME",
             Required = true,
         };
         var items = new Option<OrderItem[]>("--item")
         {
-            Description = "What is ordered, once per item; the quantity is 1 by default.",
+            Description = "An item of the order; may be repeated. The default quantity is 1.",
             HelpName = "SKU:QUANTITY",
             Required = true,
             CustomParser = ClientParsers.Items,
         };
         var command = new ToolCommand(
             "place",
-            "Place an order. Repeating it is harmless; exit code 1 if another order has the id.",
+            "Place an order (idempotent). Exit code 1 if another order has the id.",
             "order place --customer anna --item tea:2 --item cup",
             "order place --id 17 --customer anna --item tea:2"
         )

@@ -8,10 +8,7 @@ internal static class OrderShowCommand
     public static Command Create(ClientRunner runner)
     {
         var id = OrderCommand.Id();
-        var command = new ToolCommand("show", "Show an order and where it stands. Exit code 1 if it was never placed.", "order show 17")
-        {
-            id,
-        };
+        var command = new ToolCommand("show", "Show an order and its state. Exit code 1 if it was never placed.", "order show 17") { id };
         runner.Handle(command, async (parsed, connect, cancellationToken) =>
         {
             var name = parsed.GetRequiredValue(id);

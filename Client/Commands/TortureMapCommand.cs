@@ -14,7 +14,7 @@ internal static class TortureMapCommand
         var duration = new TortureOptions().Duration;
         var history = new Option<string>("--history")
         {
-            Description = "Add what was done and seen to this file. Watches go on where it ends.",
+            Description = "Append the history to this file. Watches resume where it ends.",
             HelpName = "FILE",
             DefaultValueFactory = _ => "map.jsonl",
         };
@@ -26,8 +26,8 @@ internal static class TortureMapCommand
         };
         var command = new ToolCommand(
             "torture-map",
-            "Change, list and watch the map at random, and write down what is seen. "
-                + "Run several at once, kill some, and judge all their histories.",
+            "Change, list and watch the map at random, and record the history. Run several at once, kill some, and judge all their "
+                + "histories.",
             "torture-map --duration 60s --history a.jsonl",
             "torture-map --check a.jsonl b.jsonl c.jsonl"
         )

@@ -69,7 +69,7 @@ internal static class HistoryLine
         var holds = Value(json.GetProperty("output"));
         var op = json.GetProperty("op").GetString();
         if (op is not (Propose or ReadOp))
-            throw new FormatException($"'{op}' is no op: write \"{Propose}\" or \"{ReadOp}\".");
+            throw new FormatException($"'{op}' is not an op: write \"{Propose}\" or \"{ReadOp}\".");
         if (op == Propose != own is not null)
             throw new FormatException("A propose has an input, and a read has none.");
         var start = json.GetProperty("call").GetInt64();

@@ -37,7 +37,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         var program = new OperatorProgram(Name, "", "--node 10.0.0.1:7100", [], runner.Open);
         return new ToolCommand(
             Name,
-            "Operates a cluster of write-once registers: that of any application with UseWriteOnce.",
+            "Operates the cluster of any application with UseWriteOnce.",
             "status --node 10.0.0.1:7100",
             "replace n2 --node 10.0.0.1:7100",
             "backup /backups/monday"

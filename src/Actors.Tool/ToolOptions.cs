@@ -18,7 +18,7 @@ internal sealed class ToolOptions(Func<string, string?> environment)
         new("--node")
         {
             Description =
-                "A node of the cluster, by its base port; it tells the others. Several if the first may be down. "
+                "A node and its base port; the other nodes are discovered from it. Give several for failover. "
                 + $"Also from {NodeVariable}. Default: a node on this machine at port 7100, 7110 or 7120.",
             HelpName = "HOST:PORT",
             Recursive = true,
@@ -30,13 +30,13 @@ internal sealed class ToolOptions(Func<string, string?> environment)
             CustomParser = result => Read(result, result.Tokens.SelectMany(token => token.Value.Split(','))),
         };
 
-    public Option<double> Timeout { get; } = Seconds("--timeout", "Seconds that a call of a register may take.", 15);
+    public Option<double> Timeout { get; } = Seconds("--timeout", "Timeout of a register call, in seconds.", 15);
 
-    public Option<double> ConnectTimeout { get; } = Seconds("--connect-timeout", "Seconds that a node may take to answer.", 3);
+    public Option<double> ConnectTimeout { get; } = Seconds("--connect-timeout", "Timeout of a node's answer, in seconds.", 3);
 
-    public Option<bool> Json { get; } = new("--json") { Description = "Print one JSON object, errors too.", Recursive = true };
+    public Option<bool> Json { get; } = new("--json") { Description = "Print the result or error as JSON.", Recursive = true };
 
-    public TlsFiles Tls { get; } = new("The certificate of this caller, whose role is operator.", environment);
+    public TlsFiles Tls { get; } = new("The client certificate, with the role operator.", environment);
 
     private static NodeAddress[] Read(ArgumentResult result, IEnumerable<string> texts)
     {
@@ -45,7 +45,7 @@ internal sealed class ToolOptions(Func<string, string?> environment)
             if (NodeAddress.TryParse(text, out var node))
                 nodes.Add(node);
             else
-                result.AddError($"'{text}' is no address of a node: write HOST:PORT, as in 10.0.0.1:7100.");
+                result.AddError($"'{text}' is not an address of a node: write HOST:PORT, as in 10.0.0.1:7100.");
         return [.. nodes];
     }
 

@@ -127,10 +127,10 @@ public sealed class BackupDirectoryTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("", "0", "no number from 1")]
-    [InlineData("monday", "7", "is no directory")]
-    [InlineData("backup-1", "7", "is no directory")]
-    [InlineData(null, "7", "is no directory")]
+    [InlineData("", "0", "not a number from 1")]
+    [InlineData("monday", "7", "is not a directory")]
+    [InlineData("backup-1", "7", "is not a directory")]
+    [InlineData(null, "7", "is not a directory")]
     public async Task Bad_usage_asks_no_node(string? name, string count, string problem)
     {
         await WriteAsync("backup-1");

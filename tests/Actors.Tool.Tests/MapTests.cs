@@ -95,7 +95,7 @@ public sealed class MapTests : IAsyncLifetime
         if (place is null)
             Assert.Empty(_tool.Error);
         else
-            Assert.StartsWith($"warning: The value of 'Mail' is no valid JSON: {place}: ", _tool.Error, StringComparison.Ordinal);
+            Assert.StartsWith($"warning: The value of 'Mail' is not valid JSON: {place}: ", _tool.Error, StringComparison.Ordinal);
     }
 
     /// <summary>The longest time is that of the map.</summary>

@@ -13,7 +13,7 @@ internal static class BackupCommand
         var file = new Argument<string>("file") { Description = "The new file, which only you can read; '-' is the standard output." };
         var rate = new Option<double>("--rate")
         {
-            Description = "Megabytes to read in a second, at most. A larger number slows other callers down.",
+            Description = "Rate limit in megabytes per second. A higher rate slows down other callers.",
             HelpName = "MB",
             DefaultValueFactory = _ => MegabytesPerSecond,
         };
@@ -25,15 +25,15 @@ internal static class BackupCommand
         var keep = new Option<int?>("--keep")
         {
             Description =
-                "Name a directory instead of a file. The backup is called backup-DATE-TIME. Once it is whole, this many undamaged backups "
-                + "stay, the new one among them, and older ones that are called backup- and digits are deleted.",
+                "Write backup-DATE-TIME into a directory, given instead of a file. Once it is verified, keep this many intact backups, "
+                + "including the new one, and delete older files named backup- and digits.",
             HelpName = "COUNT",
             CustomParser = result => Parsers.Count(result, KeptMax),
         };
         var command = new ToolCommand(
             "backup",
-            "Write all registers, logs and grain state into a file, while callers go on. Everything that was decided before the command "
-                + "began is in it. If you interrupt the command, run it again within 10 minutes: it goes on.",
+            "Back up all registers, logs and grain state, online. The file has everything that was decided before the command began. "
+                + "An interrupted backup resumes if you rerun the command within 10 minutes.",
             $"{program.Prefix}backup /backups/monday",
             $"{program.Prefix}backup /backups --keep 7",
             $"{program.Prefix}backup - | gzip > monday.gz",
@@ -47,7 +47,7 @@ internal static class BackupCommand
         };
         foreach (var option in program.Options)
             command.Add(option);
-        command.Advice = "Run the same command again: it goes on, or begins anew.";
+        command.Advice = "Rerun the command: the backup resumes or restarts.";
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             var path = parsed.GetRequiredValue(file);
@@ -73,15 +73,14 @@ internal static class BackupCommand
         return command;
     }
 
-    internal static Argument<string> FileArgument() =>
-        new("file") { Description = "The file of the backup; '-' reads the standard input." };
+    internal static Argument<string> FileArgument() => new("file") { Description = "The backup file; '-' reads the standard input." };
 
     private static ToolCommand CreateVerify(Runner runner, OperatorProgram program)
     {
         var file = FileArgument();
         var command = new ToolCommand(
             "verify",
-            "Check that the file of a backup is whole and undamaged. Exit code 1 if it is not.",
+            "Verify that a backup file is complete and intact. Exit code 1 if it is not.",
             $"{program.Prefix}backup verify /backups/monday"
         )
         {

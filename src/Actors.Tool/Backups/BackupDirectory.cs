@@ -28,7 +28,7 @@ internal sealed partial class BackupDirectory(string path)
     )
     {
         if (path == FileArguments.Standard || !Directory.Exists(path))
-            throw new UsageException($"'{path}' is no directory. With --keep, name a directory that exists: the command names the file.");
+            throw new UsageException($"'{path}' is not a directory. With --keep, name an existing directory: the command names the file.");
         // Listed now: two runs that overlap would otherwise delete each other's backups.
         var earlier = Names();
         var next = PathOf(string.Create(CultureInfo.InvariantCulture, $"backup-{now.UtcDateTime:yyyy-MM-dd-HHmmss}"));

@@ -7,21 +7,18 @@ internal static class RecoverCommand
 {
     public static Command Create(Runner runner, OperatorProgram program)
     {
-        var file = new Argument<string>("file")
-        {
-            Description = "The file to write: a backup of what is left; '-' is the standard output.",
-        };
+        var file = new Argument<string>("file") { Description = "The backup file to write; '-' is the standard output." };
         var from = new Option<string[]>("--from")
         {
-            Description = "The data directory of a node that is left. Once for each of them. The nodes must not run.",
+            Description = "The data directory of a surviving node, which must be stopped. Repeat for each such node.",
             HelpName = "DIR",
             Required = true,
         };
-        var accepted = new Option<bool>("--accept-data-loss") { Description = "Confirm that what only the lost nodes had is gone." };
+        var accepted = new Option<bool>("--accept-data-loss") { Description = "Accept the loss of data that only the lost nodes held." };
         var command = new ToolCommand(
             "recover",
-            "Save what is left if a majority of the nodes is lost for good. The file is a backup: restore it into a new cluster. "
-                + "The command says what may be missing, and the file keeps that in a register. If enough nodes are left, it refuses.",
+            "Salvage the surviving stores after the permanent loss of a majority. Writes a backup to restore into a new cluster, and "
+                + "reports what may be missing, also in a register of the backup. Refused if enough nodes survive.",
             $"{program.Prefix}recover /backups/rest --from /data/n1 --accept-data-loss"
         )
         {
@@ -34,7 +31,7 @@ internal static class RecoverCommand
         {
             if (!parsed.GetValue(accepted))
                 throw new UsageException(
-                    "What only the lost nodes had is lost. If one of their disks can still be found, start its node with it instead. "
+                    "Data that only the lost nodes held is lost. If one of their disks can be found, start its node with it instead. "
                         + "If not, repeat the command with --accept-data-loss."
                 );
             var path = BackupAnswer.Target(runner.Terminal, parsed.GetRequiredValue(file));

@@ -10,9 +10,8 @@ internal static class RestoreCommand
         var file = BackupCommand.FileArgument();
         var command = new ToolCommand(
             "restore",
-            "Restore a backup into a new cluster: all its nodes run, with data directories that were empty, and no caller has used them. "
-                + "Registers answer when the command ends. All locks are free then, and every new fencing token and version is greater "
-                + "than all before. Exit code 1 if the cluster refuses.",
+            "Restore a backup into a new, unused cluster whose nodes all run. Registers are available when the command ends. All locks "
+                + "are then free, and new fencing tokens and versions exceed all earlier ones. Exit code 1 if the cluster refuses.",
             $"{program.Prefix}restore /backups/monday",
             $"{program.Prefix}restore /backups/monday {program.Elsewhere}"
         )

@@ -56,7 +56,7 @@ internal sealed class CertificateFolder(string path, string init)
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new UsageException($"{exception.Message} Nothing is written over: move the old files away, or give another --directory.");
+            throw new UsageException($"{exception.Message} Nothing is overwritten: move the old files away, or give another --directory.");
         }
     }
 

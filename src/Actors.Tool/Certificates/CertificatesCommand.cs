@@ -12,7 +12,7 @@ internal static class CertificatesCommand
     public static Command Create(Runner runner, OperatorProgram program) =>
         new ToolCommand(
             "certificates",
-            "Make an authority, and certificates with which nodes, clients and operators of the cluster know each other.",
+            "Create a certificate authority (CA), and certificates for mutual TLS between nodes, clients and operators.",
             $"{program.Prefix}certificates init",
             $"{program.Prefix}certificates node n1 --host 10.0.0.1",
             $"{program.Prefix}certificates operator ada",
@@ -39,8 +39,8 @@ internal static class CertificatesCommand
         var (directory, days) = (Directory(), Days(AuthorityDays));
         var command = new ToolCommand(
             "init",
-            "Make the authority that signs the certificates of one cluster: ca.pem, which every process needs, and ca.key. The "
-                + "holder of ca.key can join the cluster as any node: keep it away from the nodes.",
+            "Create the CA of one cluster: ca.pem, which every process needs, and ca.key. The holder of ca.key can join the cluster as "
+                + "any node: keep it away from the nodes.",
             $"{program.Prefix}certificates init",
             $"{program.Prefix}certificates init --id shop --directory ~/shop-certificates"
         )
@@ -77,7 +77,7 @@ internal static class CertificatesCommand
     {
         var hosts = new Option<string[]>("--host")
         {
-            Description = "Where the node serves HTTPS, besides localhost: a host name or an IP address. More than once if it has several.",
+            Description = "A host name or IP address at which the node serves HTTPS, besides localhost. May be repeated.",
             HelpName = "HOST",
             DefaultValueFactory = _ => [],
         };
@@ -87,7 +87,7 @@ internal static class CertificatesCommand
             ClusterRole.Node,
             hosts,
             "node",
-            "Make the certificate of a node, signed by the authority of the directory. It is valid for one name.",
+            "Issue the certificate of a node, signed by the directory's CA. It is valid for one node name.",
             $"{program.Prefix}certificates node n1",
             $"{program.Prefix}certificates node n1 --host 10.0.0.1 --host n1.example.com --days 90"
         );
@@ -100,8 +100,8 @@ internal static class CertificatesCommand
             ClusterRole.Operator,
             null,
             "operator",
-            "Make the certificate of a person or a tool that operates the cluster, signed by the authority of the directory. Its holder "
-                + "sees and changes everything that these commands do, and is no node or client.",
+            "Issue the certificate of an operator, signed by the directory's CA. Its holder can run all these commands, but cannot act "
+                + "as a node or client.",
             $"{program.Prefix}certificates operator ada"
         );
 
@@ -112,8 +112,7 @@ internal static class CertificatesCommand
             ClusterRole.OrleansClient,
             null,
             "orleans-client",
-            "Make the certificate of an Orleans client, signed by the authority of the directory. Its holder can harm the cluster as a "
-                + "node can.",
+            "Issue the certificate of an Orleans client, signed by the directory's CA. Its holder can harm the cluster as a node can.",
             $"{program.Prefix}certificates orleans-client web"
         );
 
@@ -124,7 +123,7 @@ internal static class CertificatesCommand
             ClusterRole.Client,
             null,
             "client",
-            "Make the certificate of a caller of HTTPS, signed by the authority of the directory.",
+            "Issue the certificate of an HTTPS client, signed by the directory's CA.",
             $"{program.Prefix}certificates client shop"
         );
 
@@ -140,7 +139,7 @@ internal static class CertificatesCommand
     {
         var who = new Argument<string>("NAME")
         {
-            Description = "Its name: 1 to 64 letters, digits, '-', '_' or '.'.",
+            Description = "The holder's name: 1 to 64 letters, digits, '-', '_' or '.'.",
             CustomParser = Parsers.CertifiedName,
         };
         var (directory, days) = (Directory(), Days(OtherDays));
@@ -185,7 +184,7 @@ internal static class CertificatesCommand
     private static Option<string> Directory() =>
         new("--directory")
         {
-            Description = "Where the files are. It is created for its owner alone.",
+            Description = "The directory of the certificates. If it is created, only its owner has access.",
             HelpName = "DIR",
             DefaultValueFactory = _ => "certificates",
         };
@@ -193,7 +192,7 @@ internal static class CertificatesCommand
     private static Option<int> Days(int days) =>
         new("--days")
         {
-            Description = "For how many days the certificate is valid.",
+            Description = "Validity of the certificate, in days.",
             HelpName = "DAYS",
             DefaultValueFactory = _ => days,
             CustomParser = result => Parsers.Count(result, AuthorityDays),

@@ -19,7 +19,7 @@ internal static class Parsers
             && seconds is > 0 and <= SecondsMax
         )
             return seconds;
-        result.AddError($"'{text}' is no number of seconds above 0 and up to {SecondsMax}.");
+        result.AddError($"'{text}' is not a number of seconds above 0 and up to {SecondsMax}.");
         return default;
     }
 
@@ -44,7 +44,7 @@ internal static class Parsers
         )
             return TimeSpan.FromSeconds(count * unit);
         var most = daysMax == 1 ? "a day" : string.Create(CultureInfo.InvariantCulture, $"{daysMax:N0} days");
-        result.AddError($"'{text}' is no duration above 0 and up to {most}: write 500ms, 60s, 5m, 2h or 1d.");
+        result.AddError($"'{text}' is not a duration above 0 and up to {most}: write 500ms, 60s, 5m, 2h or 1d.");
         return default;
     }
 
@@ -53,7 +53,7 @@ internal static class Parsers
         var text = result.Tokens[0].Value;
         if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count) && count >= 1 && count <= countMax)
             return count;
-        result.AddError($"'{text}' is no number from 1 to {countMax}.");
+        result.AddError($"'{text}' is not a number from 1 to {countMax}.");
         return default;
     }
 
@@ -62,7 +62,7 @@ internal static class Parsers
         var text = result.Tokens[0].Value;
         if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= max)
             return number;
-        result.AddError($"'{text}' is no number from 0 to {max}.");
+        result.AddError($"'{text}' is not a number from 0 to {max}.");
         return default;
     }
 
@@ -72,7 +72,7 @@ internal static class Parsers
         var text = result.Tokens[0].Value;
         if (text.Length is > 0 and <= 64 && text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_' or '.'))
             return text;
-        result.AddError($"'{text}' is no name of a node or client: use 1 to 64 letters, digits, '-', '_' or '.'.");
+        result.AddError($"'{text}' is not a name of a node or client: use 1 to 64 letters, digits, '-', '_' or '.'.");
         return null;
     }
 
@@ -110,7 +110,7 @@ internal static class Parsers
         var text = result.Tokens[0].Value;
         if (Guid.TryParse(text, out var id) && id != Guid.Empty)
             return new ProposalId(id);
-        result.AddError($"'{text}' is no uuid, or the empty one.");
+        result.AddError($"'{text}' is not a uuid, or is the empty one.");
         return null;
     }
 

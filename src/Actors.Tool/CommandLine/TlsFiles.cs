@@ -16,11 +16,11 @@ internal sealed class TlsFiles(string role, Func<string, string?>? environment =
     private readonly HashSet<CertificateEnd> _told = [];
 
     public Option<string?> Ca { get; } =
-        FileOption("--tls-ca", "The authority of a cluster with TLS: ca.pem.", environment, "ACTORS_TLS_CA");
+        FileOption("--tls-ca", "The CA certificate of a cluster with TLS: ca.pem.", environment, "ACTORS_TLS_CA");
 
     public Option<string?> Certificate { get; } = FileOption("--tls-cert", role, environment, "ACTORS_TLS_CERT");
 
-    public Option<string?> Key { get; } = FileOption("--tls-key", "Its private key.", environment, "ACTORS_TLS_KEY");
+    public Option<string?> Key { get; } = FileOption("--tls-key", "The certificate's private key.", environment, "ACTORS_TLS_KEY");
 
     /// <summary>How this caller knows a server by its authority alone, which is enough for HTTPS with a key; null if it has a certificate
     /// of its own, or no authority.</summary>
@@ -102,7 +102,7 @@ internal sealed class TlsFiles(string role, Func<string, string?>? environment =
         }
         catch (CryptographicException exception)
         {
-            throw new UsageException($"'{file}' is no certificate in PEM: {exception.Message}");
+            throw new UsageException($"'{file}' is not a certificate in PEM: {exception.Message}");
         }
     }
 

@@ -6,7 +6,7 @@ namespace Actors.Tool;
 internal sealed class ToolCommand(string name, string description, params string[] examples) : Command(name, description)
 {
     /// <summary>What to do after an unknown outcome. The default fits a command that changes nothing.</summary>
-    public string Advice { get; set; } = "Ask again: that changes nothing.";
+    public string Advice { get; set; } = "Retrying is safe.";
 
     /// <summary>The option that sends what the command prints to a file instead; null if it has none.</summary>
     public Option<string>? Output { get; private set; }
@@ -22,7 +22,7 @@ internal sealed class ToolCommand(string name, string description, params string
         Add(
             Output = new("--output")
             {
-                Description = "Write it to this new file, which only you can read. Unlike '>' in PowerShell, this changes no character.",
+                Description = "Write to this new file, which only you can read. Unlike '>' in PowerShell, this keeps the encoding.",
                 HelpName = "FILE",
             }
         );

@@ -28,7 +28,7 @@ internal static class CompletionCommand
     public static Command Create(Runner runner, Func<Command> root)
     {
         var (position, line) = (new Argument<int>("position"), new Argument<string>("line"));
-        var words = new ToolCommand("words", "What can be typed at a position of a line.") { position, line };
+        var words = new ToolCommand("words", "Print the completions at a position of a command line.") { position, line };
         words.Hidden = true;
         runner.Handle(words, (parsed, _) =>
         {
@@ -42,7 +42,7 @@ internal static class CompletionCommand
         });
         return new ToolCommand(
             "completion",
-            "Print a script with which a shell completes commands and options.",
+            "Print a shell completion script.",
             "completion bash >> ~/.bashrc",
             "completion powershell >> $PROFILE"
         )

@@ -13,7 +13,7 @@ internal static class LogTailCommand
     {
         var name = new Argument<string>("NAME")
         {
-            Description = "The log: 1 to 470 characters.",
+            Description = "The name of the log: 1 to 470 characters.",
             CustomParser = result => Parsers.Name(result, NameMax)!,
         };
         var from = new Option<long?>("--from")
@@ -22,7 +22,7 @@ internal static class LogTailCommand
             HelpName = "SLOT",
             CustomParser = result => Parsers.Number(result),
         };
-        var follow = new Option<bool>("--follow") { Description = "Go on with new slots, until you interrupt the command." };
+        var follow = new Option<bool>("--follow") { Description = "Keep printing new slots until interrupted." };
         var tail = new ToolCommand(
             "tail",
             "Show the latest slots of a log, each as a line of JSON.",

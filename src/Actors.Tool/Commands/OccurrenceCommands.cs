@@ -21,7 +21,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
         var name = ScheduleCommands.NameArgument();
         var run = new ToolCommand(
             "run",
-            "Add an occurrence for now, and say whether it begins or waits. It does not wait for the work.",
+            "Trigger an occurrence now, and report whether it starts or is queued. Does not wait for the job to finish.",
             $"{program.Prefix}schedule run invoicing"
         )
         {
@@ -57,13 +57,13 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
         var name = ScheduleCommands.NameArgument();
         var time = new Option<DateTimeOffset?>("--planned")
         {
-            Description = "The time of the occurrence, UTC. Default: the oldest that runs, or else the oldest that waits.",
+            Description = "The planned time, UTC. Default: the oldest running occurrence, or else the oldest waiting one.",
             HelpName = "TIME",
             CustomParser = ParseTime,
         };
         var cancel = new ToolCommand(
             "cancel",
-            "Give up an occurrence that runs or waits, and say whether its job has ended. No attempt follows.",
+            "Cancel a running or waiting occurrence, and report whether its job has ended. It is not retried.",
             $"{program.Prefix}schedule cancel invoicing",
             $"{program.Prefix}schedule cancel invoicing --planned 2027-01-31T02:00:00"
         )
@@ -112,7 +112,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
         var text = result.Tokens[0].Value;
         if (DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time))
             return time;
-        result.AddError($"'{text}' is no time: write 2027-01-31T02:00:00.");
+        result.AddError($"'{text}' is not a time: write 2027-01-31T02:00:00.");
         return null;
     }
 
@@ -122,7 +122,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
     private string WayOut(ScheduleStatus schedule) =>
         schedule.Abandoned?.FirstOrDefault(job => job.HoldsLock) is { } job
             ? $"It is cancelled, but {job.Summary}."
-            : $"If that one hangs, '{program.CommandOf("schedule cancel")}' gives it up.";
+            : $"If that one hangs, '{program.CommandOf("schedule cancel")}' cancels it.";
 
     private async Task<Answer> TellAsync(OperatorClient node, string name, DateTimeOffset planned, CancellationToken cancellationToken)
     {

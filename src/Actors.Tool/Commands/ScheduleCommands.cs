@@ -15,8 +15,8 @@ internal static class ScheduleCommands
             List(runner, program),
             new OccurrenceCommands(runner, program).Run(),
             new OccurrenceCommands(runner, program).Cancel(),
-            Steer(runner, program, "pause", "Have no further occurrence begin. One that runs goes on.", "is paused"),
-            Steer(runner, program, "resume", "End a pause. What was due meanwhile is left out.", "goes on"),
+            Steer(runner, program, "pause", "Pause a schedule. A running occurrence continues.", "is paused"),
+            Steer(runner, program, "resume", "Resume a schedule. Occurrences that were due during the pause are skipped.", "is resumed"),
             Steer(runner, program, "remove", "Remove a schedule that the application no longer has, with its history.", "is removed"),
         };
 
@@ -45,7 +45,7 @@ internal static class ScheduleCommands
 
     private static void Print(IReadOnlyList<ScheduleStatus> schedules, Terminal terminal)
     {
-        var table = Tables.Create("schedule", "expression", "next (UTC)", "latest (UTC)", "what became of it");
+        var table = Tables.Create("schedule", "expression", "next (UTC)", "latest (UTC)", "status");
         foreach (var schedule in schedules)
             Tables.Row(
                 table,

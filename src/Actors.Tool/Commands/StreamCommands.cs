@@ -9,7 +9,7 @@ internal static class StreamCommands
     private const int NameMax = 200;
 
     public static Command Create(Runner runner, OperatorProgram program) =>
-        new ToolCommand("stream", "Events of the application's streams that a subscription did not take in time.")
+        new ToolCommand("stream", "Failed stream events: those that a subscriber did not process in time.")
         {
             Failures(runner, program),
             Steer(
@@ -17,17 +17,17 @@ internal static class StreamCommands
                 program,
                 "resend",
                 "send",
-                "Send events again to all subscriptions of their stream.",
+                "Resend failed events to all subscriptions of their stream.",
                 "sent again",
                 mayBeAll: true
             ),
             // Nothing brings them back.
-            Steer(runner, program, "remove", "remove", "Remove events from the list, for good.", "removed", mayBeAll: false),
+            Steer(runner, program, "remove", "remove", "Remove failed events permanently.", "removed", mayBeAll: false),
         };
 
     private static ToolCommand Failures(Runner runner, OperatorProgram program)
     {
-        var list = new ToolCommand("failures", "Show these events, the oldest first.", $"{program.Prefix}stream failures");
+        var list = new ToolCommand("failures", "List the failed events, oldest first.", $"{program.Prefix}stream failures");
         runner.Handle(list, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
@@ -77,13 +77,13 @@ internal static class StreamCommands
         };
         var id = new Argument<long?>("ID")
         {
-            Description = $"Its number in '{program.CommandOf("stream failures")}'.{(mayBeAll ? " Default: all of the provider." : "")}",
+            Description = $"The ID from '{program.CommandOf("stream failures")}'.{(mayBeAll ? " Default: all of the provider." : "")}",
             CustomParser = result => Parsers.Number(result),
             Arity = ArgumentArity.ZeroOrOne,
         };
         var stream = new Option<string>("--stream")
         {
-            Description = "All failures of this stream, in place of an ID.",
+            Description = "Select all failures of this stream instead of one ID.",
             HelpName = "NAMESPACE/KEY",
         };
         var steer = new ToolCommand(name, description, $"{program.Prefix}stream {name} events 4096") { provider, id, stream };

@@ -25,8 +25,8 @@ internal static class SupportCommand
         };
         var command = new ToolCommand(
             "support",
-            "Write one file with what a maintainer asks for: versions, the configuration without secrets, how the cluster is, the last log "
-                + "lines and the figures of each node that answers. Read it before you give it away.",
+            "Write a diagnostic report: versions, the configuration without secrets, the cluster's status, and the recent log lines "
+                + "and metrics of each reachable node. Review it before you share it.",
             $"{program.Prefix}support"
         )
         {
@@ -42,7 +42,7 @@ internal static class SupportCommand
                 await JsonSerializer.SerializeAsync(to, await ReportAsync(cluster, now, cancellationToken), Readable, cancellationToken);
                 to.WriteByte((byte)'\n');
                 var name = path == FileArguments.Standard ? "The report" : path;
-                return Answer.Line(ExitCode.Done, new { File = path }, $"{name} is written. Read it before you give it away.");
+                return Answer.Line(ExitCode.Done, new { File = path }, $"{name} is written. Review it before you share it.");
             });
         });
         return command;

@@ -11,12 +11,12 @@ internal delegate void MapHandler(Command command, Func<ParseResult, Func<Task<I
 internal static class MapCommand
 {
     /// <summary>What to do after a change with an unknown outcome.</summary>
-    public const string Advice = "The change may still take effect: look with 'kv get' before you repeat it.";
+    public const string Advice = "The change may still take effect: check with 'kv get' before you retry.";
 
     /// <param name="runner">Runs the commands.</param>
     /// <param name="handle">Gives them their bodies.</param>
     public static Command Create(Runner runner, MapHandler handle) =>
-        new ToolCommand("kv", "A map whose values may change, each change on a condition if wanted.")
+        new ToolCommand("kv", "A key-value map with compare-and-set.")
         {
             MapGetCommand.Create(handle),
             MapSetCommand.Create(runner, handle),
@@ -33,7 +33,7 @@ internal static class MapCommand
     public static Argument<string> Prefix() =>
         new("PREFIX")
         {
-            Description = "What the keys begin with. Default: all keys.",
+            Description = "The key prefix. Default: all keys.",
             DefaultValueFactory = _ => "",
             CustomParser = result => Parsers.Name(result, KeyValueMap.KeyMax)!,
         };

@@ -10,7 +10,7 @@ internal static class MapDeleteCommand
         var ifVersion = MapCommand.IfVersion();
         var command = new ToolCommand(
             "delete",
-            "Remove a key and its value. Exit code 1 if there is none or the condition does not hold.",
+            "Delete a key. Exit code 1 if the key does not exist or the condition fails.",
             "kv delete config",
             "kv delete config --if-version 2"
         )

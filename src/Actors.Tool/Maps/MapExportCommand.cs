@@ -9,7 +9,7 @@ internal static class MapExportCommand
         var prefix = MapCommand.Prefix();
         var command = new ToolCommand(
             "export",
-            "Print all keys and their values, or those that begin with a prefix, as JSON for 'kv import'.",
+            "Export all items, or those with a key prefix, as JSON for 'kv import'.",
             "kv export --output map.json",
             "kv export config/ > config.json"
         )

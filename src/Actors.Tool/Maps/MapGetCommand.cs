@@ -9,7 +9,7 @@ internal static class MapGetCommand
         var key = MapCommand.Key();
         var command = new ToolCommand(
             "get",
-            "Show the value of a key. Exit code 1 if there is none.",
+            "Show the value of a key. Exit code 1 if the key does not exist.",
             "kv get config",
             "kv get config --json"
         )

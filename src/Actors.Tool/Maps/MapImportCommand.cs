@@ -19,10 +19,10 @@ internal static class MapImportCommand
 
     public static Command Create(Runner runner, MapHandler handle)
     {
-        var file = new Argument<string>("FILE") { Description = "A file as 'kv export' prints it; '-' reads the standard input." };
+        var file = new Argument<string>("FILE") { Description = "A file from 'kv export'; '-' reads the standard input." };
         var command = new ToolCommand(
             "import",
-            "Set all keys of a file; others stay. If a key or a value of it is not allowed, nothing is set.",
+            "Set all keys of a file, and leave other keys unchanged. If any key or value is invalid, nothing is set.",
             "kv import config.json",
             "kv import - < config.json"
         )

@@ -9,7 +9,7 @@ internal static class MapListCommand
         var prefix = MapCommand.Prefix();
         var command = new ToolCommand(
             "list",
-            "Show all keys and their values, or those that begin with a prefix, all of one moment.",
+            "List all items, or those with a key prefix, as a consistent snapshot.",
             "kv list",
             "kv list config/ --json"
         )

@@ -11,17 +11,16 @@ internal static class MapSetCommand
         var key = MapCommand.Key();
         var value = new Argument<string>("VALUE") { Description = "The value, at most 40 KiB." };
         var ifVersion = MapCommand.IfVersion();
-        var ifAbsent = new Option<bool>("--if-absent") { Description = "Only if there is no value." };
+        var ifAbsent = new Option<bool>("--if-absent") { Description = "Only if the key does not exist." };
         var expiresAfter = new Option<TimeSpan?>("--expires-after")
         {
-            Description =
-                "Remove it after this time, unless it is set again: 30s, 5m, 2h or 7d; a number alone is seconds. Default: never.",
+            Description = "Time to live, unless the key is set again: 30s, 5m, 2h or 7d; a plain number is seconds. Default: no expiry.",
             HelpName = "TIME",
             CustomParser = result => Parsers.Duration(result, KeyValueMap.ExpiresAfterMax.TotalDays),
         };
         var command = new ToolCommand(
             "set",
-            "Set the value of a key. Exit code 1 if the condition does not hold.",
+            "Set the value of a key. Exit code 1 if the condition fails.",
             "kv set config v1 --if-absent",
             "kv set config v2 --if-version 1",
             "kv set sessions/7 ada --expires-after 30s"
@@ -63,7 +62,7 @@ internal static class MapSetCommand
     {
         var value = SettingValue.Of(item.ToBytes());
         return value.Problem is { } problem && (value.IsBrokenJson || await IsSectionAsync(map, item.Key, cancellationToken))
-            ? $"The value of '{item.Key}' is no valid JSON: {problem} If it is a section of settings, processes keep its last good "
+            ? $"The value of '{item.Key}' is not valid JSON: {problem} If it is a section of settings, processes keep its last good "
                 + "members until you correct or delete it."
             : null;
     }

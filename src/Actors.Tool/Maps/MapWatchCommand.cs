@@ -10,13 +10,13 @@ internal static class MapWatchCommand
         var prefix = MapCommand.Prefix();
         var after = new Option<long?>("--after")
         {
-            Description = "Begin behind this version, as 'after' of an earlier line of JSON. Default: with the present items.",
+            Description = "Start after this version, the 'after' of an earlier JSON line. Default: start with the current items.",
             HelpName = "VERSION",
             CustomParser = result => Parsers.Number(result),
         };
         var command = new ToolCommand(
             "watch",
-            "Show the keys that begin with a prefix, and each change of them until you interrupt the command. It goes on if the node dies.",
+            "Show the items with a key prefix, and then each change until interrupted. Fails over if the node dies.",
             "kv watch config/",
             "kv watch --after 57 --json"
         )

@@ -9,9 +9,8 @@ internal static class AcceptorsCommand
             runner,
             program,
             "acceptors",
-            "Have another number of nodes keep each register. With 3, one node may fail; with 5, two. The nodes inherit from each "
-                + "other what they need; then the command ends. If you interrupt it, the cluster goes on by itself. Exit code 1 if the "
-                + "cluster refuses.",
+            "Set the number of acceptors, and wait until the change is settled. With 3, one node may fail; with 5, two. The change "
+                + "continues if the command is interrupted. Exit code 1 if the cluster refuses.",
             new Argument<int>("count") { Description = "3 or 5." },
             count => new ChangeCommand(
                 Node: null,

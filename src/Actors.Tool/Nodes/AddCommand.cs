@@ -9,12 +9,12 @@ internal static class AddCommand
             runner,
             program,
             "add",
-            "Add a node. It inherits its share of what the other nodes hold, and votes; then the command ends. If you interrupt it, the "
-                + "cluster goes on by itself. Exit code 1 if the cluster refuses.",
+            "Add a node, and wait until it has inherited its share of the registers and votes. The change continues if the command is "
+                + "interrupted. Exit code 1 if the cluster refuses.",
             new Argument<NodeEndpoint>("node")
             {
                 HelpName = "NAME=HOST:PORT",
-                Description = "The new node and its base port. It runs with an empty data directory and --join.",
+                Description = "The new node and its base port. Start it first, with an empty data directory and --join.",
                 CustomParser = result =>
                 {
                     if (NodeEndpoint.TryParse(result.Tokens[0].Value) is { } read)

@@ -42,14 +42,14 @@ internal sealed record ChangeCommand(
         var othersMayBeDown = new Option<bool>("--others-may-be-down")
         {
             Description =
-                "Go on although another node does not vote. If the disk of that node is lost too, decisions that only the lost "
-                + "stores held are lost permanently.",
+                "Proceed although another node does not vote. If that node's disk is lost too, decisions that only the lost stores held "
+                + "are lost permanently.",
         };
         var command = new ToolCommand(name, description, examples) { what, othersMayBeDown };
         foreach (var option in program.Options)
             command.Add(option);
         command.Advice =
-            $"The cluster goes on by itself, or has not begun: '{program.CommandOf("status")}' shows it, and the same command again "
+            $"The change either continues or has not begun: '{program.CommandOf("status")}' shows it, and the same command again "
             + "changes nothing.";
         runner.Handle(command, async (parsed, cancellationToken) =>
         {

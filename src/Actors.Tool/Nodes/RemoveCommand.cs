@@ -9,15 +9,15 @@ internal static class RemoveCommand
             runner,
             program,
             "remove",
-            "Remove a node. The other nodes inherit what it has kept; then the command ends, and you can stop the node. If you interrupt "
-                + "the command, the cluster goes on by itself. Exit code 1 if the cluster refuses.",
+            "Remove a node, and wait until the other nodes have inherited its registers. Then you can stop the node. The change "
+                + "continues if the command is interrupted. Exit code 1 if the cluster refuses.",
             new Argument<string>("node") { Description = "The node to remove. It may be down." },
             node => new ChangeCommand(
                 node,
                 (cluster, othersMayBeDown, token) => cluster.RemoveAsync(node, othersMayBeDown, token),
                 ChangeCommand.UntilSettled,
                 (time, epoch) =>
-                    $"{node} is removed. The others had what it kept after {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}. "
+                    $"{node} is removed. Inheritance took {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}. "
                     + $"If {node} still runs, stop it now."
             ),
             $"{program.Prefix}remove n1 {program.Elsewhere}"

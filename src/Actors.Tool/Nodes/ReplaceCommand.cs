@@ -9,8 +9,8 @@ internal static class ReplaceCommand
             runner,
             program,
             "replace",
-            "Replace the stores of a node that has lost them. The node inherits what the other nodes hold, and votes again; then the "
-                + "command ends. If you interrupt it, the cluster goes on by itself. Exit code 1 if the cluster refuses.",
+            "Replace the lost stores of a node, and wait until it has inherited its registers and votes again. The change continues if "
+                + "the command is interrupted. Exit code 1 if the cluster refuses.",
             new Argument<string>("node")
             {
                 Description =

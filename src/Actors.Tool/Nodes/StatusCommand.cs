@@ -13,13 +13,13 @@ internal static class StatusCommand
     {
         var watch = new Option<bool>("--watch")
         {
-            Description = "Show it again every 2 seconds, with the decisions in a second, until you interrupt the command.",
+            Description = "Refresh every 2 seconds until interrupted, and show decisions per second.",
         };
-        var check = new Option<bool>("--check") { Description = "Exit code 1 if there is a problem that is no notice." };
+        var check = new Option<bool>("--check") { Description = "Exit code 1 if there is a problem other than a notice." };
         var command = new ToolCommand(
             "status",
-            "Show the problems that need attention, the epoch, acceptors and format of the cluster, which nodes vote, how far a change "
-                + "of them has come, and how many guests there are. Exit code 3 if registers have no quorum.",
+            "Show the cluster's problems, epoch, acceptors and format, the state of each node, the progress of a change, and the "
+                + "number of guests. Exit code 3 if registers have no quorum.",
             $"{program.Prefix}status",
             $"{program.Prefix}status --check",
             $"{program.Prefix}status --watch",
@@ -32,7 +32,7 @@ internal static class StatusCommand
         command.Validators.Add(result =>
         {
             if (result.GetValue(watch) && result.GetValue(check))
-                result.AddError("--check looks once, and --watch does not end. Give one of them.");
+                result.AddError("--check and --watch cannot be combined.");
         });
         foreach (var option in program.Options)
             command.Add(option);
@@ -65,7 +65,7 @@ internal static class StatusCommand
                 await RepeatAsync(async () => terminal.Output.WriteLine(JsonText.Of(await AskAsync(cluster, cancellationToken))));
             else if (terminal.IsOutputTerminal)
                 await terminal
-                    .Console.Live(new Text("The first answer is on its way."))
+                    .Console.Live(new Text("Waiting for the first answer."))
                     .StartAsync(live => RepeatAsync(async () => live.UpdateTarget(await ShowAsync())));
             else
                 await RepeatAsync(async () => terminal.Console.Write(await ShowAsync()));

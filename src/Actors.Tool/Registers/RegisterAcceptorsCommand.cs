@@ -14,7 +14,7 @@ internal static class RegisterAcceptorsCommand
         var key = RegisterCommand.Key();
         var command = new ToolCommand(
             "acceptors",
-            "Show what each acceptor of a register holds. Exit code 3 if no majority answers.",
+            "Show the state of each acceptor of a register. Exit code 3 if no majority answers.",
             "register acceptors leader"
         )
         {

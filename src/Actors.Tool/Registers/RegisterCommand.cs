@@ -16,7 +16,7 @@ internal static class RegisterCommand
         Func<ParseResult, RegisterKey, CancellationToken, Task<IReadOnlyList<AcceptorStatus>>> ask,
         params string[] examples
     ) =>
-        new ToolCommand("register", "Initialise, read and inspect registers.")
+        new ToolCommand("register", "Set, read and inspect write-once registers.")
         {
             set,
             RegisterGetCommand.Create(runner, examples),

@@ -10,14 +10,14 @@ internal static class RegisterGetCommand
         var key = RegisterCommand.Key();
         var wait = new Option<double?>("--wait")
         {
-            Description = "Wait for the decision, at most SECONDS, by default without limit.",
+            Description = "Wait for the decision, for at most SECONDS if given.",
             HelpName = "SECONDS",
             Arity = ArgumentArity.ZeroOrOne,
             CustomParser = result => result.Tokens.Count == 0 ? double.PositiveInfinity : Parsers.Seconds(result),
         };
         var raw = new Option<bool>("--raw")
         {
-            Description = "Print the bytes as they are, without a line end; not to a terminal, which they may command.",
+            Description = "Print the raw bytes, without a newline. Refused on a terminal: they may contain escape sequences.",
         };
         var command = new ToolCommand(
             "get",
@@ -36,7 +36,7 @@ internal static class RegisterGetCommand
         {
             if (parsed.GetValue(raw) && runner.Terminal.IsOutputTerminal && !runner.AsJson(parsed))
                 throw new UsageException(
-                    "--raw prints bytes that others wrote and that may command a terminal. Redirect the output, as in > FILE."
+                    "--raw prints untrusted bytes, which may contain terminal escape sequences. Redirect the output, as in > FILE."
                 );
             var registers = await connect();
             var register = parsed.GetValue(key);

@@ -17,13 +17,13 @@ internal static class RegisterSetCommand
         };
         var contentType = new Option<string>("--content-type")
         {
-            Description = "What the value is.",
+            Description = "The content type of the value.",
             HelpName = "TYPE",
             DefaultValueFactory = _ => "text/plain",
         };
         var proposal = new Option<ProposalId?>("--proposal")
         {
-            Description = "The id of the proposal; the same for every retry. By default a fresh one.",
+            Description = "The proposal id, which makes retries idempotent. Default: a new id.",
             HelpName = "UUID",
             CustomParser = Parsers.Proposal,
         };

@@ -55,8 +55,8 @@ public sealed class CertificatesCommandTests : IDisposable
 
     [Theory]
     [InlineData("node n1", "There is no authority")]
-    [InlineData("node a/b", "'a/b' is no name of a node or client")]
-    [InlineData("client x --days 0", "'0' is no number")]
+    [InlineData("node a/b", "'a/b' is not a name of a node or client")]
+    [InlineData("client x --days 0", "'0' is not a number")]
     public async Task What_cannot_be_is_said(string arguments, string problem)
     {
         Assert.Equal(2, await RunAsync(arguments.Split(' ')));
