@@ -17,7 +17,7 @@ internal sealed class CronCalendar : ICalendar
     public CronCalendar(string expression, string timeZone)
     {
         Id = $"{expression} {timeZone}";
-        (_expression, _clock) = (Parse(expression), new WallClock(TimeZoneInfo.FindSystemTimeZoneById(timeZone)));
+        (_expression, _clock) = (Parse(expression), new WallClock(TimeZones.Find(timeZone)));
         _isInterval = IsInterval(expression);
     }
 
@@ -46,17 +46,7 @@ internal sealed class CronCalendar : ICalendar
         {
             return Marked(expression, exception.Message);
         }
-        try
-        {
-            _ = TimeZoneInfo.FindSystemTimeZoneById(timeZone);
-            return null;
-        }
-        catch (Exception exception) when (exception is TimeZoneNotFoundException or InvalidTimeZoneException or ArgumentException)
-        {
-            return TimeZoneInfo.GetSystemTimeZones().Count > 1
-                ? $"This machine knows no time zone '{timeZone}'. Write its IANA name, such as Europe/Berlin."
-                : $"This machine has no time zones but UTC, so it does not know '{timeZone}'. Install the package tzdata.";
-        }
+        return TimeZones.ProblemOf(timeZone);
     }
 
     private static CronExpression Parse(string expression)

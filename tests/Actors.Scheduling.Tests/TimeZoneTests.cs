@@ -40,7 +40,8 @@ public sealed class TimeZoneTests
     [InlineData("Asia/Pyongyang", 2018)]
     public void An_unusual_change_neither_repeats_a_time_nor_loses_one(string name, int year)
     {
-        var zone = TimeZoneInfo.FindSystemTimeZoneById(name);
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Needs the history of IANA's time zones, which Windows lacks.");
+        var zone = TimeZones.Find(name);
         var changes = ChangesOf(zone, year, years: 1).ToList();
         Assert.NotEmpty(changes);
         foreach (var at in changes)
@@ -54,7 +55,7 @@ public sealed class TimeZoneTests
     [InlineData("America/Santiago")]
     public void In_a_usual_zone_the_times_are_those_of_Cronos(string name)
     {
-        var zone = TimeZoneInfo.FindSystemTimeZoneById(name);
+        var zone = TimeZones.Find(name);
         string[] expressions =
         [
             "30 2 * * *",
@@ -72,6 +73,18 @@ public sealed class TimeZoneTests
             foreach (var after in ChangesOf(zone, 2027, years: 1).SelectMany(at => Around(at, Day)))
                 Assert.Equal(cronos.GetNextOccurrence(Times.ToUtc(after), zone) - DateTime.UnixEpoch, calendar.Next(after));
         }
+    }
+
+    /// <summary>The tests run with <c>InvariantGlobalization</c>, so each system lacks one of the two names.</summary>
+    [Theory]
+    [InlineData("Europe/Berlin")]
+    [InlineData("W. Europe Standard Time")]
+    public void A_zone_has_the_same_names_on_every_system(string name)
+    {
+        Assert.Null(CronCalendar.ProblemOf("0 2 * * *", name));
+        var calendar = new CronCalendar("0 2 * * *", name);
+        Assert.Equal(At("2027-01-02T01:00Z"), calendar.Next(At("2027-01-01T12:00Z")));
+        Assert.Equal(At("2027-07-02T00:00Z"), calendar.Next(At("2027-07-01T12:00Z")));
     }
 
     [Fact]
