@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using Actors.ClusterClient.Tls;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Microsoft.AspNetCore.Builder;
@@ -47,7 +48,7 @@ internal sealed class FakeNode : IAsyncDisposable
             {
                 listen.Protocols = HttpProtocols.Http2;
                 if (certificate is not null)
-                    listen.UseHttps(certificate);
+                    listen.UseHttps(ShownCertificate.Import(certificate));
             }));
         var app = builder.Build();
         var node = new FakeNode(app);

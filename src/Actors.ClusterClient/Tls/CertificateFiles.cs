@@ -1,5 +1,4 @@
 using System.Formats.Asn1;
-using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
@@ -23,10 +22,7 @@ internal sealed class CertificateFiles
     {
         const string Home = "HOME";
         if (!OperatingSystem.IsWindows() && string.IsNullOrEmpty(Environment.GetEnvironmentVariable(Home)))
-            Environment.SetEnvironmentVariable(
-                Home,
-                Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify)
-            );
+            Environment.SetEnvironmentVariable(Home, HomeDirectory());
     }
 
     /// <param name="options">Where the files are.</param>
@@ -49,9 +45,8 @@ internal sealed class CertificateFiles
             throw new InvalidDataException($"'{options.CaFile}' holds no certificate in PEM.");
         try
         {
-            Own = WithKey(certificate, key);
+            Own = X509Certificate2.CreateFromPem(certificate, key);
             _own.ImportFromPem(certificate);
-            Shown = SslStreamCertificateContext.Create(Own, _own, offline: true);
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {
@@ -65,14 +60,29 @@ internal sealed class CertificateFiles
             ?? throw new InvalidDataException($"'{options.CertificateFile}' would be refused by the other processes: {problem}");
     }
 
-    /// <summary>The certificate of this process, with its key.</summary>
+    /// <summary>The certificate of this process, with its key in memory.</summary>
     public X509Certificate2 Own { get; }
-
-    /// <summary>The same, with the certificates between it and an authority.</summary>
-    public SslStreamCertificateContext Shown { get; }
 
     /// <summary>Whom it names.</summary>
     public CertifiedName Self { get; }
+
+    /// <summary>Prepares the certificate for TLS. Call it only for files that will be used.</summary>
+    /// <exception cref="InvalidDataException">The system does not take the key.</exception>
+    public ShownCertificate Show(Func<X509Certificate2, X509Certificate2> import)
+    {
+        try
+        {
+            return new ShownCertificate(Own, _own, import);
+        }
+        catch (CryptographicException exception)
+        {
+            throw new InvalidDataException(
+                $"The system does not take the key in '{_options.KeyFile}' for TLS: {exception.Message}"
+                    + (OperatingSystem.IsWindows() ? " Run the process as a user whose profile is loaded." : ""),
+                exception
+            );
+        }
+    }
 
     /// <summary>Whether a file has another content by now.</summary>
     /// <exception cref="InvalidDataException">A file cannot be read.</exception>
@@ -177,13 +187,16 @@ internal sealed class CertificateFiles
         }
     }
 
-    private static X509Certificate2 WithKey(string certificate, string key)
+    private static string HomeDirectory()
     {
-        var loaded = X509Certificate2.CreateFromPem(certificate, key);
-        if (!OperatingSystem.IsWindows())
-            return loaded;
-        // TLS on Windows does not take a key that is in memory only.
-        using (loaded)
-            return X509CertificateLoader.LoadPkcs12(loaded.Export(X509ContentType.Pkcs12), null);
+        try
+        {
+            return Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
+        }
+        catch (IOException)
+        {
+            // An image may have no /etc/passwd.
+            return "/";
+        }
     }
 }

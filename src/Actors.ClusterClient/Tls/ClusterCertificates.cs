@@ -25,7 +25,12 @@ internal sealed partial class ClusterCertificates : IDisposable
     /// authority that is trusted makes them.</summary>
     private readonly ConcurrentDictionary<string, X509Certificate2> _between = new();
     private readonly ITimer _timer;
+    private readonly Func<X509Certificate2, X509Certificate2> _import;
     private volatile CertificateFiles _files;
+    private volatile ShownCertificate _shown;
+
+    /// <summary>The one before the last change, which a handshake may still use.</summary>
+    private ShownCertificate? _former;
     private volatile string? _problem;
     private (IReadOnlyList<CertificateEnd> Ends, long At) _warned = ([], 0);
     private event Action? Changed;
@@ -34,20 +39,28 @@ internal sealed partial class ClusterCertificates : IDisposable
     /// <param name="cluster">The id of the cluster.</param>
     /// <param name="logger">Told of changed files, certificates that end, and refused callers.</param>
     /// <param name="time">The clock.</param>
+    /// <param name="import">Replaces <see cref="ShownCertificate.Import"/> in tests.</param>
     /// <exception cref="InvalidDataException">The files cannot be used; the message says why.</exception>
-    public ClusterCertificates(ClusterTlsOptions options, string cluster, ILogger<ClusterCertificates> logger, TimeProvider time)
+    public ClusterCertificates(
+        ClusterTlsOptions options,
+        string cluster,
+        ILogger<ClusterCertificates> logger,
+        TimeProvider time,
+        Func<X509Certificate2, X509Certificate2>? import = null
+    )
     {
         (_options, _cluster, _logger, _refused) = (options, cluster, new SafeLogger(logger), new LogThrottle(time));
-        (_files, _time) = (new CertificateFiles(options, cluster), time);
+        (_files, _time, _import) = (new CertificateFiles(options, cluster), time, import ?? ShownCertificate.Import);
+        _shown = _files.Show(_import);
         WarnOfEnds();
         _timer = time.CreateTimer(_ => ReadAgain(), null, Interval, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>The certificate of this process.</summary>
-    public X509Certificate2 Own => _files.Own;
+    public X509Certificate2 Own => _shown.Certificate;
 
     /// <summary>What this process shows: its certificate, and those between it and an authority.</summary>
-    public SslStreamCertificateContext Shown => _files.Shown;
+    public SslStreamCertificateContext Shown => _shown.Context;
 
     /// <summary>Whom it names.</summary>
     public CertifiedName Self => _files.Self;
@@ -56,7 +69,7 @@ internal sealed partial class ClusterCertificates : IDisposable
     public IReadOnlyList<CertificateEnd> Ends => _files.EndsAt(_time.GetUtcNow());
 
     /// <summary>Why others refuse this process at this time; null if its certificate and those above it are valid.</summary>
-    public string? TimeProblem => Ends.Count == 0 ? null : _files.TimeProblemOf(Own);
+    public string? TimeProblem => Ends.Count == 0 ? null : _files.TimeProblemOf(_files.Own);
 
     /// <summary>Why the files that are there now cannot be used; null if they count.</summary>
     public string? FilesProblem => _problem;
@@ -135,7 +148,12 @@ internal sealed partial class ClusterCertificates : IDisposable
         }
     }
 
-    public void Dispose() => _timer.Dispose();
+    public void Dispose()
+    {
+        _timer.Dispose();
+        _former?.Dispose();
+        _shown.Dispose();
+    }
 
     /// <summary>If the files are wrong, the old ones count: an operator may be in the middle of changing them.</summary>
     internal void ReadAgain()
@@ -146,10 +164,12 @@ internal sealed partial class ClusterCertificates : IDisposable
             var files = _files.HaveChanged() ? new CertificateFiles(_options, _cluster) : _files;
             if (files.Self != _files.Self)
                 throw new InvalidDataException($"The certificate is of {files.Self}, and this process is {_files.Self}.");
+            var shown = files == _files ? _shown : files.Show(_import);
             _problem = null;
             if (files == _files)
                 return;
-            _files = files;
+            _former?.Dispose();
+            (_former, _shown, _files) = (_shown, shown, files);
             LogChanged(files.Self, files.Own.NotAfter.ToUniversalTime());
             Changed?.Invoke();
         }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using Actors.ClusterClient.Tls;
 
 namespace Actors.Client.Tests.EndToEnd;
 
@@ -18,7 +19,9 @@ public sealed class CertificateTests(CertifiedSilo silo) : IClassFixture<Certifi
     {
         using var handler = new HttpClientHandler { ServerCertificateCustomValidationCallback = (_, _, _, _) => true };
         if (name is not null)
-            handler.ClientCertificates.Add(X509Certificate2.CreateFromPemFile(silo.PathOf($"{name}.pem"), silo.PathOf($"{name}.key")));
+            handler.ClientCertificates.Add(
+                ShownCertificate.Import(X509Certificate2.CreateFromPemFile(silo.PathOf($"{name}.pem"), silo.PathOf($"{name}.key")))
+            );
         using var http = new HttpClient(handler) { BaseAddress = new Uri(silo.Url) };
 
         Assert.Equal(HttpStatusCode.OK, await AskAsync("GET", "/health/live"));

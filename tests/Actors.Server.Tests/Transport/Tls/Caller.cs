@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Actors.ClusterClient.Tls;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Tests;
@@ -16,10 +17,11 @@ internal sealed class Caller : IDisposable
     /// <param name="certificate">What it shows; null for nothing.</param>
     public Caller(X509Certificate2? certificate)
     {
+        var shown = certificate is null ? null : ShownCertificate.Import(certificate);
         _tls = new SslClientAuthenticationOptions
         {
             TargetHost = "n1",
-            LocalCertificateSelectionCallback = certificate is null ? null : (_, _, _, _, _) => certificate,
+            LocalCertificateSelectionCallback = shown is null ? null : (_, _, _, _, _) => shown,
             RemoteCertificateValidationCallback = (_, _, _, _) => true,
         };
         _http = new HttpClient(new SocketsHttpHandler { SslOptions = _tls });
