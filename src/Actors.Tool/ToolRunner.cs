@@ -59,6 +59,18 @@ internal sealed class ToolRunner(ToolOptions options, Terminal terminal, TimePro
             : $"Give the address of a node that runs with --node HOST:PORT, or in {ToolOptions.NodeVariable}.";
 
     /// <summary>Who asks, for the log of the nodes. With TLS they know it from the certificate.</summary>
-    private static string Name { get; } =
-        Encoding.ASCII.GetString(Encoding.ASCII.GetBytes($"{Environment.UserName}@{Environment.MachineName}"));
+    private static string Name { get; } = Encoding.ASCII.GetString(Encoding.ASCII.GetBytes($"{UserName()}@{Environment.MachineName}"));
+
+    private static string UserName()
+    {
+        try
+        {
+            return Environment.UserName;
+        }
+        catch (IOException)
+        {
+            // An image may have no /etc/passwd.
+            return "";
+        }
+    }
 }

@@ -93,9 +93,29 @@ public sealed class ShellTests : IAsyncLifetime
         Assert.Empty(Directory.GetFileSystemEntries(_directory.Path));
     }
 
+    /// <summary>As in an image that has only the program. The second command ends after it has read and judged its certificate.</summary>
+    [Fact]
+    public async Task It_needs_neither_a_list_of_users_nor_a_home_directory()
+    {
+        const string Bare = """
+            PATH=$(dirname "$(readlink -f "$(command -v dotnet)")"):$PATH
+            under=(env -u HOME unshare --map-root-user --mount sh -c 'mount -t tmpfs none /etc && exec "$@"' sh)
+            """;
+        Assert.SkipUnless((await RunAsync($"{Bare}\n\"${{under[@]}}\" true")).ExitCode == 0, "Needs unshare(1) and user namespaces.");
+        var tool = new ToolLine();
+        foreach (var made in (string[])["init", "client shop"])
+            Assert.Equal(0, await tool.RunAsync(["certificates", .. made.Split(' '), "--directory", _directory.Path]));
+        var (_, printed) = await RunAsync(
+            $"{Bare}\nactors kv export; actors status --tls-ca ca.pem --tls-cert shop.pem --tls-key shop.key"
+        );
+        Assert.StartsWith("{\"items\":[", printed, StringComparison.Ordinal);
+        Assert.Contains("usage: This certificate cannot be used here", printed, StringComparison.Ordinal);
+    }
+
     public async ValueTask DisposeAsync()
     {
-        await _node.DisposeAsync();
+        if (_node is not null)
+            await _node.DisposeAsync();
         _directory.Dispose();
     }
 
