@@ -27,10 +27,10 @@ internal sealed class RegisterDatabase : IDisposable
     /// <exception cref="StoreException">The database is in use, damaged, incomplete or not accessible.</exception>
     internal static RegisterDatabase Open(StoreDirectory directory, RocksDbStoreOptions options)
     {
-        WriteAheadLog.EndAtHole(directory);
         Database? database = null;
         try
         {
+            WriteAheadLog.EndAtHole(directory);
             database = new Database(
                 DatabaseSettings.Of(options, create: directory.IsCreating),
                 directory.Database,
@@ -38,10 +38,9 @@ internal sealed class RegisterDatabase : IDisposable
             );
             return new RegisterDatabase(database, directory.Path);
         }
+        // On Windows a tool of RocksDB holds the log too, and not only the file LOCK.
         catch (IOException exception)
-            when (exception.Message.Contains("lock", StringComparison.OrdinalIgnoreCase)
-                && exception.Message.Contains("LOCK:", StringComparison.Ordinal)
-            )
+            when (StoreDirectory.IsHeld(exception) || exception.Message.Contains("LOCK:", StringComparison.Ordinal))
         {
             throw StoreDirectory.InUse(directory.Path, exception);
         }

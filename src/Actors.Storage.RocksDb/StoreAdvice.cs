@@ -28,8 +28,7 @@ internal static class StoreAdvice
 
     internal const string TooLarge = "Raise the limit of the size of files for the process (ulimit -f), and start it again.";
 
-    internal const string NoLibrary =
-        "The store is as it was. RocksDB itself does not load here: publish the program for the system and the processor that run it.";
+    internal static string NoLibrary => $"The store is as it was. RocksDB itself does not load here. {Platform.Here.Advice}";
 
     internal const string Unknown = "Check the disk and the rights, and touch nothing in the store. " + GoesOn;
 
@@ -44,12 +43,14 @@ internal static class StoreAdvice
         ("not enough space", Full),
         ("Disk quota exceeded", Full),
         ("Read-only file system", ReadOnly),
+        ("write protected", ReadOnly),
         ("Permission denied", Rights),
         ("Operation not permitted", Rights),
         ("is denied", Rights),
         ("Too many open files", TooManyFiles),
         ("File too large", TooLarge),
         ("Input/output error", Failing),
+        ("I/O device error", Failing),
     ];
 
     /// <summary>The advice for a failure of the operating system or of RocksDB. Only their messages tell the cause.</summary>

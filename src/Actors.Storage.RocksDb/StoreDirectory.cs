@@ -98,11 +98,18 @@ internal sealed class StoreDirectory : IDisposable
         {
             return new FileStream(file, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (IOException exception) when (exception.Message.Contains("used by another process", StringComparison.Ordinal))
+        catch (IOException exception) when (IsHeld(exception))
         {
             throw InUse(path, exception);
         }
     }
+
+    /// <summary>Whether a file is refused because another handle excludes this one. The message differs between systems and languages.
+    /// The codes are ERROR_SHARING_VIOLATION and ERROR_LOCK_VIOLATION of Windows, and EWOULDBLOCK of Linux and of macOS.</summary>
+    internal static bool IsHeld(IOException exception) =>
+        OperatingSystem.IsWindows()
+            ? (uint)exception.HResult is 0x80070020 or 0x80070021
+            : exception.HResult == (OperatingSystem.IsLinux() ? 11 : 35);
 
     internal static StoreException InUse(string path, Exception inner) =>
         new(

@@ -28,6 +28,8 @@ public sealed class AdviceTests
         StoreAdvice.Missing
     )]
     [InlineData("Invalid argument: /data/n1: does not exist (create_if_missing is false)", StoreAdvice.Missing)]
+    [InlineData(@"IO error: Failed to WriteFile: D:\n1/000012.log: The media is write protected.", StoreAdvice.ReadOnly)]
+    [InlineData("The request could not be performed because of an I/O device error.", StoreAdvice.Failing)]
     [InlineData("Something else.", StoreAdvice.Unknown)]
     public void Each_cause_has_its_own(string message, string advice) => Assert.Equal(advice, StoreAdvice.For(new IOException(message)));
 
@@ -38,6 +40,29 @@ public sealed class AdviceTests
             StoreAdvice.NoLibrary,
             StoreAdvice.For(Assert.Throws<DllNotFoundException>(() => NativeLibrary.Load("absent", typeof(AdviceTests).Assembly, null)))
         );
+
+    [Theory]
+    [InlineData("windows", Architecture.Arm64, null, "--arch x64")]
+    [InlineData("windows", Architecture.X86, null, "-r win-x64")]
+    [InlineData("linux", Architecture.X64, "2.31", "needs glibc 2.34, and this system has 2.31")]
+    [InlineData("linux", Architecture.Arm64, "2.4", "needs glibc 2.34")]
+    [InlineData("linux", Architecture.Arm, "2.31", "only for Linux and macOS on x64 and arm64")]
+    [InlineData(null, Architecture.X64, null, "only for Linux and macOS on x64 and arm64")]
+    [InlineData("linux", Architecture.X64, "2.34", "library is missing")]
+    [InlineData("linux", Architecture.Arm64, null, "library is missing")]
+    [InlineData("windows", Architecture.X64, null, "library is missing")]
+    public void A_platform_without_RocksDB_is_told_its_way_out(string? system, Architecture processor, string? glibc, string advice) =>
+        Assert.Contains(
+            advice,
+            new Platform(system is null ? null : OSPlatform.Create(system), processor, glibc is null ? null : new Version(glibc)).Advice
+        );
+
+    [Fact]
+    public void The_version_of_glibc_is_found()
+    {
+        Assert.SkipUnless(RuntimeInformation.RuntimeIdentifier is "linux-x64" or "linux-arm64", "Needs a Linux with glibc.");
+        Assert.Equal(2, Platform.Here.Glibc?.Major);
+    }
 
     [Fact]
     public void None_says_to_take_an_empty_store()

@@ -7,9 +7,12 @@ internal static class LogFile
 {
     internal static List<byte[]> Read(string log)
     {
-        using var file = File.OpenRead(log);
+        // RocksDB may still have it open.
+        using var file = File.Open(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        var bytes = new byte[file.Length];
+        file.ReadExactly(bytes);
+        file.Position = 0;
         var reader = new WriteAheadLogReader(file);
-        var bytes = File.ReadAllBytes(log);
         var batches = new List<byte[]>();
         while (reader.Next() is { } batch)
             batches.Add([.. Content(bytes, batch)]);

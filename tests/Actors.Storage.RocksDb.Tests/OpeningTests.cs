@@ -71,6 +71,7 @@ public sealed class OpeningTests : IDisposable
     [Fact]
     public void A_store_is_open_once_whatever_path_leads_to_it()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Needs symbolic links, which Windows allows only to administrators.");
         using var store = _directory.Open();
         using var link = new TempStore();
         Directory.CreateSymbolicLink(link.Path, _directory.Path);
@@ -135,6 +136,7 @@ public sealed class OpeningTests : IDisposable
     [Fact]
     public void Reopening_finds_the_same_store_or_refuses()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Moves an open database, which Windows prevents.");
         using var store = _directory.Open();
         using var other = new TempStore();
         other.Open().Dispose();

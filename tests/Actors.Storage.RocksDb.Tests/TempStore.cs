@@ -19,7 +19,8 @@ internal sealed class TempStore : IDisposable
     {
         var copy = new TempStore();
         Directory.CreateDirectory(copy.Database);
-        foreach (var file in Directory.GetFiles(Database))
+        // Windows lets no other handle read the open LOCK, which is empty.
+        foreach (var file in Directory.GetFiles(Database).Where(file => System.IO.Path.GetFileName(file) != "LOCK"))
             File.Copy(file, System.IO.Path.Combine(copy.Database, System.IO.Path.GetFileName(file)));
         return copy;
     }
