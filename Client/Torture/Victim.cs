@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 
 namespace Actors.Client.Torture;
@@ -43,14 +44,33 @@ internal sealed class Victim : IDisposable
     }
 
     /// <summary>Starts it again. It outlives this process, so it must not write to this process's output.</summary>
+    /// <exception cref="UsageException">The program of the command cannot be started.</exception>
     public void Start()
     {
-        _process.Dispose();
-        _process = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", $"exec </dev/null >/dev/null 2>&1; exec {_spec.Command}"]))!;
-        _startTime = _process.StartTime;
+        try
+        {
+            var started = Process.Start(OperatingSystem.IsWindows() ? OnWindows(_spec.Command!) : OnUnix(_spec.Command!))
+                ?? throw new Win32Exception("It is no program.");
+            _process.Dispose();
+            (_process, _startTime) = (started, started.StartTime);
+        }
+        catch (Win32Exception exception)
+        {
+            throw new UsageException($"Node {Node} was killed, and '{_spec.Command}' does not start it again: {exception.Message}");
+        }
     }
 
     public void Dispose() => _process.Dispose();
+
+    /// <summary>The shell of Windows cannot become the program, and a kill would end only the shell. So the command is a program and its
+    /// arguments, with a hidden console of its own.</summary>
+    internal static ProcessStartInfo OnWindows(string command)
+    {
+        var parts = command.StartsWith('"') ? command[1..].Split('"', 2) : command.Split(' ', 2);
+        return new(parts[0], parts is [_, var rest] ? rest.Trim() : "") { UseShellExecute = true, WindowStyle = ProcessWindowStyle.Hidden };
+    }
+
+    private static ProcessStartInfo OnUnix(string command) => new("/bin/sh", ["-c", $"exec </dev/null >/dev/null 2>&1; exec {command}"]);
 
     private bool IsAlive()
     {

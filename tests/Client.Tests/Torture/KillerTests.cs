@@ -7,12 +7,15 @@ namespace Actors.Client.Tests;
 
 public sealed class KillerTests
 {
+    /// <summary>A command that does nothing for ten minutes.</summary>
+    private static readonly string Sleeps = OperatingSystem.IsWindows() ? "ping -n 600 127.0.0.1" : "sleep 600";
+
     [Fact]
     public async Task Nodes_are_killed_in_turn_each_after_the_last_one_is_back()
     {
-        using var one = Process.Start("sleep", "600");
-        using var two = Process.Start("sleep", "600");
-        using var victims = Of(Spec("n1", one, "sleep 600"), Spec("n2", two, "sleep 600"));
+        using var one = Sleep();
+        using var two = Sleep();
+        using var victims = Of(Spec("n1", one, Sleeps), Spec("n2", two, Sleeps));
         var run = Run(out var routes, kills: 3);
         var killer = new Killer(victims.All, victims.Every, run);
         try
@@ -35,7 +38,7 @@ public sealed class KillerTests
     [Fact]
     public async Task Without_a_command_each_is_killed_once()
     {
-        using var process = Process.Start("sleep", "600");
+        using var process = Sleep();
         using var victims = Of(Spec("n1", process, null));
         var run = Run(out var routes, kills: int.MaxValue);
         var killer = new Killer(victims.All, victims.Every, run);
@@ -70,6 +73,19 @@ public sealed class KillerTests
                 ? string.Join("; ", specs.Select(spec => $"{spec.Node} {spec.ProcessId} {spec.Command}".TrimEnd()))
                 : null
         );
+
+    [Theory]
+    [InlineData("Silo.exe", "Silo.exe", "")]
+    [InlineData("dotnet \"my nodes\\Silo.dll\" --node n1", "dotnet", "\"my nodes\\Silo.dll\" --node n1")]
+    [InlineData("\"C:\\Program Files\\dotnet.exe\" Silo.dll", "C:\\Program Files\\dotnet.exe", "Silo.dll")]
+    public void On_Windows_a_command_is_a_program_and_its_arguments(string command, string program, string arguments)
+    {
+        var start = Victim.OnWindows(command);
+        Assert.Equal((program, arguments), (start.FileName, start.Arguments));
+    }
+
+    private static Process Sleep() =>
+        Process.Start(new ProcessStartInfo(Sleeps.Split(' ')[0], Sleeps.Split(' ')[1..]) { RedirectStandardOutput = true })!;
 
     private static VictimSpec Spec(string node, Process process, string? command) => new(node, process.Id, command);
 
