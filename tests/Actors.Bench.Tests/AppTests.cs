@@ -27,12 +27,13 @@ public sealed class AppTests
     {
         var error = new StringWriter();
         Assert.Equal(1, await new App(new StringWriter(), error).RunAsync([option, value, "--silo", "/nowhere/Silo.dll"]));
-        Assert.Contains("There is no '/nowhere/Silo.dll'. Build it:", error.ToString());
+        Assert.Contains($"There is no '{Path.GetFullPath("/nowhere/Silo.dll")}'. Build it:", error.ToString());
     }
 
     [Fact]
     public async Task Help_is_as_recorded()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The benchmarks need Linux, and their help names its paths.");
         var output = new StringWriter();
         Assert.Equal(0, await new App(output, new StringWriter()).RunAsync(["--help"]));
         Assert.Equal(

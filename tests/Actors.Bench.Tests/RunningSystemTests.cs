@@ -7,7 +7,13 @@ namespace Actors.Bench.Tests;
 
 public sealed class RunningSystemTests : IDisposable
 {
-    private readonly string _directory = Directory.CreateTempSubdirectory("actors-bench-").FullName;
+    private readonly string _directory;
+
+    public RunningSystemTests()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The benchmarks need the shell and /proc of Linux.");
+        _directory = Directory.CreateTempSubdirectory("actors-bench-").FullName;
+    }
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 

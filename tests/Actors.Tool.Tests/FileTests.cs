@@ -7,10 +7,10 @@ using Microsoft.AspNetCore.Http;
 namespace Actors.Tool.Tests;
 
 /// <summary>The files that commands write and read, and <c>-</c> in their place.</summary>
-[UnsupportedOSPlatform("windows")]
 public sealed class FileTests : IAsyncLifetime
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const string NeedsUnix = "Needs the modes and links of Unix.";
 
     private readonly ToolLine _tool = new();
     private readonly TempDirectory _directory = new();
@@ -22,15 +22,16 @@ public sealed class FileTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Needs the modes and links of Unix.");
         _node = await FakeNode.StartWithDataAsync();
         _tool.Environment["ACTORS_NODE"] = _node.Address;
     }
 
     [Theory]
     [MemberData(nameof(Writers))]
+    [UnsupportedOSPlatform("windows")]
     public async Task Only_the_owner_reads_a_file_whatever_an_earlier_run_has_left(string command)
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), NeedsUnix);
         await File.WriteAllBytesAsync($"{Target}.part", new byte[100_000]);
         File.SetUnixFileMode($"{Target}.part", OwnerOnly | UnixFileMode.OtherRead);
         Assert.Equal(0, await RunAsync(command, Target));
@@ -41,8 +42,10 @@ public sealed class FileTests : IAsyncLifetime
     }
 
     [Fact]
+    [UnsupportedOSPlatform("windows")]
     public async Task An_unfinished_backup_is_private_and_takes_no_second_run()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), NeedsUnix);
         var begin = _node.Answers["POST cluster/backups"];
         (UnixFileMode, int) seen = default;
         _node.Answers["POST cluster/backups"] = async context =>
@@ -58,6 +61,7 @@ public sealed class FileTests : IAsyncLifetime
     [Fact]
     public async Task Nothing_is_written_through_a_link()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), NeedsUnix);
         var other = Path.Combine(_directory.Path, "other");
         await File.WriteAllTextAsync(other, "mine");
         File.CreateSymbolicLink($"{Target}.part", other);
@@ -77,8 +81,8 @@ public sealed class FileTests : IAsyncLifetime
                 (Target, "names a directory"),
                 ($"{Target}/", "names a directory"),
                 ($"{Target}/new/", "names a directory"),
-                ($"{Target}/new/file", $"There is no directory '{Target}/new'"),
-                ($"{Target}/{new string('x', 300)}", "too long"),
+                ($"{Target}/new/file", $"There is no directory '{Path.Combine(Target, "new")}'"),
+                ($"{Target}/{new string('x', 300)}", OperatingSystem.IsWindows() ? "cannot be written" : "too long"),
                 ("", "is empty"),
             }
         )
@@ -110,7 +114,7 @@ public sealed class FileTests : IAsyncLifetime
         var printed = _tool.Output;
         Assert.Contains("Москва 東京", printed, StringComparison.Ordinal);
         Assert.Equal(0, await RunAsync("kv export --output", Target));
-        Assert.Equal(Encoding.UTF8.GetBytes(printed), await File.ReadAllBytesAsync(Target));
+        Assert.Equal(Encoding.UTF8.GetBytes(printed.ReplaceLineEndings()), await File.ReadAllBytesAsync(Target));
         Assert.Empty(_tool.Output);
     }
 

@@ -19,7 +19,8 @@ internal sealed class ToolLine
 
     public bool IsReaderGone { get; set; }
 
-    public string Output => _output.ToString();
+    /// <summary>Tables end their lines as the system does, whatever the writer says.</summary>
+    public string Output => _output.ToString().Replace(System.Environment.NewLine, "\n", StringComparison.Ordinal);
 
     public string Error => _error.ToString();
 

@@ -27,7 +27,7 @@ internal sealed record Build(string Directory, Release Release, int Format = 0)
             if (entry is FileInfo file && entry.Name.StartsWith(Program, StringComparison.Ordinal))
                 file.CopyTo(path);
             else if (!File.Exists(path))
-                File.CreateSymbolicLink(path, entry.FullName);
+                Files.Link(entry, path);
         }
         return new Build(directory, release);
     }

@@ -87,9 +87,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
             build.Format.ToString(CultureInfo.InvariantCulture),
             Application.Name,
         ];
-        var process = Process.Start(
-            new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
-        )!;
+        var process = Signals.Start(new("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
         _running[name] = (process, Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()));
         await Eventually.IsAsync($"{name} serves", async () =>
         {
@@ -115,8 +113,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     {
         Serving.Remove(name, out _);
         var process = _running[name].Process;
-        using (var signal = Process.Start("kill", ["-TERM", $"{process.Id}"]))
-            await signal.WaitForExitAsync();
+        Signals.Terminate(process);
         await process.WaitForExitAsync().WaitAsync(StopsWithin);
         _running.Remove(name, out _);
     }

@@ -17,8 +17,7 @@ public sealed class PackageVersionTests : IDisposable
 
     public PackageVersionTests()
     {
-        var programs = Environment.GetEnvironmentVariable("PATH")!.Split(Path.PathSeparator);
-        Assert.SkipUnless(programs.Any(folder => File.Exists(Path.Combine(folder, "git"))), "git is not installed.");
+        Assert.SkipWhen(Programs.Find("git") is null, "git is not installed.");
         _work = new();
         _clone = Path.Combine(_work.Path, "clone");
         Directory.CreateDirectory(Path.Combine(_clone, "src"));
@@ -106,6 +105,16 @@ public sealed class PackageVersionTests : IDisposable
         Git(_clone, "tag", "vacation");
         Assert.All([_clone, Shallow(), Unzipped(_work.Path)], tree => Assert.Equal("0.5.0", VersionOf(tree)));
         Assert.All([Change(_clone, "Code.cs", hours: 1), Commit(Evening)], version => Assert.StartsWith("0.5.0-dev.", version));
+    }
+
+    /// <summary>Git for Windows is installed with this setting.</summary>
+    [Fact]
+    public void A_clone_has_the_same_sources_whatever_its_setting_for_line_ends()
+    {
+        File.WriteAllText(Path.Combine(_clone, "src", "Lines.cs"), "one\ntwo\n");
+        Commit(Noon);
+        Git(_work.Path, "clone", "--quiet", "--config", "core.autocrlf=true", _clone, "windows");
+        Assert.Equal("one\ntwo\n", File.ReadAllText(Path.Combine(_work.Path, "windows", "src", "Lines.cs")));
     }
 
     private static void RequireOrder(string[] versions) =>

@@ -35,7 +35,8 @@ internal sealed class CommandLine
     /// <summary>Whether a person sees what the commands print.</summary>
     public bool IsTerminal { get; set; }
 
-    public string Output => _output.ToString();
+    /// <summary>Tables end their lines as the system does, whatever the writer says.</summary>
+    public string Output => _output.ToString().Replace(System.Environment.NewLine, "\n", StringComparison.Ordinal);
 
     public string Error => _error.ToString();
 

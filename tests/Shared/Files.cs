@@ -16,4 +16,15 @@ internal static class Files
             File.Copy(file, target);
         }
     }
+
+    /// <summary>Makes a file or a directory appear at a second path. Windows allows links only to administrators, so it copies.</summary>
+    public static void Link(FileSystemInfo entry, string path)
+    {
+        if (!OperatingSystem.IsWindows())
+            File.CreateSymbolicLink(path, entry.FullName);
+        else if (entry is FileInfo file)
+            file.CopyTo(path);
+        else
+            Copy(entry.FullName, path);
+    }
 }

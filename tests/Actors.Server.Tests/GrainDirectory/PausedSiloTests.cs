@@ -18,10 +18,7 @@ public sealed class PausedSiloTests
         var processes = Names.ToDictionary(
             name => name,
             name =>
-                Process.Start(
-                    "dotnet",
-                    [typeof(PausedSiloTests).Assembly.Location, "node", name, nodes, Path.Combine(data.Path, name), urls[name]]
-                )
+                Process.Start(Programs.Dotnet(GetType().Assembly.Location, "node", name, nodes, Path.Combine(data.Path, name), urls[name]))!
         );
         using var client = new HttpClient();
         try
@@ -31,7 +28,7 @@ public sealed class PausedSiloTests
             string? here = null;
             await Eventually.IsAsync("the grain can be called", async () => (here = await CallAsync("n1")) is not null);
             var other = Names.First(name => name != here);
-            await SignalAsync("STOP");
+            Signals.Pause(processes[here!]);
             // Orleans would find it dead by itself, some 15 s later.
             await Eventually.IsAsync("it is declared dead", async () =>
                 await SendAsync(HttpMethod.Delete, other, $"node={here}") == "true"
@@ -39,7 +36,7 @@ public sealed class PausedSiloTests
             await Eventually.IsAsync("the grain is on another silo", async () => await CallAsync(other) is { } silo && silo != here);
             var late = Enumerable.Range(0, 10).Select(_ => CallAsync(here!)).ToList();
             await CallAsync(other);
-            await SignalAsync("CONT");
+            Signals.Continue(processes[here!]);
             await Task.WhenAll(late);
             await CallAsync(other);
 
@@ -47,12 +44,6 @@ public sealed class PausedSiloTests
             var order = activations.Where((activation, i) => i == 0 || activation != activations[i - 1]).ToList();
             Assert.InRange(order.Count, 2, int.MaxValue);
             Assert.True(order.Distinct().Count() == order.Count, $"Calls interleave: {string.Join(", ", order)}.");
-
-            async Task SignalAsync(string signal)
-            {
-                using var kill = Process.Start("kill", [$"-{signal}", $"{processes[here!].Id}"]);
-                await kill.WaitForExitAsync();
-            }
         }
         finally
         {

@@ -30,13 +30,10 @@ internal sealed record ClientRun(int ExitCode, string Output, string Error)
     /// <summary>Runs that of another build.</summary>
     public static async Task<ClientRun> BuildAsync(string program, string cluster, byte[]? input, params string[] arguments)
     {
-        var start = new ProcessStartInfo("dotnet", [program, .. arguments])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["ACTORS_CLUSTER"] = cluster },
-        };
+        var start = Programs.Dotnet(program, arguments);
+        (start.RedirectStandardInput, start.RedirectStandardOutput, start.RedirectStandardError) = (true, true, true);
+        (start.StandardOutputEncoding, start.StandardErrorEncoding) = (Encoding.UTF8, Encoding.UTF8);
+        start.Environment["ACTORS_CLUSTER"] = cluster;
         using var process = Process.Start(start)!;
         var output = process.StandardOutput.ReadToEndAsync();
         var error = process.StandardError.ReadToEndAsync();

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.IO.Compression;
-using System.Reflection;
 
 namespace Actors.Client.Tests.EndToEnd;
 
@@ -14,11 +13,10 @@ internal sealed class EarlierBuild(string directory)
     public static EarlierBuild Unpack(string commit, string directory)
     {
         ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Release", $"{commit}.zip"), directory);
-        var silo = typeof(SiloProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Silo").Value!;
-        foreach (var present in new[] { Path.GetDirectoryName(silo)!, AppContext.BaseDirectory })
+        foreach (var present in new[] { Path.GetDirectoryName(SiloProcess.Program)!, AppContext.BaseDirectory })
         foreach (var entry in new DirectoryInfo(present).EnumerateFileSystemInfos())
             if (Path.Combine(directory, entry.Name) is var path && !Path.Exists(path))
-                File.CreateSymbolicLink(path, entry.FullName);
+                Files.Link(entry, path);
         return new EarlierBuild(directory);
     }
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 
 namespace Actors.Client.Tests.EndToEnd;
 
@@ -9,6 +8,7 @@ public sealed class HomelessTests
     [Fact]
     public async Task A_node_reads_its_certificate_without_a_home_directory()
     {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Needs the user namespaces of Linux.");
         using var directory = new TempDirectory();
         var client = new CommandLine { Clock = TimeProvider.System };
         foreach (var made in (string[])["init", "node n1"])
@@ -16,11 +16,10 @@ public sealed class HomelessTests
 
         // A user that the machine does not know. The node ends at once, because its certificate is of another one.
         string[] asNobody = ["-u", "HOME", "unshare", "--user", "--map-user=64321"];
-        var silo = GetType().Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Silo").Value!;
         string[] arguments = ["--node", "n2", "--cluster", FreePorts.Cluster(3), "--data", directory.Path];
         string[] tls = ["--tls-ca", PathOf("ca.pem"), "--tls-cert", PathOf("n1.pem"), "--tls-key", PathOf("n1.key")];
         Assert.SkipWhen((await RunAsync([.. asNobody, "true"])).ExitCode != 0, "unshare is missing, or makes no user namespace here");
-        var (exitCode, error) = await RunAsync([.. asNobody, "dotnet", silo, .. arguments, .. tls]);
+        var (exitCode, error) = await RunAsync([.. asNobody, "dotnet", SiloProcess.Program, .. arguments, .. tls]);
         Assert.EndsWith("is of node 'n1', and this is node 'n2'.\n", error, StringComparison.Ordinal);
         Assert.Equal(2, exitCode);
 

@@ -8,7 +8,7 @@ public sealed class SharedSilo : IAsyncLifetime
 {
     private readonly TempDirectory _data = new(),
         _manager = new();
-    private readonly Socket _notified = new(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
+    private Socket? _notified;
     private SiloProcess? _process;
 
     /// <summary>All nodes, each as NAME=HOST:PORT.</summary>
@@ -22,7 +22,7 @@ public sealed class SharedSilo : IAsyncLifetime
 
     internal HttpClient Client => Process.Client;
 
-    /// <summary>What the process has told systemd by the time it was ready.</summary>
+    /// <summary>What the process has told systemd by the time it was ready; empty where there is no systemd.</summary>
     internal string Notification { get; private set; } = "";
 
     /// <summary>A process for one test.</summary>
@@ -42,7 +42,13 @@ public sealed class SharedSilo : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        if (!OperatingSystem.IsLinux())
+        {
+            _process = await SiloProcess.StartAsync(_data.Path, Cluster);
+            return;
+        }
         var manager = Path.Combine(_manager.Path, "notify");
+        _notified = new(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
         _notified.Bind(new UnixDomainSocketEndPoint(manager));
         _process = await SiloProcess.StartWithAsync([$"NOTIFY_SOCKET={manager}"], _data.Path, Cluster);
         var told = new byte[4096];
@@ -54,7 +60,7 @@ public sealed class SharedSilo : IAsyncLifetime
     {
         if (_process is not null)
             await _process.DisposeAsync();
-        _notified.Dispose();
+        _notified?.Dispose();
         _manager.Dispose();
         _data.Dispose();
     }

@@ -1,23 +1,11 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Reflection;
-using System.Runtime.InteropServices;
 
 namespace Actors.Testing;
 
 /// <summary>The real thing: <c>dotnet Silo.dll</c>, and an HTTP client of it. Compiled into every project that starts it.</summary>
 internal sealed class SiloProcess : IAsyncDisposable
 {
-    private const int Sigint = 2,
-        Sigterm = 15,
-        Sigcont = 18,
-        Sigstop = 19;
-
-    /// <summary>Handlers of signals; a <c>sigaction</c> begins with its handler and is smaller than 64 words.</summary>
-    private const int Default = 0,
-        Ignore = 1,
-        ActionSizeMax = 64;
-
     /// <summary>Four times what a process allows itself. Orleans alone would try for minutes to say goodbye.</summary>
     private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(40);
 
@@ -31,6 +19,12 @@ internal sealed class SiloProcess : IAsyncDisposable
         _errors = process.StandardError.ReadToEndAsync();
         Client = new HttpClient { BaseAddress = new Uri(url) };
     }
+
+    /// <summary>The copy of <c>Silo.dll</c> that was compiled in advance for this machine, unless <c>tests/platforms</c> names
+    /// another.</summary>
+    public static string Program { get; } =
+        Environment.GetEnvironmentVariable("TESTED_SILO")
+        ?? typeof(SiloProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Silo").Value!;
 
     public string Url { get; }
 
@@ -47,13 +41,11 @@ internal sealed class SiloProcess : IAsyncDisposable
     public bool HasExited => _process.HasExited;
 
     /// <summary>The memory that it has resident.</summary>
-    public long ResidentKiB() =>
-        long.Parse(
-            File.ReadLines($"/proc/{Id}/status")
-                .Single(line => line.StartsWith("VmRSS:", StringComparison.Ordinal))
-                .Split(' ', StringSplitOptions.RemoveEmptyEntries)[1],
-            CultureInfo.InvariantCulture
-        );
+    public long ResidentKiB()
+    {
+        _process.Refresh();
+        return _process.WorkingSet64 / 1024;
+    }
 
     /// <summary>Starts it with three nodes and returns when it says that it is ready.</summary>
     public static Task<SiloProcess> StartAsync(string data, string? cluster = null, params string[] more) =>
@@ -90,9 +82,7 @@ internal sealed class SiloProcess : IAsyncDisposable
     public static async Task<SiloProcess> StartWithDescriptorsAsync(int descriptors, string data, string cluster, params string[] more)
     {
         var url = $"http://127.0.0.1:{FreePorts.One()}";
-        return await ReadyAsync(
-            Start(url, ["--data", data, "--urls", url, "--cluster", cluster, .. more], before: $"ulimit -n {descriptors}; ")
-        );
+        return await ReadyAsync(Start(url, ["--data", data, "--urls", url, "--cluster", cluster, .. more], descriptors: descriptors));
     }
 
     /// <summary>The same with HTTPS. The certificate is among the arguments.</summary>
@@ -157,23 +147,22 @@ internal sealed class SiloProcess : IAsyncDisposable
         await _process.WaitForExitAsync();
     }
 
-    /// <summary>Stops it as a debugger would: it is there and does nothing, until it is told to go on.</summary>
-    public void Pause() => Assert.Equal(0, Signal(_process.Id, Sigstop));
+    public void Pause() => Signals.Pause(_process);
 
-    public void Continue() => Assert.Equal(0, Signal(_process.Id, Sigcont));
+    public void Continue() => Signals.Continue(_process);
 
     /// <summary>What it printed after it was ready, once it has ended.</summary>
     public Task<string> RestAsync() => _rest;
 
     /// <summary>Asks it to stop, as an init system does, and demands that it ends in time, with exit code 0.</summary>
-    public Task StopAsync() => StopAsync(Sigterm);
+    public Task StopAsync() => StopAsync(Signals.Terminate);
 
     /// <summary>Asks it to stop, as Ctrl-C does, and demands that it ends in time, with exit code 0.</summary>
-    public Task InterruptAsync() => StopAsync(Sigint);
+    public Task InterruptAsync() => StopAsync(Signals.Interrupt);
 
-    private async Task StopAsync(int signal)
+    private async Task StopAsync(Action<Process> ask)
     {
-        Assert.Equal(0, Signal(_process.Id, signal));
+        ask(_process);
         await _process.WaitForExitAsync().WaitAsync(StopsWithin);
         Assert.Equal(0, _process.ExitCode);
     }
@@ -190,43 +179,17 @@ internal sealed class SiloProcess : IAsyncDisposable
         string url,
         string[] arguments,
         IReadOnlyList<string>? environment = null,
-        string before = "",
+        int? descriptors = null,
         string? program = null
     )
     {
-        string[] all =
-        [
-            program
-                ?? typeof(SiloProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Silo").Value!,
-            .. arguments,
-        ];
-        HearInterrupts();
-        var start = new ProcessStartInfo("sh", ["-c", before + "exec dotnet \"$@\"", "sh", .. all])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            WorkingDirectory = Path.GetTempPath(),
-        };
+        var start = Programs.Dotnet(program ?? Program, arguments);
+        string[] all = [start.FileName, .. start.ArgumentList];
+        if (descriptors is not null)
+            start = new("sh", ["-c", $"ulimit -n {descriptors}; exec \"$@\"", "sh", .. all]);
+        (start.RedirectStandardOutput, start.RedirectStandardError, start.WorkingDirectory) = (true, true, Path.GetTempPath());
         foreach (var variable in environment ?? [])
             start.Environment[variable[..variable.IndexOf('=')]] = variable[(variable.IndexOf('=') + 1)..];
-        return new SiloProcess(Process.Start(start)!, $"dotnet {string.Join(' ', all)}", url);
+        return new SiloProcess(Signals.Start(start), string.Join(' ', all.Select(part => $"\"{part}\"")), url);
     }
-
-    /// <summary>A background job of a shell ignores SIGINT, and so does all that it starts, unless it is told otherwise.</summary>
-    private static void HearInterrupts()
-    {
-        var action = new nint[ActionSizeMax];
-        Assert.Equal(0, GetAction(Sigint, 0, action));
-        if (action[0] == Ignore)
-            SetHandler(Sigint, Default);
-    }
-
-    [DllImport("libc", EntryPoint = "kill")]
-    private static extern int Signal(int process, int signal);
-
-    [DllImport("libc", EntryPoint = "sigaction")]
-    private static extern int GetAction(int signal, nint none, [Out] nint[] action);
-
-    [DllImport("libc", EntryPoint = "signal")]
-    private static extern nint SetHandler(int signal, nint handler);
 }

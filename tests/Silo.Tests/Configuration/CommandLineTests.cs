@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.IO.Compression;
-using System.Reflection;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.Configuration;
 
@@ -108,7 +107,7 @@ public sealed class CommandLineTests(SharedSilo silo)
         );
         var (exitCode, errors) = await RunAsync("ASPNETCORE_STATICWEBASSETS", manifest);
         Assert.Equal(1, exitCode);
-        Assert.Contains("/nowhere/packages/", errors, StringComparison.Ordinal);
+        Assert.Contains(Path.GetFullPath("/nowhere/packages/"), errors, StringComparison.Ordinal);
         Assert.Contains("dotnet publish Silo", errors, StringComparison.Ordinal);
         Assert.Single(errors.Split('\n'));
     }
@@ -170,13 +169,9 @@ public sealed class CommandLineTests(SharedSilo silo)
 
     private static async Task<(int ExitCode, string Errors)> RunAsync(string variable, string value, params string[] arguments)
     {
-        var silo = typeof(CommandLineTests)
-            .Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-            .Single(data => data.Key == "Silo")
-            .Value!;
-        using var process = Process.Start(
-            new ProcessStartInfo("dotnet", [silo, .. arguments]) { RedirectStandardError = true, Environment = { [variable] = value } }
-        )!;
+        var start = Programs.Dotnet(SiloProcess.Program, arguments);
+        (start.RedirectStandardError, start.Environment[variable]) = (true, value);
+        using var process = Process.Start(start)!;
         var errors = await process.StandardError.ReadToEndAsync();
         await process.WaitForExitAsync();
         return (process.ExitCode, errors.TrimEnd());

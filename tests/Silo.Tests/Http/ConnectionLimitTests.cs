@@ -14,6 +14,7 @@ public sealed class ConnectionLimitTests
     [Fact(Timeout = 300_000)]
     public async Task Idle_callers_leave_descriptors_for_nodes_that_decide_and_start()
     {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Needs ulimit and /proc of Linux.");
         using var data = new TempDirectory();
         var ports = FreePorts.Cluster(3);
         await using var silo = await SiloProcess.StartWithDescriptorsAsync(Descriptors, data.Path, ports);

@@ -55,7 +55,9 @@ public sealed class DiskReserveTests
     public void Every_directory_is_on_a_disk()
     {
         Assert.InRange(DiskReserve.FreeAt(Path.GetTempPath()), 1, long.MaxValue - 1);
-        Assert.Equal(long.MaxValue, DiskReserve.FreeAt("/nowhere/at/all"));
+        // Windows answers for the drive, whatever the path.
+        if (!OperatingSystem.IsWindows())
+            Assert.Equal(long.MaxValue, DiskReserve.FreeAt("/nowhere/at/all"));
     }
 
     private static bool LetsIn(DiskReserve reserve, Endpoint endpoint)

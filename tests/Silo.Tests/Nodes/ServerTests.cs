@@ -18,7 +18,11 @@ public sealed partial class ServerTests(SharedSilo silo)
     }
 
     [Fact]
-    public void It_tells_systemd_when_it_is_ready() => Assert.Equal("READY=1", silo.Notification);
+    public void It_tells_systemd_when_it_is_ready()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux has systemd.");
+        Assert.Equal("READY=1", silo.Notification);
+    }
 
     [Fact]
     public void It_starts_without_a_warning() =>
