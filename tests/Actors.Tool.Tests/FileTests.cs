@@ -114,7 +114,7 @@ public sealed class FileTests : IAsyncLifetime
         var printed = _tool.Output;
         Assert.Contains("Москва 東京", printed, StringComparison.Ordinal);
         Assert.Equal(0, await RunAsync("kv export --output", Target));
-        Assert.Equal(Encoding.UTF8.GetBytes(printed.ReplaceLineEndings()), await File.ReadAllBytesAsync(Target));
+        Assert.Equal(Encoding.UTF8.GetBytes(printed), await File.ReadAllBytesAsync(Target));
         Assert.Empty(_tool.Output);
     }
 

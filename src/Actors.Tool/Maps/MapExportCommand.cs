@@ -38,7 +38,7 @@ internal static class MapExportCommand
                     terminal.Output.Write($"{before}  {JsonText.Of(item)}");
                     before = ",\n";
                 }
-                terminal.Output.WriteLine("\n]}");
+                terminal.Output.Write("\n]}\n");
                 // The name of a file may have been typed in its place.
                 if (!items.Any() && parsed.GetRequiredValue(prefix) is { Length: > 0 } begin)
                     terminal.Error.WriteLine($"empty: No key begins with '{begin}'. To export to a file, write --output FILE.");

@@ -10,7 +10,8 @@ internal sealed class VisibleWriter : TextWriter
     public VisibleWriter(TextWriter terminal)
     {
         _terminal = terminal;
-        CoreNewLine = ['\n'];
+        // A carriage return, as in the line end of Windows, would be shown as foreign text.
+        NewLine = "\n";
     }
 
     public override Encoding Encoding => _terminal.Encoding;
