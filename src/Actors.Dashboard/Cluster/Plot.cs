@@ -19,8 +19,8 @@ public sealed record Plot(
     /// <summary>All of them.</summary>
     public static readonly IReadOnlyList<Plot> All =
     [
-        Of("learned", "Registers decided per second", FigureText.Rate, rates => rates.LearnedPerSecond),
-        Of("decisions", "Own decisions per second", FigureText.Rate, rates => rates.DecisionsPerSecond),
+        Of("learned", "Registers decided/s", FigureText.Rate, rates => rates.LearnedPerSecond),
+        Of("decisions", "Own decisions/s", FigureText.Rate, rates => rates.DecisionsPerSecond),
         Of("median", "Latency p50", FigureText.Seconds, rates => rates.Median?.TotalSeconds),
         Of("p99", "Latency p99", FigureText.Seconds, rates => rates.P99?.TotalSeconds),
         Of("fast", "Fast-round share", FigureText.Share, rates => rates.FastShare) with
