@@ -63,7 +63,7 @@ internal sealed class SiloCommand
         );
         Add(
             "--acceptors",
-            "3|5",
+            "1|3|5",
             SiloSettings.AcceptorsKey,
             "How many nodes keep each register; a minority of them may fail. Fixed "
                 + $"by the first start. [default: {SiloSettings.DefaultAcceptors}]"

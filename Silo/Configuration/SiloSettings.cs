@@ -141,7 +141,9 @@ internal sealed record SiloSettings(
         );
 
     private static int Acceptance(string text) =>
-        text is "3" or "5" ? text[0] - '0' : throw new SettingsException($"--acceptors must be 3 or 5; it is '{text}'.");
+        text is "1" or "3" or "5"
+            ? text[0] - '0'
+            : throw new SettingsException($"--acceptors must be 3 or 5; it is '{text}'. Only a cluster of one node has 1.");
 
     private static IPAddress? Address(string? text) =>
         text is null ? null
@@ -205,6 +207,8 @@ internal sealed record SiloSettings(
             );
         if (UserList.ProblemOfFounders(Users) is { } problem)
             throw new SettingsException($"The setting {UsersKey}: {problem}");
+        if (SingleNode.Problem([.. Nodes.Select(node => node.Name)], Acceptors, "--acceptors 1") is { } size)
+            throw new SettingsException($"--cluster: {size}");
         try
         {
             _ = new ClusterLayout(Nodes.Select(node => node.Name), Acceptors);

@@ -15,6 +15,10 @@
  *
  * Asserted: after a copy was made at note f, only one of the two stores votes in starts above f (so a store that lacks a vote of such a
  * start never votes again), and a node whose copy is never used is never refused, wherever its processes crashed.
+ *
+ * That rests on another node in each quorum: the registers are not part of what is copied. A cluster of one (ALONE) has none, so its
+ * registers are in its store. Asserted for it: no process is ever refused. That both stores may vote is its limit, which the sabotage
+ * START_AS_IF_ALONE shows.
  */
 
 #ifndef BOOTS
@@ -28,9 +32,20 @@
 #define BIT(x) (1 << (x))
 #define OTHERS(mask, own) ((mask) & ~BIT(own) & ~BIT(VOID))
 
-byte start_proposals[NUMBERS], open_proposals[NUMBERS];
-byte start[NUMBERS] = UNDECIDED;
-byte open[NUMBERS] = UNDECIDED;
+#if defined(ALONE) || defined(SABOTAGE_START_AS_IF_ALONE)
+#define OWN_QUORUM                         /* each store has registers of its own, and its vote decides them */
+#define PLACES (2 * NUMBERS)
+#define K (store * NUMBERS + k)
+#define PROPOSE(register, proposals, v) register[K] = (register[K] == UNDECIDED -> v : register[K])
+#else
+#define PLACES NUMBERS
+#define K k
+#define PROPOSE(register, proposals, v) proposals[K] = proposals[K] | BIT(v)
+#endif
+
+byte start_proposals[NUMBERS], open_proposals[NUMBERS];   /* as other nodes know them */
+byte start[PLACES] = UNDECIDED;
+byte open[PLACES] = UNDECIDED;
 byte boots;                                /* ids that were drawn */
 
 byte note[2];                              /* durable in the store, and in its copy */
@@ -45,7 +60,11 @@ bool voted[2];                             /* in a start above fork, since */
 inline vote() {
     printf("process %d, store %d, votes in start %d\n", boot, store, k);
     if
-    :: copied && k > fork -> assert(!voted[1 - store]); voted[store] = true
+    :: copied && k > fork ->
+#ifndef ALONE
+        assert(!voted[1 - store]);
+#endif
+        voted[store] = true
     :: else
     fi;
 #ifdef REACH_VOTES_AFTER_TWO_VOIDS
@@ -86,11 +105,15 @@ end:
 
 /* Somebody copies the disk, while the node runs, waits or is stopped. */
 proctype Copier() {
+    byte k;
 end:
     d_step { !copied ->
         note[COPY] = note[STORE]; fork = note[STORE]; copied = true;
 #ifdef SABOTAGE_KEEP_BOOT
         tried[COPY] = tried[STORE];
+#endif
+#ifdef OWN_QUORUM
+        for (k : 1 .. NUMBERS - 1) { start[NUMBERS + k] = start[k]; open[NUMBERS + k] = open[k] }
 #endif
         printf("the store is copied at note %d\n", fork) }
 }
@@ -103,10 +126,12 @@ down:
 end:
     d_step { boots < BOOTS && (store == STORE || copied) ->
         boots++; boot = boots; k = note[store] + 1;
+#ifndef ALONE
         if
         :: store == COPY -> used = true
         :: else
         fi;
+#endif
 #ifdef SABOTAGE_KEEP_BOOT
         if
         :: tried[store] != 0 -> boot = tried[store]
@@ -118,24 +143,24 @@ try:
     if
     :: goto down                           /* crash */
     :: d_step { OTHERS(open_proposals[k], boot) != 0 -> refuse() }; goto refused
-    :: d_step { start_proposals[k] = start_proposals[k] | BIT(boot) }
+    :: d_step { PROPOSE(start, start_proposals, boot) }
     fi;
     if
     :: goto down
-    :: d_step { start[k] == boot }; goto shown
-    :: d_step { start[k] != UNDECIDED && start[k] != boot };
+    :: d_step { start[K] == boot }; goto shown
+    :: d_step { start[K] != UNDECIDED && start[K] != boot };
 #ifdef SABOTAGE_REFUSE_WITHOUT_VOID
        d_step { refuse() }; goto refused
 #endif
     fi;
     if
     :: goto down
-    :: d_step { open_proposals[k] = open_proposals[k] | BIT(VOID) }
+    :: d_step { PROPOSE(open, open_proposals, VOID) }
     fi;
     if
     :: goto down
-    :: d_step { open[k] == VOID -> k++ }; goto try
-    :: d_step { open[k] != UNDECIDED && open[k] != VOID -> refuse() }; goto refused
+    :: d_step { open[K] == VOID -> k++ }; goto try
+    :: d_step { open[K] != UNDECIDED && open[K] != VOID -> refuse() }; goto refused
     fi;
 shown:
     if
@@ -158,11 +183,11 @@ shown:
     :: true
 #endif
     fi;
-    d_step { open_proposals[k] = open_proposals[k] | BIT(boot) };
+    d_step { PROPOSE(open, open_proposals, boot) };
     if
     :: goto down
-    :: d_step { open[k] == VOID -> refuse() }; goto refused
-    :: open[k] == boot
+    :: d_step { open[K] == VOID -> refuse() }; goto refused
+    :: open[K] == boot
     fi;
 #ifdef SABOTAGE_NOTE_AFTER_OPEN
     if

@@ -36,6 +36,7 @@ internal static class ProblemNames
         MachineWithoutSnapshots = "machine-without-snapshots",
         NodeNotVoting = "node-not-voting",
         LayoutFragile = "layout-fragile",
+        SingleNode = "single-node",
         ProblemsUnknown = "problems-unknown",
         EarlierRelease = "earlier-release";
 
@@ -44,5 +45,5 @@ internal static class ProblemNames
     [.. typeof(ProblemNames).GetFields().Select(name => (string)name.GetRawConstantValue()!)];
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
-    public static bool IsNotice(string name) => name is LayoutFragile or EarlierRelease;
+    public static bool IsNotice(string name) => name is LayoutFragile or SingleNode or EarlierRelease;
 }

@@ -5,11 +5,16 @@ namespace Actors.Runtime;
 /// <summary>The log messages of a node.</summary>
 internal static partial class NodeLog
 {
-    [LoggerMessage(
-        Level = LogLevel.Information,
-        Message = "Node {Node}, incarnation {Incarnation}, store {StoreId}: {Acceptors} acceptors a register among {Nodes}."
-    )]
-    public static partial void Started(this ILogger logger, string node, long incarnation, Guid storeId, int acceptors, string nodes);
+    [LoggerMessage(Message = "Node {Node}, incarnation {Incarnation}, store {StoreId}: {Acceptors} acceptors a register among {Nodes}.")]
+    public static partial void Started(
+        this ILogger logger,
+        LogLevel level,
+        string node,
+        long incarnation,
+        Guid storeId,
+        int acceptors,
+        string nodes
+    );
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} does not vote: {Problem}")]
     public static partial void Refuses(this ILogger logger, string node, string problem);

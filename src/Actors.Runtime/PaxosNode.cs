@@ -93,7 +93,9 @@ internal sealed class PaxosNode : IDisposable
         node.RollCall = new RollCallLoop(node._rules.RollCall, node.AskWhatWasSeenAsync, settings.Time).RunAsync(node._stopping.Token);
         metrics?.Publish(node.Suspects);
         var layout = settings.Layout;
-        logger.Started(node.Name, node.Incarnation, store.StoreId, layout.Quorums.Acceptors, string.Join(", ", layout.Nodes));
+        // Operators compare these lines between nodes. A cluster of one has nothing to compare.
+        var level = layout.Nodes.Count > 1 ? LogLevel.Information : LogLevel.Debug;
+        logger.Started(level, node.Name, node.Incarnation, store.StoreId, layout.Quorums.Acceptors, string.Join(", ", layout.Nodes));
         return node;
     }
 

@@ -36,6 +36,7 @@ public class SabotageTests
         [("recover-past-hole", 3)] = 918,
         [("revote-after-promise", 3)] = 72,
         [("revote-after-promise", 5)] = 152,
+        [("start-as-if-alone", 5)] = 632,
         [("take-lowest-ballot", 3)] = 53,
         [("vote-before-bound", 3)] = 244,
         [("vote-before-bound", 5)] = 56,

@@ -20,7 +20,7 @@ internal sealed record QuorumSystem
     /// otherwise.</summary>
     public int? Remaining { get; }
 
-    /// <summary>The quorums of <paramref name="acceptors"/> acceptors: at least 1, in practice 3 or 5.</summary>
+    /// <summary>The quorums of <paramref name="acceptors"/> acceptors: at least 1, in practice 1, 3 or 5.</summary>
     public static QuorumSystem Of(int acceptors)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(acceptors, 1);

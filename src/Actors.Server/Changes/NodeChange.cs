@@ -25,6 +25,8 @@ internal sealed class NodeChange(
 {
     private readonly ClusterConfiguration _present = reconfiguration.Present;
 
+    private bool IsSingleNode => members.Nodes.Count == 1;
+
     /// <summary>Has the new stores of a node count in the place of those that it has lost.</summary>
     /// <param name="node">Its name.</param>
     /// <param name="address">Where its cluster transport is from now on; null if that does not change.</param>
@@ -35,6 +37,8 @@ internal sealed class NodeChange(
     {
         if (!members.Nodes.ContainsKey(node))
             return Unknown(node);
+        if (IsSingleNode)
+            return $"{node} is a cluster of one, so it has no node to inherit from. If its data is lost, restore a backup.";
         var heir = await FindHeirAsync(node, cancellationToken);
         if (heir == node)
             return null;
@@ -60,6 +64,8 @@ internal sealed class NodeChange(
     {
         if (members.Nodes.ContainsKey(node))
             return null;
+        if (IsSingleNode)
+            return SingleNode.Growth;
         return await FindOtherChangeAsync(cancellationToken)
             ?? ProblemOf(node, address, newcomer)
             ?? ProblemOfOthers(node)
@@ -76,6 +82,8 @@ internal sealed class NodeChange(
     {
         if (!members.Nodes.ContainsKey(node))
             return _present.Before?.Nodes.ContainsKey(node) == true ? null : Unknown(node);
+        if (IsSingleNode)
+            return $"{node} is the only node of the cluster.";
         return await FindOtherChangeAsync(cancellationToken)
             ?? members.Without(node).Problem()
             ?? ProblemOfOthers(node)
@@ -90,6 +98,8 @@ internal sealed class NodeChange(
     /// <inheritdoc cref="ReplaceAsync" path="/returns|/exception"/>
     public async Task<string?> SetAcceptorsAsync(int acceptors, CancellationToken cancellationToken)
     {
+        if (IsSingleNode)
+            return acceptors == 1 ? null : SingleNode.Growth;
         if (acceptors is not (3 or 5))
             return $"A register has 3 or 5 acceptors, not {acceptors}.";
         if (members.Remaining == acceptors || (members.Remaining is null && members.Acceptors.Values.All(present => present == acceptors)))

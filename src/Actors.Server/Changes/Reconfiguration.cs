@@ -221,10 +221,11 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
         {
             _moving.Release();
         }
-        // Every cluster leaves its setup and takes new formats without an operator.
+        // Every cluster leaves its setup and takes new formats without an operator. A cluster of one starts quietly.
+        var routine = Clustering.Layout.Nodes.Count > 1 ? LogLevel.Information : LogLevel.Debug;
         var isRoutine = next.Before is null && !next.Replaced.Any();
         LogMoved(
-            isRoutine ? LogLevel.Information : LogLevel.Warning,
+            isRoutine ? routine : LogLevel.Warning,
             node,
             next.Epoch,
             next.Format,

@@ -8,19 +8,22 @@ namespace Actors.Server.Grains;
 /// One register: this silo's proposer and the register's acceptors, for one key. Each silo may have an activation of its own, because no
 /// activation owns the decision.
 /// </summary>
+/// <param name="node">Null in a silo that only references the package: Orleans finds this class all the same.</param>
 [StatelessWorker(1), Reentrant, GrainType(TypeName)]
-internal sealed class WriteOnceGrain(RegisterHost node) : Grain, IWriteOnceGrain
+internal sealed class WriteOnceGrain(RegisterHost? node = null) : Grain, IWriteOnceGrain
 {
     /// <summary>The name of the grain's type on the wire.</summary>
     public const string TypeName = "writeonce";
 
     private RegisterKey Key => new(this.GetPrimaryKeyString());
 
-    public Task<Outcome> ProposeAsync(Proposal proposal) => node.Registers.ProposeAsync(Key, proposal);
+    private RegisterHost Node => node ?? throw new InvalidOperationException($"This silo has no registers. {RegistersValidator.Remedy}");
 
-    public Task<Outcome> ReadAsync() => node.Registers.ReadAsync(Key);
+    public Task<Outcome> ProposeAsync(Proposal proposal) => Node.Registers.ProposeAsync(Key, proposal);
 
-    public Task<Proposal?> WaitAsync(CancellationToken cancellationToken) => node.WaitAsync(Key, cancellationToken);
+    public Task<Outcome> ReadAsync() => Node.Registers.ReadAsync(Key);
+
+    public Task<Proposal?> WaitAsync(CancellationToken cancellationToken) => Node.WaitAsync(Key, cancellationToken);
 }
 
 /// <summary>

@@ -33,7 +33,7 @@ internal sealed class NodeConfiguration(IOptions<WriteOnceNodeOptions> node)
     {
         foreach (var (name, address) in node.Value.Nodes)
             options.Nodes[name] = NodePorts.Parse(address).Transport;
-        options.Votes = node.Value.Votes;
+        (options.Votes, options.IsSingleNode) = (node.Value.Votes, node.Value.Acceptors == 1);
         options.DataDirectory = NodeDirectory.ClusterOf(node.Value.DataDirectory);
         options.ListenAddress = node.Value.ListenAddress;
         (options.Join, options.Restore) = (node.Value.Join, node.Value.Restore);

@@ -47,7 +47,7 @@ internal static class NodeDirectory
                 throw new StoreException(
                     $"'{path}' holds a node's 'cluster' but not its 'registers': the store of its "
                         + "registers is missing. Put it back as it was when the node stopped; the "
-                        + "other nodes refuse an empty one."
+                        + "other nodes refuse an empty one. To reset a cluster of one node, delete the whole directory."
                 );
             FileSystemInfo[] others = [.. Leftovers.AllBut(path, Registers, Cluster)];
             if (others.Length > 0)

@@ -48,7 +48,8 @@ internal readonly record struct NodePorts(NodeAddress Base)
         return null;
     }
 
-    private static int PortMax => ushort.MaxValue - WriteOnceNodeOptions.PortsPerNode + 1;
+    /// <summary>The highest base port.</summary>
+    public static int PortMax => ushort.MaxValue - WriteOnceNodeOptions.PortsPerNode + 1;
 
     private bool Overlaps(NodePorts other) =>
         string.Equals(Base.Host, other.Base.Host, StringComparison.OrdinalIgnoreCase)

@@ -14,6 +14,8 @@ internal static class RepeatedLines
     private static readonly (string Category, LogLevel Least)[] Rules =
     [
         ("Polly", LogLevel.Warning),
+        // Orleans logs the ring's range for each grain service. This one does not use the ring.
+        ("Actors.Server.Problems.ProblemService", LogLevel.Warning),
         // ClusterCertificates says why a certificate is refused, now and then.
         (OrleansConnections.TlsCategory, LogLevel.Error),
         ("Orleans.Runtime.Messaging.ConnectionManager", LogLevel.Error),
@@ -44,6 +46,10 @@ internal static class RepeatedLines
     /// fault.</summary>
     public static void LeaveOutGoodbye(LoggerFilterOptions options, Goodbye goodbye) =>
         LeaveOutWarnings(options, "Orleans.Runtime.SiloLifecycleSubject", () => goodbye.HasBegun);
+
+    /// <summary>Orleans warns each new silo that does not use the server's garbage collector. A developer's silo needs none.</summary>
+    public static void LeaveOutAdvice(LoggerFilterOptions options, SingleNodeStart start) =>
+        LeaveOutWarnings(options, "Orleans.Runtime.Silo", () => start.IsConstructing);
 
     private static void LeaveOutWarnings(LoggerFilterOptions options, string category, Func<bool> now) =>
         options.Rules.Insert(

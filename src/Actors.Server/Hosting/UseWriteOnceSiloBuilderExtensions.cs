@@ -44,6 +44,7 @@ public static class UseWriteOnceSiloBuilderExtensions
             return builder;
 
         services.AddSingleton<IValidateOptions<WriteOnceNodeOptions>, WriteOnceNodeOptionsValidator>();
+        services.AddSingleton<IConfigurationValidator, SingleNodeValidator>();
         services.ConfigureOptions<NodeConfiguration>();
         services.ConfigureOptions<OwnEndpoints>();
         builder.UseAtPorts(static (services, port) => LimitOf(services, port).Bound);

@@ -18,8 +18,9 @@ public sealed class WriteOnceNodeOptions
     /// guest.</summary>
     public string Node { get; set; } = "";
 
-    /// <summary>Every node of the cluster, this one too, by name and <c>host:port</c>. Required: at least three; for a guest, one or more.
-    /// A node uses this port and the two above it. A name has 1 to 64 letters, digits, '-', '_' or '.'.</summary>
+    /// <summary>Every node of the cluster, this one too, by name and <c>host:port</c>. Required: at least three, or only this one with
+    /// <see cref="Acceptors"/> = 1; for a guest, one or more. A node uses this port and the two above it. A name has 1 to 64 letters,
+    /// digits, '-', '_' or '.'.</summary>
     /// <remarks>A host is an IP address, in brackets if it is IPv6, or a name that has one. The ports are the silo's, the gateway's for
     /// Orleans clients, and the cluster transport's.</remarks>
     public IDictionary<string, string> Nodes { get; } = new Dictionary<string, string>();
@@ -38,8 +39,10 @@ public sealed class WriteOnceNodeOptions
     /// which ends the start.</summary>
     public bool Insecure { get; set; }
 
-    /// <summary>How many nodes keep each register: 3 (one may fail) or 5 (two may fail). Default: 3.</summary>
-    /// <remarks>A guest learns it from the nodes.</remarks>
+    /// <summary>How many nodes keep each register: 3 (one may fail), 5 (two may fail), or 1 in a cluster of one node. Default:
+    /// 3.</summary>
+    /// <remarks>A cluster of one survives no lost disk, and cannot notice an empty or older one. A guest learns the number from the
+    /// nodes.</remarks>
     public int Acceptors { get; set; } = 3;
 
     /// <summary>How long the start waits for a majority of the nodes before it fails and names the missing ones, up to 1 hour. Zero waits

@@ -27,6 +27,9 @@ public sealed class WriteOnceClusteringOptions
     /// <inheritdoc cref="Actors.Server.Hosting.WriteOnceNodeOptions.Join"/>
     public bool Join { get; set; }
 
+    /// <summary>Whether the node is meant to be a cluster of one. Otherwise a list with one node is a mistake.</summary>
+    internal bool IsSingleNode { get; set; }
+
     /// <summary>Whether the silo waits until a backup is restored.</summary>
     internal bool Restore { get; set; }
 

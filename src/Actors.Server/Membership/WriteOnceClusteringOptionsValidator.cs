@@ -35,6 +35,9 @@ internal sealed class WriteOnceClusteringOptionsValidator(IOptions<SiloOptions> 
         foreach (var (name, address) in options.Nodes)
             if (!NodeAddress.TryParse(address, out _))
                 return $"{nameof(options.Nodes)}: '{address}' of node '{name}' is not host:port.";
+        var acceptors = options.IsSingleNode ? 1 : 3;
+        if (options.Votes && SingleNode.Problem([.. options.Nodes.Keys], acceptors, "Acceptors = 1 in UseWriteOnce") is { } size)
+            return size;
         try
         {
             if (options.Votes && ClusterIdentity.New(clusterId, options.Nodes.Keys).ToLayout().IndexOf(node) < 0)

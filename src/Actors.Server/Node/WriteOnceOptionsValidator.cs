@@ -23,6 +23,8 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
             return $"{nameof(options.MessageTimeout)} must be between 10 ms and 10 s; it is {options.MessageTimeout}.";
         if (StartTimeoutProblem(options.StartTimeout) is { } start)
             return start;
+        if (options.Votes && SizeProblem(options.Nodes, options.Acceptors) is { } size)
+            return size;
         try
         {
             if (options.Votes && new ClusterLayout(options.Nodes, options.Acceptors).IndexOf(node) < 0)
@@ -37,7 +39,13 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
     }
 
     internal static string? AcceptorsProblem(int acceptors) =>
-        acceptors is not (3 or 5) ? $"{nameof(WriteOnceOptions.Acceptors)} must be 3 or 5; it is {acceptors}." : null;
+        acceptors is not (1 or 3 or 5)
+            ? $"{nameof(WriteOnceOptions.Acceptors)} must be 3 or 5; it is {acceptors}. Only a cluster of one node has 1."
+            : null;
+
+    /// <inheritdoc cref="SingleNode.Problem"/>
+    internal static string? SizeProblem(ICollection<string> nodes, int acceptors) =>
+        SingleNode.Problem([.. nodes], acceptors, $"{nameof(WriteOnceOptions.Acceptors)} = 1");
 
     internal static string? StartTimeoutProblem(TimeSpan timeout) =>
         timeout < TimeSpan.Zero || timeout > TimeSpan.FromHours(1)

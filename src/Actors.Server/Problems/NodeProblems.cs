@@ -38,12 +38,20 @@ internal static class NodeProblems
             status?.Details?.RefusesSince ?? status?.LastAlive
         );
 
-    /// <summary>The membership has acceptors of its own, and some clusters were set up with three of them beside five of the
-    /// registers.</summary>
+    /// <summary>A layout that tolerates no failure, or fewer than it seems. The membership has acceptors of its own, and some clusters
+    /// were set up with three of them beside five of the registers.</summary>
     private static Finding? Fragile(ClusterLayout layout, IEnumerable<MembershipNodeStatus> statuses)
     {
         var details = statuses.Select(status => status.Details).OfType<NodeDetails>().ToList();
         var (count, ofRegisters) = (layout.Nodes.Count, layout.Quorums.Acceptors == 3);
+        if (layout.Nodes is [var only])
+            return new(
+                ProblemNames.SingleNode,
+                only,
+                $"This node is the whole cluster. {SingleNode.Limits}",
+                SingleNode.Growth,
+                details.Min(node => node.EpochSince)
+            );
         if (count <= 3 || !(ofRegisters || details.Any(node => node.MembershipAcceptors == 3)))
             return null;
         return new(

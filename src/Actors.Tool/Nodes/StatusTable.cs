@@ -15,7 +15,8 @@ internal static class StatusTable
         {
             ProblemLines.Of(status.ProblemList),
             Line(
-                $"epoch {status.Epoch}, {(status.Settled ? "" : "not settled yet, ")}{status.Acceptors} acceptors, format {status.Format}"
+                $"epoch {status.Epoch}, {(status.Settled ? "" : "not settled yet, ")}"
+                    + $"{status.Acceptors} {(status.Acceptors == 1 ? "acceptor" : "acceptors")}, format {status.Format}"
                     + (status.Decides ? "" : ". Too few nodes vote: registers have no quorum.")
             ),
             Table(status.Nodes, decisions),

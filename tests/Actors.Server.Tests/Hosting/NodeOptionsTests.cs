@@ -8,6 +8,9 @@ public sealed class NodeOptionsTests
     [Fact]
     public void A_node_three_nodes_and_a_directory_are_enough() => Assert.Null(Problem(_ => { }));
 
+    [Fact]
+    public void One_node_with_one_acceptor_is_a_cluster() => Assert.Null(Problem(options => Keep(options, acceptors: 1, "n1")));
+
     public static TheoryData<string, Action<WriteOnceNodeOptions>> Wrong =>
         new()
         {
@@ -28,6 +31,13 @@ public sealed class NodeOptionsTests
             { "Nodes (n1, n2, n3) does not have this node, 'n4'.", options => options.Node = "n4" },
             { "3 acceptors need as many nodes", options => options.Nodes.Remove("n3") },
             { "5 acceptors need as many nodes", options => options.Acceptors = 5 },
+            { "A majority of two nodes is both", options => options.Nodes.Remove("n3") },
+            { "A majority of two nodes is both", options => Keep(options, acceptors: 1, "n1", "n2") },
+            { "set Acceptors = 1 for a cluster of one. It survives no lost disk", options => Keep(options, acceptors: 3, "n1") },
+            { "UseWriteOnceLocalhost()", options => Keep(options, acceptors: 5, "n1") },
+            { "UseWriteOnceLocalhost()", options => options.Nodes.Clear() },
+            { "Acceptors = 1 is for a cluster of one node; there are 3", options => options.Acceptors = 1 },
+            { "Join needs the nodes of an existing cluster", options => Keep(options, acceptors: 1, "n1").Join = true },
             { "Set one of them.", options => options.Join = options.Restore = true },
             { "'a b' is no node name", options => options.Nodes["a b"] = "127.0.0.1:7130" },
             {
@@ -84,6 +94,14 @@ public sealed class NodeOptionsTests
         Assert.Null(WriteOnceClientOptionsValidator.Problem(options));
         configure(options);
         Assert.Contains(expected, WriteOnceClientOptionsValidator.Problem(options), StringComparison.Ordinal);
+    }
+
+    private static WriteOnceNodeOptions Keep(WriteOnceNodeOptions options, int acceptors, params string[] nodes)
+    {
+        foreach (var other in options.Nodes.Keys.Except(nodes).ToList())
+            options.Nodes.Remove(other);
+        options.Acceptors = acceptors;
+        return options;
     }
 
     private static string? Problem(Action<WriteOnceNodeOptions> configure)

@@ -12,6 +12,7 @@ public sealed class RegisterOptionsTests
 
     [Theory]
     [InlineData(4, "must be 3 or 5")]
+    [InlineData(1, "Acceptors = 1 is for a cluster of one node")]
     [InlineData(5, "5 acceptors need as many nodes")]
     public void Acceptors_are_3_or_5_and_not_more_than_nodes(int acceptors, string problem) =>
         Check(Options(options => options.Acceptors = acceptors), "n1", problem);

@@ -13,7 +13,7 @@ public sealed class CommandLineTests(SharedSilo silo)
     {
         var (exitCode, output, errors) = await SiloProcess.RunAsync("--help");
         Assert.Equal((0, ""), (exitCode, errors));
-        foreach (var option in new[] { "--data <DIR>", "--urls <URL>", "--acceptors <3|5>", "--cluster <LIST>" })
+        foreach (var option in new[] { "--data <DIR>", "--urls <URL>", "--acceptors <1|3|5>", "--cluster <LIST>" })
             Assert.Contains(option, output, StringComparison.Ordinal);
     }
 

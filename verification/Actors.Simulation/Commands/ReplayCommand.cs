@@ -11,7 +11,7 @@ internal static class ReplayCommand
     {
         var seed = new Option<long>("--seed") { Description = "The world.", Required = true };
         var trace = new Option<bool>("--trace") { Description = "Print what happens: a line per event, a column per node." };
-        var acceptors = new Option<int?>("--acceptors") { Description = "3 or 5 acceptors, whatever the seed says." };
+        var acceptors = new Option<int?>("--acceptors") { Description = "1, 3 or 5 acceptors, whatever the seed says." };
         var without = new Option<string>("--without") { Description = "Kinds of faults that do not happen, as in Loss,Delay." };
         var faults = new Option<string>("--without-faults") { Description = "Single faults that do not happen, as in Loss#3." };
         var calls = new Option<string>("--without-calls") { Description = "Callers that do not come, by number." };

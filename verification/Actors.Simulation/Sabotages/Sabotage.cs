@@ -45,6 +45,8 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("keep-own-marks", "tell no other node, with what is sent, how far stores are known to have come", () => new KeepOwnMarks()),
         new("keep-boot", "try a start that was not shown again under the same boot id", () => new KeepBoot()),
         new("vote-before-open", "vote when a start is shown, before it is opened", () => new VoteBeforeOpen()),
+        new("start-as-if-alone", "take one's own votes for a quorum at a start, as a cluster of one does", () => new StartAsIfAlone()),
+        new("stop-after-own-attempt", "take an attempt that crashed for a start, in a cluster of one", () => new StopAfterOwnAttempt()),
         new("stay-in-setup", "go on in the epoch in which the cluster was set up, where builds without epochs vote", () =>
             new StayInSetup()
         ),

@@ -10,7 +10,7 @@ internal static class SabotageTrial
 
     /// <summary>Tries seeds 1, 2, 3 and so on, with a number of acceptors.</summary>
     /// <param name="sabotage">The mistake.</param>
-    /// <param name="acceptors">3 or 5.</param>
+    /// <param name="acceptors">1, 3 or 5.</param>
     /// <param name="worldsMax">The number of worlds after which to give up.</param>
     /// <param name="harm">Whether only harm to callers counts: two values of one register, two winners, stale reads.</param>
     /// <returns>The violation and its seed, which is the number of worlds needed; null if the mistake was not caught.</returns>

@@ -76,6 +76,37 @@ internal sealed class VoteBeforeOpen : Boundary
     }
 }
 
+/// <summary>A node of a larger cluster starts as a cluster of one does: it takes its own word for its starts.</summary>
+internal sealed class StartAsIfAlone : Boundary
+{
+    public override void Prepare(WorldPlan plan)
+    {
+        plan.Clustered = true;
+        plan.SetProbability(Fault.OlderDisk, 0.5);
+        // The marks that other nodes have in memory would refuse the copy first.
+        plan.SetProbability(Fault.StopAll, 0.02);
+    }
+
+    public override NodeIntroduction OnIntroduction(NodeIntroduction answer) => answer with { KnowsOpen = false, Stop = null };
+
+    public override Proposal OnDecided(StartStep.Decide decide, Proposal winner) =>
+        decide.Key.Value.Contains("/start/", StringComparison.Ordinal) ? decide.Proposal : winner;
+}
+
+/// <summary>A cluster of one takes the attempt of a process that crashed during its start for a start. So it stops, and no other node can
+/// go on.</summary>
+internal sealed class StopAfterOwnAttempt : Boundary
+{
+    public override void Prepare(WorldPlan plan)
+    {
+        plan.SetAcceptors(1);
+        plan.Clustered = true;
+    }
+
+    public override Proposal OnDecided(StartStep.Decide decide, Proposal winner) =>
+        winner == StartRecord.VoidOf(decide.Key) ? new StartRecord(1, winner.Id.Value).Proposal : winner;
+}
+
 /// <summary>No node has the cluster leave epoch 0, so nodes and clients of builds without epochs find quorums there.</summary>
 internal sealed class StayInSetup : Boundary
 {

@@ -56,6 +56,9 @@ internal class Boundary
     /// <summary>The boot id under which a node tries to start, where <paramref name="drawn"/> was drawn for it.</summary>
     public virtual Guid Boot(SimulatedNode node, Guid drawn) => drawn;
 
+    /// <summary>What a node that starts takes from the answer of another one.</summary>
+    public virtual NodeIntroduction OnIntroduction(NodeIntroduction answer) => answer;
+
     /// <summary>A node has noted that its start was shown.</summary>
     /// <returns>When it opens it.</returns>
     public virtual TimeSpan OnNoted(VotingGate gate) => TimeSpan.Zero;

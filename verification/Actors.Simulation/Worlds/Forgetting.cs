@@ -80,12 +80,14 @@ internal sealed class Forgetting(World world)
     /// <returns>The layouts that it is given, and those that it claims to have.</returns>
     public (Layouts Layouts, Layouts Bound) OnStart(SimulatedNode node, bool again, SeededRandom random)
     {
-        if (again && _forgetful is null && !world.Changes.Any)
+        // In a cluster of one, no other node knows better.
+        var hasOthers = world.Plan.Nodes > 1;
+        if (again && hasOthers && _forgetful is null && !world.Changes.Any)
             Forget(node, random);
         // The added store may hold earlier votes, from a version that did not bind the store.
         if (again && world.Plan is { Clustered: true, AddsStores: true } && node.AddedStore is null && _stores.Chance(0.8))
             node.AddedStore = _stores.NextGuid();
-        if (!world.Plan.Clustered || (_misled is not null && _misled != node) || !world.Gate.Happens(Fault.OtherList))
+        if (!world.Plan.Clustered || !hasOthers || (_misled is not null && _misled != node) || !world.Gate.Happens(Fault.OtherList))
             return (world.Layouts, world.Layouts);
         _misled = node;
         var layouts = world.LayoutsOf(OtherList(node, random));

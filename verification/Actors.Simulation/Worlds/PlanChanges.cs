@@ -1,7 +1,7 @@
 namespace Actors.Simulation.Worlds;
 
 /// <summary>The differences between a world and the plan of its seed: fewer faults, fewer calls, a given number of acceptors.</summary>
-/// <param name="Acceptors">3 or 5; null for the number of the seed.</param>
+/// <param name="Acceptors">1, 3 or 5; null for the number of the seed.</param>
 /// <param name="WithoutKinds">Kinds of faults that do not happen.</param>
 /// <param name="WithoutFaults">Single faults that do not happen.</param>
 /// <param name="WithoutCalls">The numbers of callers that do not come.</param>

@@ -137,7 +137,7 @@ internal sealed class StartHost
         {
             if (IsOver || round != _asked)
                 return;
-            answers.Add(answer);
+            answers.Add(_world.Boundary.OnIntroduction(answer));
             if (answers.DistinctBy(one => one.Node).Count() == others.Length)
                 End();
         }

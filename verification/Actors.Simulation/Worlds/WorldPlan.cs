@@ -168,6 +168,9 @@ internal sealed class WorldPlan
     {
         (Acceptors, _members) = (acceptors, acceptors + more);
         Proposers = Math.Min(Proposers, acceptors);
+        // A cluster of one changes no nodes, and no earlier release has had one.
+        if (_members == 1)
+            (_replacements, _moves, SetUpEarlier, Upgrades) = (0, 0, false, false);
     }
 
     /// <summary>Has many callers come at once with large values, more than the links of their nodes carry in the time that they

@@ -29,10 +29,10 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
         new(clusterId, layout.Nodes, layout.Quorums.Acceptors, PresentFormat);
 
     /// <summary>
-    /// The identity of a new cluster. Its own registers have as many acceptors as its nodes allow, 3 or 5: with more acceptors, more nodes
-    /// may be down while others join and leave. The number of acceptors of an application's registers is independent of this.
+    /// The identity of a new cluster. Its own registers have as many acceptors as its nodes allow, 1, 3 or 5: with more acceptors, more
+    /// nodes may be down while others join and leave. The number of acceptors of an application's registers is independent of this.
     /// </summary>
-    /// <exception cref="ArgumentException">A name is invalid or appears twice, or there are fewer than three nodes.</exception>
+    /// <exception cref="ArgumentException">A name is invalid or appears twice, or there are two nodes, or none.</exception>
     public static ClusterIdentity New(string clusterId, IEnumerable<string> nodes)
     {
         var names = nodes.ToList();
@@ -96,6 +96,8 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
                 + $"{difference}. Use the version that wrote them. Or stop all nodes, delete the "
                 + "clustering directory of every one of them, and start them all with this "
                 + "version and the same nodes and acceptors: other stores stay as they are."
+        : other.Nodes.Count == 1 && Nodes.Count > 1
+            ? $"This node is configured for another cluster than {where}: {difference}. So it does not start. {SingleNode.Growth}"
         : $"This node is configured for another cluster than {where}: {difference}. Two "
             + "layouts could decide differently, so it does not start. Give it the "
             + "cluster id, nodes and acceptors that the cluster began with; addresses may "
@@ -121,7 +123,13 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
         return string.Join("; ", differences);
     }
 
-    private static int MostAcceptors(int nodes) => nodes < 5 ? 3 : 5;
+    private static int MostAcceptors(int nodes) =>
+        nodes switch
+        {
+            1 => 1,
+            < 5 => 3,
+            _ => 5,
+        };
 
     private bool DiffersInAcceptors(ClusterIdentity other) =>
         other.Acceptors is 3 or 5

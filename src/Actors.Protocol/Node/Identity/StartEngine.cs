@@ -26,6 +26,10 @@ namespace Actors.Protocol.Node.Identity;
 /// peers, and believes any single peer that knows of (3), with 3 or 5 acceptors, whether or not a quorum of peers is up. A stale copy goes
 /// undetected only if all peers that know of (3) are down.
 /// </para>
+/// <para>
+/// A cluster of one has no other node in its quorum. It takes the same steps on its own votes, so it still notices two stores that do not
+/// belong together, but no empty or older data directory. If it must not vote, it stops: no other node could decide for it.
+/// </para>
 /// </remarks>
 internal sealed class StartEngine
 {
@@ -95,6 +99,8 @@ internal sealed class StartEngine
     /// <summary>How many nodes must be up, including this node.</summary>
     public int Majority => _nodes.Count / 2 + 1;
 
+    private bool IsAlone => _nodes.Count == 1;
+
     /// <summary>Takes the answers of the peers that replied in time to <see cref="StartStep.Ask"/>.</summary>
     public StartStep OnAnswers(IReadOnlyList<NodeIntroduction> answers)
     {
@@ -153,7 +159,7 @@ internal sealed class StartEngine
     /// lock out the up-to-date store.
     /// </summary>
     /// <param name="reason">The cause and the remedy.</param>
-    public StartStep OnStoreBehind(string reason) => Refuse(reason);
+    public StartStep OnStoreBehind(string reason) => IsAlone ? StopAlone("a store lacks writes that it had before") : Refuse(reason);
 
     /// <summary>Continues with the winner of <see cref="StartStep.Decide"/>.</summary>
     public StartStep OnDecided(Proposal winner) => Take(ref _onDecided)(winner);
@@ -293,19 +299,32 @@ internal sealed class StartEngine
     }
 
     private StartStep RefuseStores(string difference) =>
-        Refuse(
-            $"{difference}. It may have forgotten what it promised. Start the node with the bound "
-                + "store, and put it back if it was replaced; until then the other nodes go "
-                + "on without this one."
-        );
+        IsAlone
+            ? StopAlone(difference)
+            : Refuse(
+                $"{difference}. It may have forgotten what it promised. Start the node with the bound "
+                    + "store, and put it back if it was replaced; until then the other nodes go "
+                    + "on without this one."
+            );
 
     private StartStep RefuseStart() =>
-        Refuse(
-            $"start {Start.Number} of this node has happened before: its store was put "
-                + "back from before its last start, or a copy of it runs elsewhere. "
-                + "It may have forgotten what it promised. Put back the store that was "
-                + "last in use; until then the other nodes go on without this one."
-        );
+        IsAlone
+            ? StopAlone($"start {Start.Number} has happened before")
+            : Refuse(
+                $"start {Start.Number} of this node has happened before: its store was put "
+                    + "back from before its last start, or a copy of it runs elsewhere. "
+                    + "It may have forgotten what it promised. Put back the store that was "
+                    + "last in use; until then the other nodes go on without this one."
+            );
+
+    private StartStep StopAlone(string cause)
+    {
+        var reason =
+            $"Node '{_name}' is a cluster of one, and does not start: {cause}. Put back its whole data directory as it was when the node "
+            + "last ran. Or delete the directory, with all that was decided, and restore a backup if you have one.";
+        _gate.Close(reason);
+        return new StartStep.Stops(reason);
+    }
 
     private StartStep Refuse(string reason)
     {

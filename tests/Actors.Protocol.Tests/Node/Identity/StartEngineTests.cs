@@ -361,6 +361,39 @@ public sealed class StartEngineTests
         Assert.Equal(step.Proposal, ((StartStep.Decide)Remember(again, Ask(again, Answer("n2"), Answer("n3")))).Proposal);
     }
 
+    [Fact]
+    public void A_cluster_of_one_takes_all_steps_without_an_answer()
+    {
+        var engine = StartAlone();
+        var step = Remember(engine, engine.OnAnswers([]));
+        foreach (var key in new[] { NodeKeys.Layout("c"), NodeKeys.Stores("n1"), NodeKeys.Start("n1", 1), NodeKeys.Open("n1", 1) })
+        {
+            // Its own vote is the quorum.
+            Assert.True(_gate.Admits(key));
+            Assert.False(_gate.Admits(Data));
+            step = Remember(engine, DecideOwn(engine, step, key));
+        }
+        Assert.IsType<StartStep.Votes>(LeaveSetup(engine, step));
+    }
+
+    /// <summary>A node of a larger cluster would run without voting, and name a command that needs other nodes.</summary>
+    [Fact]
+    public void A_cluster_of_one_that_must_not_vote_stops()
+    {
+        BeBound();
+        var engine = StartAlone();
+        DecideOwn(engine, engine.OnAnswers([]));
+        var other = engine.OnDecided(Given.Proposal() with { Value = With("registers").Encode() });
+        Assert.Contains("store 'registers' is missing", Assert.IsType<StartStep.Stops>(other).Reason);
+        var behind = Assert.IsType<StartStep.Stops>(StartAlone().OnStoreBehind("behind")).Reason;
+        Assert.Contains("restore a backup", behind);
+        Assert.DoesNotContain("replace", behind);
+        Assert.False(_gate.Admits(NodeKeys.Stores("n1")));
+    }
+
+    private StartEngine StartAlone() =>
+        new("n1", Guid.NewGuid(), ClusterIdentity.New("c", ["n1"]), _stores, new NodeRecords("n1", _store.Read), _gate);
+
     /// <summary>Until the register of an added store is decided.</summary>
     private StartStep AtAdded(StartEngine engine, StoreIds winner, string store = "registers")
     {
