@@ -73,11 +73,13 @@ public static class UseWriteOnceSiloBuilderExtensions
 
     private static RegisterStoreFactory OpenStore(IServiceProvider services)
     {
-        var directory = services.GetRequiredService<IOptions<WriteOnceNodeOptions>>().Value.DataDirectory;
+        var options = services.GetRequiredService<IOptions<WriteOnceNodeOptions>>().Value;
         return node =>
         {
-            NodeDirectory.Require(directory);
-            return RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(directory), node);
+            if (options.Acceptors == 1)
+                SingleNodePorts.RequireFree(services.GetRequiredService<OwnAddress>().Listen, NodePorts.Parse(options.Nodes[options.Node]));
+            NodeDirectory.Require(options.DataDirectory);
+            return RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(options.DataDirectory), node);
         };
     }
 }
