@@ -1,5 +1,6 @@
 using System.Net;
 using Actors.Server.Clustering;
+using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Operator;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -39,7 +40,7 @@ internal sealed partial class DemoSilo(string name, IHost host, Action<IPAddress
         try
         {
             // This opens the stores. A refusal during the silo's start would come with the stack of everything that was starting.
-            await Cluster.StartAsync(cancellationToken);
+            await host.Services.GetRequiredService<SiloStart>().StartMembershipAsync(cancellationToken);
         }
         catch (Exception exception) when (exception is ClusteringException or OrleansConfigurationException)
         {

@@ -33,7 +33,7 @@ internal sealed class LocalStatus(LocalNodes nodes, IClusterInspector inspector,
                 continue;
             try
             {
-                return await cluster.StatusAsync(cancellationToken);
+                return await cluster.Reporter.StatusAsync(cancellationToken);
             }
             catch (InvalidOperationException)
             {

@@ -2,52 +2,24 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime.Metrics;
-using Actors.Runtime.Tracing;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Runtime;
 
-/// <summary>A proposer of a node, with its own queues. Its messages never share a batch with those of another proposer, because an acceptor
-/// answers a batch as a whole or not at all.</summary>
-internal sealed class NodeProposer(PaxosNodeSettings settings, ProposerLoop loop)
-{
-    internal ProposerLoop Loop => loop;
-
-    /// <summary>Gets a register decided, with this proposal or another one. Ends before the operation timeout.</summary>
-    /// <exception cref="NodeStoppedException">The node has stopped.</exception>
-    public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken)
-    {
-        var observed = ObservedCall.Begin(settings.Observer, settings.Node, key, proposal);
-        var call = loop.ProposeAsync(key, proposal, settings.OperationTimeout, cancellationToken);
-        return observed is null ? call : observed.EndAsync(call);
-    }
-
-    /// <summary>Reads a register. Linearizable. Ends before the operation timeout.</summary>
-    /// <exception cref="NodeStoppedException">The node has stopped.</exception>
-    public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken)
-    {
-        var observed = ObservedCall.Begin(settings.Observer, settings.Node, key, own: null);
-        var call = loop.ReadAsync(key, settings.OperationTimeout, cancellationToken);
-        return observed is null ? call : observed.EndAsync(call);
-    }
-
-    /// <summary>Whether it skips another node at present, because that node does not answer.</summary>
-    public bool Suspects(string node) => loop.Suspects(node);
-}
-
-/// <summary>All proposers of a node. What one of them learns of decisions, stores and nodes, the others know too.</summary>
+/// <summary>All proposers of a node. What one of them learns of decisions, stores and nodes, the others know too. Each has its own queues,
+/// and its messages never share a batch with those of another, because an acceptor answers a batch as a whole or not at all.</summary>
 internal sealed class NodeProposers : IDisposable
 {
     private readonly Lock _lock = new();
     private readonly PaxosNodeSettings _settings;
     private readonly NodeRules _rules;
     private readonly ProposerIds _ids;
-    private readonly Func<string, AcceptorRequest, CancellationToken, Task<AcceptorAnswer>> _ask;
+    private readonly ProposerLoop.Send _ask;
     private readonly NodeMetrics? _metrics;
     private readonly ILogger _logger;
     private readonly SharedDecisions _decided = new();
     private readonly SuspicionLog _suspicions;
-    private volatile NodeProposer[] _all = [];
+    private volatile ProposerLoop[] _all = [];
 
     /// <param name="settings">What the node is made of.</param>
     /// <param name="rules">Those of the node.</param>
@@ -60,7 +32,7 @@ internal sealed class NodeProposers : IDisposable
         PaxosNodeSettings settings,
         NodeRules rules,
         ProposerIds ids,
-        Func<string, AcceptorRequest, CancellationToken, Task<AcceptorAnswer>> ask,
+        ProposerLoop.Send ask,
         Func<string, Task<bool>> votes,
         NodeMetrics? metrics,
         ILogger logger
@@ -74,21 +46,20 @@ internal sealed class NodeProposers : IDisposable
     public KnownDecisions Decided => _decided;
 
     /// <summary>Makes one more.</summary>
-    public NodeProposer Add()
+    public ProposerLoop Add()
     {
         lock (_lock)
         {
-            var loop = new ProposerLoop(
+            var proposer = new ProposerLoop(
                 _settings.Node,
                 new ProposerEngine(_rules.Layout, _ids, _settings.Proposer, Random.Shared, _decided, _rules.Marks),
-                (node, request, token) => _ask(_rules.Layout.Nodes[node], request, token),
+                _ask,
                 _settings.MessageTimeout,
                 _settings.Time,
                 OnSuspicion,
                 OnBroken,
                 _metrics?.Calls
             );
-            var proposer = new NodeProposer(_settings, loop);
             _all = [.. _all, proposer];
             return proposer;
         }
@@ -101,7 +72,7 @@ internal sealed class NodeProposers : IDisposable
     public void OnChosen(IReadOnlyList<KeyValuePair<RegisterKey, Proposal>> chosen)
     {
         foreach (var proposer in _all)
-            proposer.Loop.OnChosen(chosen);
+            proposer.OnChosen(chosen);
     }
 
     /// <summary>A node has answered one of them, which knows that itself.</summary>
@@ -115,7 +86,7 @@ internal sealed class NodeProposers : IDisposable
     public void OnAlive(string node)
     {
         foreach (var proposer in _all)
-            proposer.Loop.OnAlive(node);
+            proposer.OnAlive(node);
     }
 
     /// <summary>Moves to the next epoch. What is under way begins anew.</summary>
@@ -126,7 +97,7 @@ internal sealed class NodeProposers : IDisposable
         {
             var marks = _rules.Move(next, replaced);
             foreach (var proposer in _all)
-                proposer.Loop.Move(next, marks);
+                proposer.Move(next, marks);
         }
     }
 
@@ -134,7 +105,7 @@ internal sealed class NodeProposers : IDisposable
     public void Stop()
     {
         foreach (var proposer in _all)
-            proposer.Loop.Dispose();
+            proposer.Dispose();
     }
 
     public void Dispose()

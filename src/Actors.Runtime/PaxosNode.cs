@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Runtime;
 
 /// <summary>
-/// One running node: its store, the one thread of acceptors in front of it, and its proposer. Whatever speaks to it (grains, HTTP/2) is a
-/// face that keeps nothing, so it does not matter how many faces there are.
+/// Paxos on one store: the store, the one thread of its acceptors, and its proposers. The grains and HTTP/2 endpoints that call it keep no
+/// state, so their number does not matter.
 /// </summary>
 internal sealed class PaxosNode : IDisposable
 {
@@ -118,7 +118,7 @@ internal sealed class PaxosNode : IDisposable
     public Task RollCall { get; private set; } = Task.CompletedTask;
 
     /// <summary>The proposer of all that has none of its own.</summary>
-    public NodeProposer Proposer { get; }
+    public ProposerLoop Proposer { get; }
 
     /// <summary>What it asks other nodes besides votes.</summary>
     public Inquiries Inquiries { get; }
@@ -142,7 +142,7 @@ internal sealed class PaxosNode : IDisposable
     public KnownDecisions Decided => _proposers.Decided;
 
     /// <summary>Makes one more proposer, for what must not wait behind anything else.</summary>
-    public NodeProposer AddProposer() => _proposers.Add();
+    public ProposerLoop AddProposer() => _proposers.Add();
 
     /// <summary>Answers messages to this node's acceptors once all that the replies rest on is durable.</summary>
     /// <inheritdoc cref="AcceptorLoop.ProcessAsync" path="/param"/>
@@ -268,14 +268,25 @@ internal sealed class PaxosNode : IDisposable
 
     /// <summary>Gets a register decided, with this proposal or another. Ends before the operation timeout.</summary>
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
-        Proposer.ProposeAsync(key, proposal, cancellationToken);
+        CallAsync(Proposer, key, proposal, cancellationToken);
 
     /// <summary>Looks at a register. Linearizable. Ends before the operation timeout.</summary>
-    public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) => Proposer.ReadAsync(key, cancellationToken);
+    public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
+        CallAsync(Proposer, key, null, cancellationToken);
+
+    /// <summary>Proposes through one of this node's proposers, or reads if there is no proposal.</summary>
+    /// <exception cref="NodeStoppedException">The node has stopped.</exception>
+    public Task<Outcome> CallAsync(ProposerLoop proposer, RegisterKey key, Proposal? own, CancellationToken cancellationToken)
+    {
+        var observed = ObservedCall.Begin(_settings.Observer, Name, key, own);
+        var call = own is null
+            ? proposer.ReadAsync(key, _settings.OperationTimeout, cancellationToken)
+            : proposer.ProposeAsync(key, own, _settings.OperationTimeout, cancellationToken);
+        return observed is null ? call : observed.EndAsync(call);
+    }
 
     /// <summary>Completes with the winner as soon as the register is decided, by any proposer.</summary>
-    public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) =>
-        Proposer.Loop.WaitAsync(key, cancellationToken);
+    public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) => Proposer.WaitAsync(key, cancellationToken);
 
     /// <summary>What this node's acceptor of a register has stored. Changes nothing.</summary>
     /// <exception cref="StoreException">It cannot be read.</exception>
@@ -306,7 +317,7 @@ internal sealed class PaxosNode : IDisposable
     }
 
     /// <summary>Has every node forget the slots of a log below one, in the background: see <see cref="ProposerEngine.Trim"/>.</summary>
-    public void TrimSoon(SlotKey below) => Proposer.Loop.Trim(below);
+    public void TrimSoon(SlotKey below) => Proposer.Trim(below);
 
     /// <summary>The slot below which this node has forgotten a log; 0 if its store cannot be read at present.</summary>
     public long FloorOf(SlotKey log)
@@ -384,8 +395,9 @@ internal sealed class PaxosNode : IDisposable
         }
     }
 
-    private async Task<AcceptorAnswer> AskVotesAsync(string node, AcceptorRequest request, CancellationToken cancellationToken)
+    private async Task<AcceptorAnswer> AskVotesAsync(int index, AcceptorRequest request, CancellationToken cancellationToken)
     {
+        var node = Layout.Nodes[index];
         var answer = await SendAsync(node, request, cancellationToken).ConfigureAwait(false);
         if (_rules.OnAnswer(node, request, answer))
             await CompareAsync().ConfigureAwait(false);

@@ -57,7 +57,7 @@ public sealed class JournalTests
         var hosts = nodes.Nodes.Keys.ToDictionary(node => node, node => Build(nodes, node, restore: true));
         var started = nodes.StartAsync(node => hosts[node]);
         await Eventually.IsAsync("all wait for the backup", () =>
-            Task.FromResult(hosts.Values.All(host => host.Services.GetRequiredService<MembershipHost>().Pause is not null))
+            Task.FromResult(hosts.Values.All(host => host.Services.GetRequiredService<MembershipHost>().Voting.Pause is not null))
         );
         backup.Position = 0;
         await hosts["n1"].Services.GetRequiredService<IClusterOperator>().RestoreAsync(backup, cancellationToken: Token);

@@ -26,11 +26,6 @@ internal sealed class AutomaticChanges(
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    private volatile IReadOnlyList<string> _earlier = [];
-
-    /// <summary>The nodes and guests that did not read this node's latest format at the last look.</summary>
-    public IReadOnlyList<string> Earlier => reconfiguration.Present.Format < reconfiguration.Formats.Max ? _earlier : [];
-
     /// <summary>The configuration with which a new cluster begins to serve. If all nodes are there, it has their latest format at once, and
     /// callers meet no change.</summary>
     public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken) =>
@@ -55,7 +50,7 @@ internal sealed class AutomaticChanges(
             {
                 // The guests last: one that joins after this look meets the new format before it is a member.
                 var (nodes, others) = (await ask(cancellationToken), await guests(cancellationToken));
-                _earlier =
+                reconfiguration.Earlier =
                 [
                     .. from silo in nodes.Select(node => (Name: node.Node, Format: node.Formats?.Max ?? 0)).Concat(others)
                     where silo.Format < reconfiguration.Formats.Max

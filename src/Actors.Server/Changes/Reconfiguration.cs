@@ -27,6 +27,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
     private readonly SemaphoreSlim _moving = new(1);
     private volatile ClusterConfiguration _present = ClusterConfiguration.First;
     private TaskCompletionSource _moved = NewSignal();
+    private volatile IReadOnlyList<string> _earlier = [];
     private int _isLooking;
 
     /// <summary>The one that the stores of this node are in.</summary>
@@ -46,6 +47,13 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
 
     /// <summary>The formats that this node reads.</summary>
     public FormatRange Formats { get; set; } = FormatRange.Present;
+
+    /// <summary>The nodes and guests that did not read this node's latest format when <see cref="AutomaticChanges"/> last asked.</summary>
+    public IReadOnlyList<string> Earlier
+    {
+        get => _present.Format < Formats.Max ? _earlier : [];
+        set => _earlier = value;
+    }
 
     /// <summary>Another node, or a register, has told of a configuration, which is news or not.</summary>
     public void OnConfiguration(ClusterConfiguration? told)

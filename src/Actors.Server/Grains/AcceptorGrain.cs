@@ -9,13 +9,13 @@ namespace Actors.Server.Grains;
 
 /// <summary>The acceptors of a node, for other nodes and for inspection.</summary>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, KeepAlive, Reentrant]
-internal sealed class AcceptorGrain(RegisterHost node) : PinnedGrain(node), IAcceptorGrain, IAcceptorBatchGrain
+internal sealed class AcceptorGrain(RegisterHost node, AcceptorEndpoint endpoint) : PinnedGrain(node), IAcceptorGrain, IAcceptorBatchGrain
 {
-    public Task<byte[]> ProcessAsync(byte[] batch) => RegisterHost.ProcessAsync(batch);
+    public Task<byte[]> ProcessAsync(byte[] batch) => endpoint.ProcessAsync(batch);
 
-    public Task<Proposal?> WaitAsync(string key) => RegisterHost.WaitAsync(new RegisterKey(key), CancellationToken.None);
+    public Task<Proposal?> WaitAsync(string key) => RegisterHost.LongPollAsync(new RegisterKey(key), CancellationToken.None);
 
-    public Task<NodeView> DescribeAsync() => Task.FromResult(RegisterHost.Describe());
+    public Task<NodeView> DescribeAsync() => Task.FromResult(endpoint.Describe());
 
     public Task<AcceptorState> InspectAsync(string key) => RegisterHost.Node.HoldsAsync(new RegisterKey(key));
 }

@@ -8,23 +8,25 @@ namespace Actors.Server.Grains;
 
 /// <summary>The endpoint of a node for clients. It runs where the call arrives, and keeps no state.</summary>
 [StatelessWorker(1), Reentrant, GrainType("node")]
-internal sealed class ClientEndpointGrain(RegisterHost node) : Grain, IClientEndpointGrain
+internal sealed class ClientEndpointGrain(RegisterHost node, AcceptorEndpoint endpoint, NodeInspector inspector)
+    : Grain,
+        IClientEndpointGrain
 {
-    public Task<Handshake> HandshakeAsync() => node.HandshakeAsync();
+    public Task<Handshake> HandshakeAsync() => endpoint.HandshakeAsync();
 
-    public Task<BatchAnswer> ProcessAsync(string fingerprint, string to, byte[] batch) => node.ProcessAsync(fingerprint, to, batch);
+    public Task<BatchAnswer> ProcessAsync(string fingerprint, string to, byte[] batch) => endpoint.ProcessAsync(fingerprint, to, batch);
 
-    public Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request) => node.RelayAsync(fingerprint, request);
+    public Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request) => endpoint.RelayAsync(fingerprint, request);
 
-    public Task<IReadOnlyList<AcceptorView>> InspectAsync(string key) => node.Registers.GetAcceptorsAsync(new RegisterKey(key));
+    public Task<IReadOnlyList<AcceptorView>> InspectAsync(string key) => inspector.GetAcceptorsAsync(new RegisterKey(key));
 
     public Task<int> TrimAsync(string log, long below)
     {
         var slot = new SlotKey(log, below);
         return KeySpace.KindOfAny(slot.Key) == KeyKind.Identity
             ? throw new ArgumentException($"Only nodes trim log '{log}'.", nameof(log))
-            : node.Registers.TrimAsync(slot);
+            : node.TrimAsync(slot);
     }
 
-    public Task<IReadOnlyList<NodeView>> NodesAsync() => node.Registers.GetNodesAsync();
+    public Task<IReadOnlyList<NodeView>> NodesAsync() => inspector.GetNodesAsync();
 }

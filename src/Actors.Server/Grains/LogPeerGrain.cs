@@ -14,5 +14,5 @@ namespace Actors.Server.Grains;
 internal sealed class LogPeerGrain(RegisterHost node) : PinnedGrain(node), ILogPeerGrain
 {
     public Task<DecidedSlots?> AppendAsync(string log, long next, Proposal entries) =>
-        RegisterHost.Registers.AppendForPeerAsync(new ForwardedEntries(log, next, SlotBatch.Decode(entries.Value)));
+        RegisterHost.AppendForPeerAsync(new ForwardedEntries(log, next, SlotBatch.Decode(entries.Value)));
 }

@@ -10,9 +10,9 @@ namespace Actors.Server.Grains;
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, KeepAlive, Reentrant]
 internal sealed class ProposerGrain(RegisterHost node) : PinnedGrain(node), IProposerGrain
 {
-    public Task<Outcome> ProposeAsync(string key, Proposal proposal) => RegisterHost.Registers.ProposeAsync(new RegisterKey(key), proposal);
+    public Task<Outcome> ProposeAsync(string key, Proposal proposal) => RegisterHost.ProposeAsync(new RegisterKey(key), proposal);
 
-    public Task<Outcome> ReadAsync(string key) => RegisterHost.Registers.ReadAsync(new RegisterKey(key));
+    public Task<Outcome> ReadAsync(string key) => RegisterHost.ReadAsync(new RegisterKey(key));
 
     public Task<long> GetIncarnationAsync() => Task.FromResult(RegisterHost.Node.Incarnation);
 }

@@ -19,11 +19,11 @@ internal sealed class WriteOnceGrain(RegisterHost? node = null) : Grain, IWriteO
 
     private RegisterHost Node => node ?? throw new InvalidOperationException($"This silo has no registers. {RegistersValidator.Remedy}");
 
-    public Task<Outcome> ProposeAsync(Proposal proposal) => Node.Registers.ProposeAsync(Key, proposal);
+    public Task<Outcome> ProposeAsync(Proposal proposal) => Node.ProposeAsync(Key, proposal);
 
-    public Task<Outcome> ReadAsync() => Node.Registers.ReadAsync(Key);
+    public Task<Outcome> ReadAsync() => Node.ReadAsync(Key);
 
-    public Task<Proposal?> WaitAsync(CancellationToken cancellationToken) => Node.WaitAsync(Key, cancellationToken);
+    public Task<Proposal?> WaitAsync(CancellationToken cancellationToken) => Node.LongPollAsync(Key, cancellationToken);
 }
 
 /// <summary>

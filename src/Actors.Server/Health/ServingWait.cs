@@ -8,20 +8,19 @@ namespace Actors.Server.Health;
 /// <summary>Delays the end of a silo's start until a majority of the nodes votes, so that registers decide when the application
 /// makes its first call. The log says when that is so.</summary>
 internal sealed partial class ServingWait(IServing silo, IOptions<WriteOnceOptions> options, TimeProvider time, ILogger<ServingWait> logger)
-    : ILifecycleParticipant<ISiloLifecycle>,
-        IDisposable
+    : IDisposable
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly CancellationTokenSource _stopping = new();
 
-    // At this stage the other silos know this one and call it. Earlier, silos would wait for each other.
-    public void Participate(ISiloLifecycle lifecycle) =>
-        lifecycle.Subscribe(nameof(ServingWait), ServiceLifecycleStage.Active, StartAsync, _ => _stopping.CancelAsync());
-
     public void Dispose() => _stopping.Dispose();
 
-    private Task StartAsync(CancellationToken cancellationToken)
+    /// <summary>Ends a wait that goes on in the background.</summary>
+    public Task CancelAsync() => _stopping.CancelAsync();
+
+    /// <exception cref="NoQuorumException">No majority has voted within the start timeout.</exception>
+    public Task WaitAsync(CancellationToken cancellationToken)
     {
         if (options.Value.StartTimeout > TimeSpan.Zero)
             return WaitAsync(options.Value.StartTimeout, cancellationToken);

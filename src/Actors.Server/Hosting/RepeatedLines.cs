@@ -1,5 +1,4 @@
 using Actors.ClusterClient.Orleans10;
-using Actors.Server.Membership;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Hosting;

@@ -64,21 +64,10 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None
         ));
         builder.Services.AddSingleton(services => new MembershipHost(
-            services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
-            services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId,
-            services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value,
+            SettingsOf(services),
             services.GetServices<IBoundStore>(),
-            services.GetRequiredService<ILoggerFactory>(),
-            // Orleans compares the times in the table with its own.
-            services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership),
-            services.GetService<ClusterCertificates>(),
             services.GetRequiredService<OwnAddress>()
-        )
-        {
-            // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
-            BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
-            Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
-        });
+        ));
         RecentLines.Add(builder.Services);
         builder.Services.AddProblems();
         builder.Services.AddSingleton<NodeOperator>();
@@ -93,18 +82,15 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership),
             services.GetService<ClusterCertificates>()
         ));
-        builder.Services.AddSingleton<ISiloMembership>(services =>
-            services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Votes
-                ? services.GetRequiredService<MembershipHost>()
-                : services.GetRequiredService<MembershipGuest>()
-        );
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Tls);
         builder.Services.AddSingleton<OpenPortsValidator>();
         builder.Services.AddSingleton<IConfigurationValidator>(services => services.GetRequiredService<OpenPortsValidator>());
         builder.UseTlsAtPorts();
         // What else votes on this silo does so only with the stores that this node has voted with.
-        builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Gate));
-        builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Memory));
+        builder.Services.Replace(
+            ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Voting.RegistersGate)
+        );
+        builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Cluster.Memory));
         builder.Services.Replace(ServiceDescriptor.Singleton<ILocalSiloDetails, ClusterSiloDetails>());
         builder.Services.Configure<ClusterMembershipOptions>(options =>
         {
@@ -122,16 +108,39 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         );
         builder.Services.AddSingleton<Goodbye>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<Goodbye>(RepeatedLines.LeaveOutGoodbye);
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, MembershipLifetime>();
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, BackupWait>();
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, JoinTurns>();
-        FailedStart.Add(builder.Services);
-        builder.Services.AddSingleton<IMembershipTable, WriteOnceMembershipTable>();
+        builder.Services.AddSingleton<MembershipWait>();
+        builder.Services.AddSingleton<BackupWait>();
+        builder.Services.AddSingleton<JoinTurns>();
+        builder.Services.AddSiloStart(services =>
+            services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Votes
+                ? services.GetRequiredService<MembershipHost>()
+                : services.GetRequiredService<MembershipGuest>()
+        );
+        builder.Services.AddSingleton<IMembershipTable>(services => new WriteOnceMembershipTable(
+            services.GetRequiredService<ISiloMembership>(),
+            services.GetRequiredService<SiloStart>().StartMembershipAsync
+        ));
         // Without UseSiloLease, it refuses the grain classes that demand a lease.
         builder.Services.TryAddSingleton<LeaseGate>();
         builder.Services.AddSingleton<IConfigureGrainContextProvider>(services => services.GetRequiredService<LeaseGate>());
         return builder;
     }
+
+    private static MembershipSettings SettingsOf(IServiceProvider services) =>
+        new(
+            services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
+            services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId,
+            services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value,
+            services.GetRequiredService<ILoggerFactory>(),
+            // Orleans compares the times in the table with its own.
+            services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership),
+            services.GetService<ClusterCertificates>()
+        )
+        {
+            // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
+            BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
+            Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
+        };
 
     private static void CheckPaths(WriteOnceClusteringOptions options, SettingWarnings warnings, IOptions<WriteOnceNodeOptions> node)
     {

@@ -1,6 +1,5 @@
 using Actors;
 using Actors.ClusterClient;
-using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
@@ -71,14 +70,13 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.TryAddSingleton<StoreMemory>();
         builder.Services.TryAddSingleton<LiveNodes>();
         builder.Services.AddSingleton<RegisterHost>();
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, RegisterHostLifetime>();
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ServingWait>();
-        FailedStart.Add(builder.Services);
+        builder.Services.AddSingleton<AcceptorEndpoint>();
+        builder.Services.AddSingleton<NodeInspector>();
+        builder.Services.AddSingleton<ServingWait>();
+        builder.Services.AddSiloStart();
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, NodeGrains>();
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, StreamGrains>();
-        builder.Services.AddSingleton(services =>
-            Votes(services) ? Of(services.GetRequiredService<RegisterHost>().Registers) : Of(GuestRegisters(services))
-        );
+        builder.Services.AddSingleton(services => Votes(services) ? NodeRegisters(services) : GuestRegisters(services));
         builder.Services.AddSingleton<IServing>(services =>
             Votes(services)
                 ? ActivatorUtilities.CreateInstance<NodeServing>(services)
@@ -104,14 +102,17 @@ public static class WriteOnceSiloBuilderExtensions
 
     private static bool Votes(IServiceProvider services) => services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.Votes;
 
-    private static SiloRegisters Of<TRegisters>(TRegisters registers)
-        where TRegisters : ILogRegisters, IClusterInspector => new(registers, registers);
+    private static SiloRegisters NodeRegisters(IServiceProvider services) =>
+        new(services.GetRequiredService<RegisterHost>(), services.GetRequiredService<NodeInspector>());
 
     /// <summary>A guest proposes as a client does.</summary>
-    private static ClientRegisters GuestRegisters(IServiceProvider services) =>
-        new(
+    private static SiloRegisters GuestRegisters(IServiceProvider services)
+    {
+        var registers = new ClientRegisters(
             services.GetRequiredService<IClusterClient>(),
             services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
             services.GetRequiredService<TimeProvider>()
         );
+        return new SiloRegisters(registers, registers);
+    }
 }

@@ -67,7 +67,7 @@ internal sealed partial class MapExpiry(
 
         async Task FollowListAsync()
         {
-            var list = new ExpiringMaps(Silo.Registers);
+            var list = new ExpiringMaps(Silo);
             var (listed, next) = await list.ReadAsync(stoppingToken);
             // 0.4 lists no map, so those whose names are known are watched in any case.
             foreach (var map in own.Select(map => map.Name).Append("kv").Select(name => new ExpiringMap(name)).Concat(listed))
@@ -99,7 +99,7 @@ internal sealed partial class MapExpiry(
         while (service is null)
             await Guard().RunOnceAsync(stopping);
 
-        ExpiryGuard Guard() => new(new KeyValueMachine(Silo.Registers, name, _maps[name].ToOptions(), time, loggers));
+        ExpiryGuard Guard() => new(new KeyValueMachine(Silo, name, _maps[name].ToOptions(), time, loggers));
     }
 
     /// <summary>Repeats work until it ends or the node stops, whatever fails meanwhile.</summary>

@@ -16,7 +16,7 @@ internal sealed class ClusterSiloDetails(
     private readonly Lazy<SiloAddress> _address = new(() =>
     {
         var own = new IPEndPoint(endpoint.Value.AdvertisedIPAddress, endpoint.Value.SiloPort);
-        return SiloAddress.New(own, membership.GenerationAt(own));
+        return SiloAddress.New(own, membership.SiloGenerationAt(own));
     });
 
     public string Name => silo.Value.SiloName;

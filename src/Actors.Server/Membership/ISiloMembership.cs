@@ -1,11 +1,10 @@
 using System.Net;
 using Actors.ClusterClient.Direct;
-using Actors.Server.Clustering;
 
 namespace Actors.Server.Membership;
 
 /// <summary>What a silo needs to find the others: a node of its own or, for a guest, the nodes of other silos.</summary>
-internal interface ISiloMembership : IAsyncDisposable
+internal interface ISiloMembership
 {
     /// <summary>The silo's name.</summary>
     string Name { get; }
@@ -26,10 +25,6 @@ internal interface ISiloMembership : IAsyncDisposable
     /// <summary>Whether the silo is to begin with a backup that is not restored yet.</summary>
     bool AwaitsBackup { get; }
 
-    /// <summary>Starts the membership once, however often it is called. Waits until the table can be read.</summary>
-    /// <exception cref="ClusteringException">The silo is configured for another cluster than the nodes.</exception>
-    Task StartAsync(CancellationToken cancellationToken);
-
     /// <summary>The versions of another cluster's membership table.</summary>
     TableVersions VersionsOf(string clusterId);
 
@@ -37,16 +32,7 @@ internal interface ISiloMembership : IAsyncDisposable
     Task BeatAsync(SiloAddress silo, CancellationToken cancellationToken);
 
     /// <summary>The generation of the silo that starts now: later than those of all known earlier silos at this address.</summary>
-    int GenerationAt(IPEndPoint endpoint);
-
-    /// <summary>Checks a silo whose address was made before the table was known. If the table has a later silo at that address, Orleans
-    /// would end this one.</summary>
-    /// <exception cref="ClusteringException">The table has a later silo.</exception>
-    Task RequireLatestAsync(SiloAddress silo);
-
-    /// <summary>Lets the nodes know which formats the silo reads. Call it before the silo joins.</summary>
-    /// <exception cref="Clustering.ClusteringException">No quorum answers.</exception>
-    Task TellFormatsAsync(SiloAddress silo, CancellationToken cancellationToken);
+    int SiloGenerationAt(IPEndPoint endpoint);
 
     /// <summary>
     /// Prepares a silo to stop at once, as if it had crashed: from now on, all its changes of the membership seem to succeed but
@@ -55,9 +41,6 @@ internal interface ISiloMembership : IAsyncDisposable
     /// </summary>
     void Abandon();
 
-    /// <summary>The silo begins to stop. It needs the nodes until <see cref="LeaveAsync"/> has ended.</summary>
+    /// <summary>The silo begins to stop. It needs the nodes until it has left the membership.</summary>
     void BeginLeaving();
-
-    /// <summary>The silo has left the membership. Never throws.</summary>
-    Task LeaveAsync(CancellationToken cancellationToken);
 }

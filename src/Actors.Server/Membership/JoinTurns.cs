@@ -9,22 +9,12 @@ namespace Actors.Server.Membership;
 /// </summary>
 /// <remarks>This is a courtesy, not a lock: only the register of the version decides which change wins. A silo that claims a version and
 /// then stops delays the others by <see cref="Patience"/>. Each claim leaves a small register.</remarks>
-internal sealed class JoinTurns(ISiloMembership membership, TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed class JoinTurns(ISiloMembership membership, TimeProvider time)
 {
     /// <summary>How long a silo waits for a version that another silo has claimed.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
-
-    public void Participate(ISiloLifecycle lifecycle)
-    {
-        // In the stage after each of these, Orleans changes the silo's row.
-        lifecycle.Subscribe(nameof(JoinTurns), ServiceLifecycleStage.AfterRuntimeGrainServices - 1, TakeAsync);
-        lifecycle.Subscribe(nameof(JoinTurns), ServiceLifecycleStage.BecomeActive - 1, TakeAsync);
-        // The same in the stage before each of these, while the silo stops: the stages end in reverse order.
-        lifecycle.Subscribe(nameof(JoinTurns), ServiceLifecycleStage.BecomeActive + 1, _ => Task.CompletedTask, TakeAsync);
-        lifecycle.Subscribe(nameof(JoinTurns), ServiceLifecycleStage.RuntimeInitialize + 2, _ => Task.CompletedTask, TakeAsync);
-    }
 
     /// <summary>Completes when it is this silo's turn to change the table.</summary>
     public async Task TakeAsync(CancellationToken cancellationToken)

@@ -16,7 +16,7 @@ namespace Actors.Server.Membership;
 /// The membership for a guest, a silo that is not a node. It has no store. It reads and changes the membership table as a proposer of its
 /// own, as a client does with registers, but over the transport of the nodes, because grain calls need the membership first.
 /// </summary>
-internal sealed partial class MembershipGuest : ISiloMembership
+internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposable
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
 
@@ -87,12 +87,9 @@ internal sealed partial class MembershipGuest : ISiloMembership
     /// <inheritdoc/>
     public bool AwaitsBackup => false;
 
-    /// <inheritdoc/>
-    public Task StartAsync(CancellationToken cancellationToken)
-    {
-        lock (_lock)
-            return _started ??= RunAsync(cancellationToken);
-    }
+    /// <summary>Waits until a node greets this silo, and reads the table. Call it once.</summary>
+    /// <exception cref="ClusteringException">The silo is configured for another cluster than the nodes.</exception>
+    public Task StartAsync(CancellationToken cancellationToken) => _started = RunAsync(cancellationToken);
 
     /// <inheritdoc/>
     public TableVersions VersionsOf(string clusterId) => new(clusterId, _registers);
@@ -105,32 +102,28 @@ internal sealed partial class MembershipGuest : ISiloMembership
     }
 
     /// <inheritdoc/>
-    public int GenerationAt(IPEndPoint endpoint) =>
+    public int SiloGenerationAt(IPEndPoint endpoint) =>
         Math.Max(SiloGeneration.Of(_time.GetUtcNow()), checked((Versions.Known.LatestGeneration(endpoint) ?? 0) + 1));
 
-    /// <inheritdoc/>
-    public Task RequireLatestAsync(SiloAddress silo) =>
-        Versions.Known.LatestGeneration(silo.Endpoint) is { } latest && latest >= silo.Generation
-            ? throw new ClusteringException(
+    /// <summary>Checks the silo's address, which was made before the table was known, and tells the nodes which formats the silo reads.
+    /// Call it before the silo joins.</summary>
+    /// <exception cref="ClusteringException">The table has a later silo at this address, or no quorum answers.</exception>
+    public async Task IntroduceAsync(SiloAddress silo, CancellationToken cancellationToken)
+    {
+        if (Versions.Known.LatestGeneration(silo.Endpoint) is { } latest && latest >= silo.Generation)
+            throw new ClusteringException(
                 $"The table has a later silo at {silo.Endpoint} than {silo}: it started within the same second, or a clock was "
                     + "ahead. Start the process again; if this remains, give it another port."
-            )
-            : Task.CompletedTask;
-
-    /// <inheritdoc/>
-    public Task TellFormatsAsync(SiloAddress silo, CancellationToken cancellationToken) =>
-        _proposers.Format < FormatRange.Present.Max
-            ? new GuestFormats(_registers).TellAsync(silo, FormatRange.Present.Max, cancellationToken)
-            : Task.CompletedTask;
+            );
+        if (_proposers.Format < FormatRange.Present.Max)
+            await new GuestFormats(_registers).TellAsync(silo, FormatRange.Present.Max, cancellationToken);
+    }
 
     /// <inheritdoc/>
     public void Abandon() => Versions.Abandon();
 
     /// <inheritdoc/>
     public void BeginLeaving() => Versions.BeginLeaving();
-
-    /// <summary>Nothing to do: no other silo needs a guest that has left.</summary>
-    public Task LeaveAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

@@ -23,9 +23,9 @@ internal sealed class RetryingRegisters(
     /// <param name="proposer">The proposer that asks.</param>
     /// <param name="timeout">The deadline of a call.</param>
     /// <param name="time">The clock.</param>
-    public RetryingRegisters(PaxosNode node, NodeProposer proposer, TimeSpan timeout, TimeProvider time)
+    public RetryingRegisters(PaxosNode node, ProposerLoop proposer, TimeSpan timeout, TimeProvider time)
         : this(
-            (key, own, token) => own is null ? proposer.ReadAsync(key, token) : proposer.ProposeAsync(key, own, token),
+            (key, own, token) => node.CallAsync(proposer, key, own, token),
             node.ForgetAsync,
             () => node.Layout.Nodes.Where(proposer.Suspects),
             timeout,

@@ -2,7 +2,9 @@ namespace Actors.Server.Membership;
 
 /// <summary>Orleans' membership table over write-once registers. Each change is a new version, written by exactly one silo, and needs only
 /// a majority of the nodes. Nothing changes in place except the heartbeats, which are not in registers.</summary>
-internal sealed class WriteOnceMembershipTable(ISiloMembership silo) : IMembershipTable
+/// <param name="silo">The versions of the table, and the heartbeats.</param>
+/// <param name="start">Starts the membership, unless it runs.</param>
+internal sealed class WriteOnceMembershipTable(ISiloMembership silo, Func<CancellationToken, Task> start) : IMembershipTable
 {
     public Task InitializeMembershipTable(bool tryInitTableVersion) => InitializeMembershipTableAsync(tryInitTableVersion, default);
 
@@ -22,8 +24,7 @@ internal sealed class WriteOnceMembershipTable(ISiloMembership silo) : IMembersh
     public Task DeleteMembershipTableEntries(string clusterId) => DeleteMembershipTableEntriesAsync(clusterId, default);
 
     /// <summary>Waits until the membership runs.</summary>
-    public Task InitializeMembershipTableAsync(bool tryInitTableVersion, CancellationToken cancellationToken) =>
-        silo.StartAsync(cancellationToken);
+    public Task InitializeMembershipTableAsync(bool tryInitTableVersion, CancellationToken cancellationToken) => start(cancellationToken);
 
     public async Task<MembershipTableData> ReadAllAsync(CancellationToken cancellationToken)
     {

@@ -1,64 +1,76 @@
-using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
-using Actors.Server.Changes;
+using Actors.Server.Clustering;
 using Actors.Server.Transport;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Node;
 
-/// <summary>Finds out which cluster a node is of. It may have changed its nodes since this one was configured or was last up.</summary>
-/// <param name="node">The node.</param>
-/// <param name="configured">What a new cluster would be.</param>
-/// <param name="joins">Whether a node whose store is new waits until the cluster adds it.</param>
-/// <param name="meeting">Waits for the other nodes.</param>
-/// <param name="peers">The other nodes.</param>
-/// <param name="reconfiguration">Told of the latest configuration that others know.</param>
-internal sealed class ClusterSearch(
-    string node,
-    ClusterIdentity configured,
-    bool joins,
-    StartupQuorum meeting,
-    PeerClient peers,
-    Reconfiguration reconfiguration
-)
+/// <summary>Finds the cluster that a node belongs to. The cluster may have changed its nodes since this node was configured, or since it
+/// last ran.</summary>
+internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCluster cluster, MembershipStore store, VotingState voting)
 {
-    /// <summary>What the cluster was set up with, which the store remembers; an unused one has to be told by the others.</summary>
-    public async Task<ClusterIdentity> FindAsync(IRegisterStore store, CancellationToken cancellationToken)
+    private readonly ILogger _logger = settings.Loggers.CreateLogger(LogCategories.Start);
+    private readonly string _node = settings.Node;
+    private readonly ClusterIdentity _configured = cluster.Identity;
+
+    /// <summary>Finds the cluster's identity and configuration, and has the store note them.</summary>
+    /// <exception cref="ClusteringException">The store belongs to another cluster, or this build cannot read the format.</exception>
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        if (NodeRecords.ClusterOf(store, node) is not { } own)
-            return await meeting.FindAsync(FindAmong, joins, cancellationToken);
-        var found = configured.Joined([new NodeIntroduction(node, own, IsBound: false, KnowsOpen: false, Binding: null)]) ?? configured;
-        return found.Fingerprint != own.Fingerprint && await HasChangedNodesAsync(store, own, cancellationToken) ? own : found;
+        var found = await FindAsync(cancellationToken);
+        cluster.Adopt(found);
+        if (NodeRecords.Claim(store.Opened, _node, found) is { } conflict)
+            throw new ClusteringException(store.Others.Any(other => other.HasVoted) ? conflict : $"{conflict} {StoreOwner.NeverVoted}");
+        if (found.HasFewAcceptors && cluster.Configuration.Members is null)
+            LogFewAcceptors(_node, found.ClusterId, found.Acceptors, found.Nodes.Count, cluster.CommandOf("acceptors 5"));
+        cluster.Reconfiguration.Begin(store.Opened);
     }
 
-    /// <summary>The cluster that a node is of whose store has never been used; null if that is not known yet.</summary>
+    /// <summary>A used store remembers the cluster's identity. For an unused store, the other nodes tell it.</summary>
+    private async Task<ClusterIdentity> FindAsync(CancellationToken cancellationToken)
+    {
+        if (NodeRecords.ClusterOf(store.Opened, _node) is not { } own)
+            return await cluster.Meet(voting.Waits).FindAsync(FindAmong, settings.Options.Join, cancellationToken);
+        var found = _configured.Joined([new NodeIntroduction(_node, own, IsBound: false, KnowsOpen: false, Binding: null)]) ?? _configured;
+        return found.Fingerprint != own.Fingerprint && await HasChangedNodesAsync(own, cancellationToken) ? own : found;
+    }
+
+    /// <summary>The cluster of a node with an unused store; null if the answers do not tell it yet.</summary>
     private ClusterIdentity? FindAmong(IReadOnlyList<NodeDescription> answers)
     {
-        var known = answers.Where(answer => answer.IsBound && answer.Cluster.ClusterId == configured.ClusterId).ToList();
+        var known = answers.Where(answer => answer.IsBound && answer.Cluster.ClusterId == _configured.ClusterId).ToList();
         var latest = known.Where(answer => answer.Configuration?.Members is not null).MaxBy(answer => answer.Configuration!.Epoch);
-        if (latest?.Configuration!.Members!.Nodes.ContainsKey(node) == true)
+        if (latest?.Configuration!.Members!.Nodes.ContainsKey(_node) == true)
         {
-            reconfiguration.OnConfiguration(latest.Configuration);
+            cluster.Reconfiguration.OnConfiguration(latest.Configuration);
             return latest.Cluster;
         }
-        return joins && (latest is not null || !known.Any(answer => answer.Cluster.Nodes.Contains(node)))
+        return settings.Options.Join && (latest is not null || !known.Any(answer => answer.Cluster.Nodes.Contains(_node)))
             ? null
-            : configured.Joined([.. answers.Select(answer => answer.ToAnswer())]);
+            : _configured.Joined([.. answers.Select(answer => answer.ToAnswer())]);
     }
 
-    /// <summary>Whether the cluster of a store has changed its nodes: then those count that it has decided, whatever this node is
-    /// configured with.</summary>
-    private async Task<bool> HasChangedNodesAsync(IRegisterStore store, ClusterIdentity own, CancellationToken cancellationToken)
+    /// <summary>Whether the cluster of a store has changed its nodes. Then the decided nodes count, and not the configured
+    /// list.</summary>
+    private async Task<bool> HasChangedNodesAsync(ClusterIdentity own, CancellationToken cancellationToken)
     {
-        if (own.ClusterId != configured.ClusterId || own.Format != configured.Format)
+        if (own.ClusterId != _configured.ClusterId || own.Format != _configured.Format)
             return false;
-        if (NodeRecords.ConfigurationOf(store).Members is not null)
+        if (NodeRecords.ConfigurationOf(store.Opened).Members is not null)
             return true;
-        // It was down when that happened.
-        var answers = await peers.DescribeAsync(null, cancellationToken);
+        // This node may have been down during the change.
+        var answers = await cluster.Peers.DescribeAsync(null, cancellationToken);
         var latest = answers
             .Where(answer => answer.Cluster.Fingerprint == own.Fingerprint && answer.Configuration?.Members is not null)
             .MaxBy(answer => answer.Configuration!.Epoch);
-        reconfiguration.OnConfiguration(latest?.Configuration);
+        cluster.Reconfiguration.OnConfiguration(latest?.Configuration);
         return latest is not null;
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Node {Node}: cluster '{Cluster}' was set up with {Acceptors} acceptors of each membership version, so one of "
+            + "its {Nodes} nodes may fail. {Command} lets two fail."
+    )]
+    private partial void LogFewAcceptors(string node, string cluster, int acceptors, int nodes, string command);
 }

@@ -20,13 +20,13 @@ internal static class ClusterSetup
             return known;
         var own = new Proposal(ProposalId.New(), new RegisterValue(default, "text/plain"));
         var setup = (await propose(NodeKeys.Setup, own).ConfigureAwait(false)).Proposal;
-        // A quorum has it. If this node's disk fails, the node only has to ask again after its next start.
+        // A quorum has the decision. If this node's disk fails, the node only has to ask again after its next start.
         if (votes && setup is not null)
             await node.LearnAsync(NodeKeys.Setup, setup).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return setup;
     }
 
-    /// <summary>What the node's own store says; null if it does not know, or cannot be read.</summary>
+    /// <summary>The decision in the node's own store; null if the store lacks it or cannot be read.</summary>
     private static Proposal? FindStored(PaxosNode node)
     {
         try

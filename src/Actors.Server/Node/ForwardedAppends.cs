@@ -3,14 +3,14 @@ using Actors.Infrastructure;
 
 namespace Actors.Server.Node;
 
-/// <summary>The logs to which this node can append for others.</summary>
+/// <summary>The logs to which this node can append for other nodes.</summary>
 internal sealed class ForwardedAppends
 {
     private readonly ConcurrentDictionary<string, AppendForPeer> _logs = new();
 
     public AppendForPeer? Find(string log) => _logs.GetValueOrDefault(log);
 
-    /// <summary>Of several writers of a log, the latest serves it.</summary>
+    /// <summary>If a log has several writers, the latest one serves it.</summary>
     public IDisposable Add(string log, AppendForPeer append)
     {
         _logs[log] = append;

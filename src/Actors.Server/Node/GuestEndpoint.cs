@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Server.Node;
 
-/// <summary>What a node does for guests: it greets them, and recognises those that were greeted in its present cluster and epoch.</summary>
+/// <summary>Greets guests, and recognises the guests that were greeted in the present cluster and epoch.</summary>
 internal sealed class GuestEndpoint(MembershipHost node)
 {
     private volatile string? _setup;

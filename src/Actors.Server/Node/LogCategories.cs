@@ -11,4 +11,7 @@ internal static class LogCategories
 
     /// <summary>The Paxos node of the application's registers, and the clients that it refuses.</summary>
     public const string Registers = "Actors.Server.Node.SiloNode";
+
+    /// <summary>The wait for a backup.</summary>
+    public const string BackupWait = "Actors.Server.Operator.BackupWait";
 }

@@ -8,7 +8,7 @@ namespace Actors.Server.Node;
 /// <summary>Delays the end of a silo's start until it has read a state machine that it needs. So the first calls do not wait for it, and a
 /// silo that cannot follow the machine is never ready.</summary>
 /// <param name="read">Reads the machine.</param>
-/// <param name="options">Those of the registers.</param>
+/// <param name="options">The options of the registers.</param>
 /// <param name="time">The clock.</param>
 internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<WriteOnceOptions> options, TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>,
@@ -18,7 +18,7 @@ internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<
 
     private readonly CancellationTokenSource _stopping = new();
 
-    /// <summary>Adds one to a silo.</summary>
+    /// <summary>Adds the wait for one machine to a silo.</summary>
     public static void Add(IServiceCollection silo, Func<IServiceProvider, Func<CancellationToken, Task>> read) =>
         silo.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services =>
             ActivatorUtilities.CreateInstance<MachineStart>(services, read(services))
@@ -40,7 +40,7 @@ internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<
         }
         catch (Exception exception) when (exception is TimeoutException or VersionUnknownException or StateDivergedException)
         {
-            // ServingWait decides whether a silo starts without a majority. And a node that cannot follow still has a vote.
+            // ServingWait decides whether a silo starts without a majority. A node that cannot follow the machine still votes.
         }
     }
 

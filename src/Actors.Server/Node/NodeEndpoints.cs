@@ -12,12 +12,16 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Server.Node;
 
-/// <summary>What a node answers over its transport. A caller that means another node or another cluster does not reach its
+/// <summary>The HTTP/2 endpoints of a node's cluster transport. A request for another node or another cluster does not reach the
 /// acceptors.</summary>
 internal sealed class NodeEndpoints(MembershipHost node)
 {
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly GuestEndpoint _guests = new(node);
+
+    private bool HasTls => node.Settings.Certificates is not null;
+
+    private DateTimeOffset Now => node.Settings.Time.GetUtcNow();
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -31,7 +35,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
         }
         catch (OtherConfigurationException exception)
         {
-            node.Refresh();
+            node.Cluster.Reconfiguration.Refresh();
             await RefuseAsync(context, StatusCodes.Status409Conflict, exception.Message);
         }
         catch (BadHttpRequestException exception)
@@ -58,7 +62,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
                 $"This is node '{node.Name}', not '{meant}'. Check the addresses of the nodes."
             );
         var endpoint = request.Path.Value?.TrimStart('/');
-        if (node.HasTls && ProblemOf(CallerOf(context), endpoint) is { } problem)
+        if (HasTls && ProblemOf(CallerOf(context), endpoint) is { } problem)
             return RefuseAsync(context, StatusCodes.Status403Forbidden, $"The certificate does not allow this: {problem}");
         return (request.Method, endpoint) switch
         {
@@ -67,7 +71,9 @@ internal sealed class NodeEndpoints(MembershipHost node)
             ("POST", Wire.Configuration) => IfOfOneClusterAsync(context, AnswerConfigurationAsync),
             ("POST", Wire.Page) => IfOfOneClusterAsync(context, AnswerPageAsync),
             ("POST", { } path) when BackupNode.Answers(path) => IfOfOneClusterAsync(context, request => AnswerBackupAsync(request, path)),
-            (_, { } path) when path.StartsWith(Wire.Operator, StringComparison.Ordinal) && node.Operators is { } answer => answer(context),
+            (_, { } path) when path.StartsWith(Wire.Operator, StringComparison.Ordinal) && node.Settings.Operators is { } answer => answer(
+                context
+            ),
             ("GET", Wire.Describe) => AnswerDescribeAsync(context),
             ("GET", Wire.Greet) => IfClusterIsMeantAsync(context, AnswerGreetAsync),
             ("GET", Wire.FindGateways) => IfClusterIsMeantAsync(context, AnswerGatewaysAsync),
@@ -75,14 +81,14 @@ internal sealed class NodeEndpoints(MembershipHost node)
         };
     }
 
-    /// <summary>Why a certificate does not open an endpoint; null if it does. What is not listed is for nodes.</summary>
+    /// <summary>Why a certificate does not open an endpoint; null if it does. Endpoints that are not listed are for nodes only.</summary>
     private static string? ProblemOf(CertifiedName? caller, string? endpoint) =>
         caller is null
             ? "there is none."
             : caller.ProblemAs(
                 endpoint switch
                 {
-                    // For all that the port lets in.
+                    // For every role that the port admits.
                     Wire.FindGateways => ClusterRole.Client,
                     Wire.Describe => ClusterRole.Operator,
                     { } path when path.StartsWith(Wire.Operator, StringComparison.Ordinal) => ClusterRole.Operator,
@@ -95,7 +101,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
             ? handler(context)
             : RefuseAsync(context, StatusCodes.Status409Conflict, "The caller's cluster id, nodes or acceptors differ from this node's.");
 
-    /// <summary>What a guest is greeted with has an '@', and no fingerprint of an identity does.</summary>
+    /// <summary>The fingerprint in a guest's greeting has an '@'; the fingerprint of a cluster's identity has none.</summary>
     private async Task IfOfOneClusterOrGuestAsync(HttpContext context, RequestDelegate handler) =>
         await (
             context.Request.Headers[Wire.IdentityHeader] is [{ } guest] && guest.Contains('@') && await _guests.KnowsAsync(guest)
@@ -117,7 +123,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
         using var share = _bodies.Open();
         var request = await node.Registers.Epochs.DecodeAsync(await ReadBodyAsync(context, Wire.BodyBytesMax, share));
         // A node that proposes in the name of another could use its ballots for other values.
-        if (node.HasTls && IsNode(request.From) && CallerOf(context)?.Name != request.From)
+        if (HasTls && IsNode(request.From) && CallerOf(context)?.Name != request.From)
         {
             await RefuseAsync(
                 context,
@@ -133,22 +139,23 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private async Task AnswerAliveAsync(HttpContext context)
     {
         using var share = _bodies.Open();
-        HeartbeatExchange.Note(node.Heartbeats, await ReadBodyAsync(context, Wire.AliveBytesMax, share), node.UtcNow);
-        await WriteAsync(context, HeartbeatExchange.Encode(node.Heartbeats, node.UtcNow), "application/json");
+        HeartbeatExchange.Note(node.Heartbeats, await ReadBodyAsync(context, Wire.AliveBytesMax, share), Now);
+        await WriteAsync(context, HeartbeatExchange.Encode(node.Heartbeats, Now), "application/json");
     }
 
     private async Task AnswerConfigurationAsync(HttpContext context)
     {
         using var share = _bodies.Open();
         var told = await ReadBodyAsync(context, Wire.ConfigurationBytesMax, share);
-        node.OnConfiguration(JsonSerializer.Deserialize(told, WireJson.Default.ClusterConfiguration));
+        node.Cluster.Reconfiguration.OnConfiguration(JsonSerializer.Deserialize(told, WireJson.Default.ClusterConfiguration));
     }
 
     private async Task AnswerPageAsync(HttpContext context)
     {
         using var share = _bodies.Open();
         var asked = WireJson.Read(await ReadBodyAsync(context, Wire.ConfigurationBytesMax, share), WireJson.Default.PageRequest);
-        await WriteAsync(context, PageCodec.Encode(await node.ReadPageAsync(asked)), "application/octet-stream");
+        var page = await node.Cluster.Reconfiguration.Stores.ReadPageAsync(asked);
+        await WriteAsync(context, PageCodec.Encode(page), "application/octet-stream");
     }
 
     private async Task AnswerBackupAsync(HttpContext context, string path)
@@ -161,15 +168,15 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private Task AnswerDescribeAsync(HttpContext context)
     {
         var asked = context.Request.Query;
-        var asker = asked["node"] is [{ Length: > 0 } name] && node.Knows(name.Split('@')[0]) ? name : null;
+        var asker = asked["node"] is [{ Length: > 0 } name] && node.Cluster.Knows(name.Split('@')[0]) ? name : null;
         var start =
             long.TryParse(asked["start"], NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             && Guid.TryParse(asked["boot"], out var boot)
                 ? new StartRecord(number, boot)
                 : null;
-        var description = node.Describe(asker, start);
-        // Only builds without epochs ask for an address and not for a node. They cannot work beside this one, and they log nothing of an
-        // answer but how its cluster differs from their own.
+        var description = node.Reporter.Describe(asker, start);
+        // Only builds without epochs send an address as the host, and not a node's name. They cannot work beside this build. Of an
+        // answer they log only how its cluster differs, so the cluster's id carries the advice.
         if (context.Request.Host.Value != node.Name)
             description = description with { Cluster = Foreign(description.Cluster) };
         return WriteAsync(context, JsonSerializer.SerializeToUtf8Bytes(description, WireJson.Default.NodeDescription), "application/json");
@@ -186,16 +193,16 @@ internal sealed class NodeEndpoints(MembershipHost node)
 
     private async Task AnswerGatewaysAsync(HttpContext context)
     {
-        var gateways = await node.Gateways.FindAsync(context.RequestAborted);
+        var gateways = await node.Paxos.Gateways.FindAsync(context.RequestAborted);
         await WriteAsync(context, JsonSerializer.SerializeToUtf8Bytes(gateways, WireJson.Default.StringArray), "application/json");
     }
 
-    /// <summary>Whether a name is that of a node, one that was added or removed included.</summary>
-    private bool IsNode(string name) => node.Knows(name) || node.Identity.Nodes.Contains(name);
+    /// <summary>Whether a node has this name. Added and removed nodes count.</summary>
+    private bool IsNode(string name) => node.Cluster.Knows(name) || node.Identity.Nodes.Contains(name);
 
     private static CertifiedName? CallerOf(HttpContext context) => context.Features.Get<CertifiedName>();
 
-    /// <exception cref="BadHttpRequestException">It is larger, or says so; or there is no room for it at present.</exception>
+    /// <exception cref="BadHttpRequestException">The body or its declared length exceeds the limit, or the budget is used up.</exception>
     internal static async Task<byte[]> ReadBodyAsync(HttpContext context, int bytesMax, BodyBudget.Share share)
     {
         context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = bytesMax;
@@ -204,7 +211,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
                 $"The body has {context.Request.ContentLength} bytes; at most {bytesMax} are read.",
                 StatusCodes.Status413PayloadTooLarge
             );
-        // Grows with what has come: nothing is set aside for what a caller claims and does not send.
+        // The buffer grows as bytes arrive, so a declared length reserves no memory.
         using var body = new MemoryStream();
         ReadResult read;
         do

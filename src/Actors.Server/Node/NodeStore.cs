@@ -7,8 +7,8 @@ using Orleans.Configuration;
 
 namespace Actors.Server.Node;
 
-/// <summary>The store of a silo's registers, opened on first use: by the clustering, which needs its id before the silo starts, or by the
-/// node that votes with it. The node closes it. If no node has taken it, this class does.</summary>
+/// <summary>The store of a silo's registers, opened on first use: by the membership, which needs the store's id before the silo starts,
+/// or by the Paxos node that votes with it. The Paxos node closes the store; if none has taken the store, this class closes it.</summary>
 internal sealed class NodeStore(RegisterStoreFactory open, IOptions<SiloOptions> silo, IOptions<WriteOnceOptions> options)
     : IBoundStore,
         IDisposable
@@ -48,7 +48,7 @@ internal sealed class NodeStore(RegisterStoreFactory open, IOptions<SiloOptions>
 
     private IRegisterStore Opened()
     {
-        // Wrong ones throw, and no store is made with them.
+        // Invalid options throw here, before a store is created.
         _ = options.Value;
         lock (_lock)
             return _store ??= open(silo.Value.SiloName);

@@ -9,19 +9,19 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Server.Node;
 
 /// <summary>Finds the addresses of a host.</summary>
-/// <exception cref="SocketException">It has none.</exception>
+/// <exception cref="SocketException">The host has no address.</exception>
 internal delegate Task<IPAddress[]> HostNames(string host, CancellationToken cancellationToken);
 
 /// <summary>
-/// The address of this node: that of its own host in the list of nodes. It is found once for each start, and all ports, checks and messages
-/// use it, because a name may have several addresses and their order may change. The names of other nodes are resolved for each connection,
+/// The address of this node's host in the node list. It is resolved once for each start, and all ports, checks and messages use it,
+/// because a name may have several addresses and their order may change. The names of other nodes are resolved for each connection,
 /// because nodes move.
 /// </summary>
 /// <param name="node">The node's name.</param>
 /// <param name="options">Valid options.</param>
-/// <param name="logger">For what it waits for.</param>
+/// <param name="logger">Logs the wait for an address.</param>
 /// <param name="time">The clock.</param>
-/// <param name="names">Resolves names; null for the system's way.</param>
+/// <param name="names">Resolves names; null for the system's resolver.</param>
 /// <param name="stopping">Cancelled when the process is to stop.</param>
 internal sealed class OwnAddress(
     string node,
@@ -39,11 +39,11 @@ internal sealed class OwnAddress(
     private readonly Lock _lock = new();
     private Task<IPAddress>? _found;
 
-    /// <summary>What it waits for; null if it does not wait.</summary>
+    /// <summary>What the resolution waits for; null if it does not wait.</summary>
     public string? WaitsBecause => _waits.Because;
 
-    /// <summary>The address by which the other silos know this one. Blocks while the host has none, because Orleans asks for it while it
-    /// makes the silo.</summary>
+    /// <summary>The address by which the other silos know this one. Blocks until the host has an address, because Orleans asks
+    /// for the address while it constructs the silo.</summary>
     /// <inheritdoc cref="FindAsync" path="/exception"/>
     public IPAddress Value => FindAsync(CancellationToken.None).GetAwaiter().GetResult();
 
@@ -55,8 +55,8 @@ internal sealed class OwnAddress(
     public Task<IPAddress> ListenAsync(CancellationToken cancellationToken) =>
         options.ListenAddress is { } listen ? Task.FromResult(listen) : FindAsync(cancellationToken);
 
-    /// <summary>Finds the address. A host may get its name after its processes have started, so this waits until it has one.</summary>
-    /// <exception cref="ClusteringException">The host has no address within the time that a start has.</exception>
+    /// <summary>Finds the address. A host may get its name after its processes have started, so this waits for the name.</summary>
+    /// <exception cref="ClusteringException">The host has no address within the start timeout.</exception>
     public Task<IPAddress> FindAsync(CancellationToken cancellationToken)
     {
         lock (_lock)

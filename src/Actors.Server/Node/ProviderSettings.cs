@@ -4,8 +4,8 @@ using Microsoft.Extensions.Configuration;
 
 namespace Actors.Server.Node;
 
-/// <summary>Reads settings of a provider: null if there is none.</summary>
-/// <exception cref="OrleansConfigurationException">A setting is no value of its kind.</exception>
+/// <summary>Reads the settings of a provider. A missing setting is null.</summary>
+/// <exception cref="OrleansConfigurationException">A setting cannot be parsed.</exception>
 internal static class ProviderSettings
 {
     public static bool? Flag(this IConfigurationSection section, string key) =>

@@ -1,3 +1,5 @@
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
@@ -6,16 +8,13 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Server.Node;
 
 /// <summary>Keeps a stopping node up while other stopping nodes need its votes: first to leave the membership, which Orleans would
-/// otherwise retry for minutes, then to record what they know of all stores. Ends before the node closes its transport.</summary>
-/// <param name="peers">The other nodes.</param>
-/// <param name="record">Records what this node knows.</param>
-/// <param name="logger">Logs if nothing could be recorded.</param>
-/// <param name="time">The clock.</param>
+/// otherwise retry for minutes, then to record the marks of all stores. Ends before the node closes its transport.</summary>
 internal sealed partial class ShutdownBarrier(
-    PeerClient peers,
-    Func<CancellationToken, Task> record,
-    ILogger<ShutdownBarrier> logger,
-    TimeProvider time
+    MembershipSettings settings,
+    KnownCluster cluster,
+    MembershipStore store,
+    VotingState voting,
+    MembershipPaxos paxos
 )
 {
     // Silos that leave at the same moment may still contend for a version of the table, and Orleans pauses for seconds after each lost one.
@@ -23,22 +22,24 @@ internal sealed partial class ShutdownBarrier(
         Max = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Whether the silo is stopping and has not said goodbye yet.</summary>
+    private readonly ILogger _logger = settings.Loggers.CreateLogger<ShutdownBarrier>();
+
+    /// <summary>Whether the silo is stopping and has not left the membership yet.</summary>
     public bool IsLeaving { get; private set; }
 
-    /// <summary>Whether the node is stopping and has not recorded yet what it knows.</summary>
+    /// <summary>Whether the node is stopping and has not recorded the marks yet.</summary>
     public bool IsRecording { get; private set; }
 
-    /// <summary>The silo begins to stop: until <see cref="RunAsync"/> is over it needs the others.</summary>
+    /// <summary>The silo begins to stop. It needs the other nodes until <see cref="RunAsync"/> ends.</summary>
     public void Begin() => IsLeaving = IsRecording = true;
 
-    /// <summary>The silo has said goodbye. Ends when no node that answers needs this one, after 6 s, or on cancellation.
-    /// Never throws.</summary>
+    /// <summary>Runs after the silo has left the membership. Ends when no reachable node needs this node, after 6 s, or on
+    /// cancellation. Never throws.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         IsLeaving = false;
-        using var late = new CancellationTokenSource(GoodbyesMax, time);
-        using var enough = new CancellationTokenSource(Max, time);
+        using var late = new CancellationTokenSource(GoodbyesMax, settings.Time);
+        using var enough = new CancellationTokenSource(Max, settings.Time);
         await WaitAsync(node => node.IsLeaving, late.Token, cancellationToken);
         await RecordAsync(enough.Token, cancellationToken);
         await WaitAsync(node => node.IsRecording, enough.Token, cancellationToken);
@@ -49,8 +50,8 @@ internal sealed partial class ShutdownBarrier(
         using var either = CancellationTokenSource.CreateLinkedTokenSource(enough, cancellationToken);
         try
         {
-            while ((await peers.DescribeAsync(null, either.Token)).Any(needs))
-                await Task.Delay(AskInterval, time, either.Token);
+            while ((await cluster.Peers.DescribeAsync(null, either.Token)).Any(needs))
+                await Task.Delay(AskInterval, settings.Time, either.Token);
         }
         catch (OperationCanceledException) { }
     }
@@ -60,7 +61,7 @@ internal sealed partial class ShutdownBarrier(
         using var either = CancellationTokenSource.CreateLinkedTokenSource(enough, cancellationToken);
         try
         {
-            await record(either.Token);
+            await DecideStopAsync(either.Token);
         }
         catch (Exception exception) when (exception is ClusteringException or OperationCanceledException or NodeStoppedException)
         {
@@ -68,6 +69,21 @@ internal sealed partial class ShutdownBarrier(
                 LogNotRecorded(exception.Message);
         }
         IsRecording = false;
+    }
+
+    /// <summary>Decides the node's <see cref="StopRecord"/>. A node that does not vote records nothing: its store may be wrong.</summary>
+    private async Task DecideStopAsync(CancellationToken cancellationToken)
+    {
+        if (paxos.Running is not { NotVotingReason: null } running || voting.Opened is not { } start)
+            return;
+        // Compare first: a recorded mark that the store has not reached would keep this node from voting permanently.
+        if (await running.HearAsync(running.Marks) is not null)
+            return;
+        var marks = store.Others.ToDictionary(other => other.Name, _ => cluster.Memory.Marks);
+        marks[StoreIds.Clustering] = running.Marks;
+        var record = new StopRecord(marks).RecordedIn(cluster.Configuration);
+        var key = NodeKeys.Stop(cluster.BoundName, start.Number);
+        await paxos.Identity.ProposeAsync(key, new Proposal(ProposalId.New(), record.Encode()), cancellationToken);
     }
 
     [LoggerMessage(

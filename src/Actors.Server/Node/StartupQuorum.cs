@@ -4,7 +4,7 @@ using Actors.Server.Transport;
 
 namespace Actors.Server.Node;
 
-/// <summary>Waits until a majority of the nodes of one and the same cluster is up, and says whom it waits for.</summary>
+/// <summary>Waits until a majority of the nodes of one cluster is up, and logs which nodes are missing.</summary>
 internal sealed class StartupQuorum(
     string self,
     ClusterIdentity identity,
@@ -17,9 +17,9 @@ internal sealed class StartupQuorum(
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Asks the others until enough of them answer; what the engine needs then.</summary>
+    /// <summary>Asks the other nodes until enough of them answer, and returns the engine's next step.</summary>
     /// <param name="engine">Judges the answers.</param>
-    /// <param name="cancellationToken">Ends the waiting.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<StartStep> WaitAsync(StartEngine engine, CancellationToken cancellationToken) =>
         UntilAsync(
             () => engine.Start,
@@ -28,10 +28,10 @@ internal sealed class StartupQuorum(
             cancellationToken
         );
 
-    /// <summary>Asks the others what a node is whose store has never been used.</summary>
-    /// <param name="find">Finds it among their answers; null if it is not known yet.</param>
+    /// <summary>Asks the other nodes for the cluster of a node with an unused store.</summary>
+    /// <param name="find">Finds the cluster in their answers; null if they do not tell it yet.</param>
     /// <param name="joins">Whether the node waits until a cluster adds it.</param>
-    /// <param name="cancellationToken">Ends the waiting.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<ClusterIdentity> FindAsync(
         Func<IReadOnlyList<NodeDescription>, ClusterIdentity?> find,
         bool joins,

@@ -5,8 +5,8 @@ namespace Actors.Server.Node;
 
 /// <summary>
 /// The time of day for parts of Orleans that wait until a time of day: for the next probe of a silo, or the next tick of a reminder. If the
-/// system's clock were set back by an hour, they would do nothing for an hour. This clock never goes back. It then goes a tenth slower than
-/// the time until the system's clock has caught up.
+/// system's clock were set back by an hour, they would do nothing for an hour. This clock never goes back. Instead, it runs 10 % slow
+/// until the system's clock has caught up.
 /// </summary>
 internal sealed class SteadyClock(TimeProvider time) : TimeProvider
 {

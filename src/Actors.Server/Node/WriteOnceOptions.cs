@@ -4,12 +4,13 @@ namespace Actors.Server.Hosting;
 
 /// <summary>
 /// Options of the registers of a cluster. All nodes must have the same <see cref="Nodes"/> and <see cref="Acceptors"/>, permanently. A
-/// store remembers both from its first start on, and a silo does not start with others. Nodes with different ones do not answer each other.
+/// store remembers both from its first start on, and a silo does not start with other values. Nodes with different values do not answer
+/// each other.
 /// </summary>
 public sealed class WriteOnceOptions
 {
     /// <summary>The names of all nodes, including this one's <c>SiloOptions.SiloName</c>. Required.</summary>
-    /// <remarks>Each has 1 to 64 letters, digits, '-', '_' or '.'.</remarks>
+    /// <remarks>Each name has 1 to 64 letters, digits, '-', '_' or '.'.</remarks>
     public IList<string> Nodes { get; } = [];
 
     /// <summary>Whether this silo is a node. A guest has no store, and its name is not in <see cref="Nodes"/>.</summary>
@@ -32,6 +33,6 @@ public sealed class WriteOnceOptions
     /// <remarks>The wait begins when the silo is a member of the cluster. Zero is for silos that are started one after the other.</remarks>
     public TimeSpan StartTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Batching, patience and suspicion.</summary>
+    /// <summary>The batching, timeouts and failure detection of the proposer.</summary>
     public ProposerOptions Proposer { get; } = new();
 }

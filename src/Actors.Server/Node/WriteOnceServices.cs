@@ -2,14 +2,14 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Node;
 
-/// <summary>What a silo and a client have in common.</summary>
+/// <summary>The services that a silo and a client have in common.</summary>
 internal static class WriteOnceServices
 {
     /// <summary>The key of <see cref="IRegisters"/>, and the name of the providers in an application's configuration.</summary>
     public const string Name = "WriteOnce";
 
     /// <summary>Records that the parts are added.</summary>
-    /// <returns>Whether they were added before. Then the second call only adds options.</returns>
+    /// <returns>Whether the parts were added before. Then the second call only adds options.</returns>
     public static bool AreAdded(this IServiceCollection services)
     {
         if (services.Any(service => service.ServiceType == typeof(Added)))

@@ -44,27 +44,27 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
         );
 
     public Task<string?> ReplaceAsync(string name, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
-        node.ReplaceAsync(name, othersMayBeDown, cancellationToken);
+        node.Changes.ReplaceAsync(name, othersMayBeDown, cancellationToken);
 
     public Task<string?> ReplaceAtAsync(
         string name,
         string address,
         bool othersMayBeDown = false,
         CancellationToken cancellationToken = default
-    ) => node.ReplaceAtAsync(name, address, othersMayBeDown, cancellationToken);
+    ) => node.Changes.ReplaceAtAsync(name, address, othersMayBeDown, cancellationToken);
 
     public Task<string?> AddAsync(
         string name,
         string address,
         bool othersMayBeDown = false,
         CancellationToken cancellationToken = default
-    ) => node.AddAsync(name, address, othersMayBeDown, cancellationToken);
+    ) => node.Changes.AddAsync(name, address, othersMayBeDown, cancellationToken);
 
     public Task<string?> RemoveAsync(string name, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
-        node.RemoveAsync(name, othersMayBeDown, cancellationToken);
+        node.Changes.RemoveAsync(name, othersMayBeDown, cancellationToken);
 
     public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
-        node.SetAcceptorsAsync(acceptors, othersMayBeDown, cancellationToken);
+        node.Changes.SetAcceptorsAsync(acceptors, othersMayBeDown, cancellationToken);
 
     public Task<BackupSummary> BackUpAsync(
         Stream backup,
@@ -127,7 +127,7 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
         });
 
     /// <summary>The services of the silo; null before its registers run. Before, some of them would be made too early.</summary>
-    private IServiceProvider? Silo => node.Welcome is null ? null : services;
+    private IServiceProvider? Silo => node.HasApplicationRegisters ? services : null;
 
     /// <summary>The nodes and acceptors of the application's registers.</summary>
     private ClusterLayout Layout
@@ -144,7 +144,7 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
 
     private async Task<ClusterStatus> AskNodesAsync(CancellationToken cancellationToken)
     {
-        var (asked, views) = (node.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
+        var (asked, views) = (node.Reporter.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
         return StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, Silo?.GetService<IClusterFigures>()?.Guests ?? []);
     }
 

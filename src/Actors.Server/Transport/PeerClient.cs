@@ -41,7 +41,7 @@ internal sealed class PeerClient(
     public string BoundName { get; set; } = self;
 
     /// <summary>Told of each configuration that another node says it is in.</summary>
-    public Action<ClusterConfiguration> OnConfiguration { get; set; } = _ => { };
+    public Action<ClusterConfiguration> OnConfiguration { get; init; } = _ => { };
 
     /// <summary>All nodes but this one, in the order of their names. One that was removed with the present epoch is still among
     /// them.</summary>

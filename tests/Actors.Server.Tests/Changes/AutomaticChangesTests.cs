@@ -72,9 +72,9 @@ public sealed class AutomaticChangesTests
         await RestartAsync(nodes, New, nodes.Names);
 
         await Eventually.IsAsync("the guest alone is named", async () =>
-            (await nodes["n1"].StatusAsync(default)).All(node => node.Details?.Earlier is [var only] && only == guest.SiloName)
+            (await nodes["n1"].Reporter.StatusAsync(default)).All(node => node.Details?.Earlier is [var only] && only == guest.SiloName)
         );
-        var status = StatusView.Of("test", nodes["n1"].Registers.Layout, [], await nodes["n1"].StatusAsync(default), []);
+        var status = StatusView.Of("test", nodes["n1"].Registers.Layout, [], await nodes["n1"].Reporter.StatusAsync(default), []);
         Assert.Equal((true, guest.SiloName), (status.CanGoBack, Assert.Single(status.EarlierGuests)));
         (table, guest.Status) = (nodes.Table("n1"), SiloStatus.Dead);
         var rows = await table.ReadAll();
@@ -92,7 +92,7 @@ public sealed class AutomaticChangesTests
         foreach (var name in nodes.Names)
             nodes[name].Formats = New;
 
-        Assert.Null(await nodes["n1"].SetAcceptorsAsync(3, othersMayBeDown: true));
+        Assert.Null(await nodes["n1"].Changes.SetAcceptorsAsync(3, othersMayBeDown: true));
 
         Assert.Equal(Later, nodes["n1"].Configuration.Format);
         Assert.NotNull(nodes["n1"].Configuration.Members);
@@ -129,7 +129,7 @@ public sealed class AutomaticChangesTests
         await ProposeAsync(nodes["n1"]);
 
         await WaitAsync("n3 refuses", () => nodes["n3"].NotVotingReason?.Contains("Install a later version") == true);
-        Assert.NotNull(nodes["n3"].Gate.NotVotingReason);
+        Assert.NotNull(nodes["n3"].Voting.RegistersGate.NotVotingReason);
         await Eventually.IsAsync("the others go on", async () =>
             (await nodes["n2"].Registers.ReadAsync(new RegisterKey("orders/1"), CancellationToken.None)).Kind == OutcomeKind.Undecided
         );

@@ -38,10 +38,10 @@ public sealed class MembersTests
         await using var nodes = await BareNodes.StartAsync();
         await AddAsync(nodes, "n1");
         await nodes.StopAsync("n3");
-        Assert.Contains("n3 does not vote", await nodes["n1"].RemoveAsync("n2"));
-        Assert.Null(await nodes["n1"].RemoveAsync("n2", othersMayBeDown: true));
+        Assert.Contains("n3 does not vote", await nodes["n1"].Changes.RemoveAsync("n2"));
+        Assert.Null(await nodes["n1"].Changes.RemoveAsync("n2", othersMayBeDown: true));
         await WaitAsync(() => nodes["n4"].Configuration.Epoch == 3);
-        Assert.Contains("Another change is under way", await nodes["n1"].RemoveAsync("n4", othersMayBeDown: true));
+        Assert.Contains("Another change is under way", await nodes["n1"].Changes.RemoveAsync("n4", othersMayBeDown: true));
 
         await nodes.StartAsync("n3");
 
@@ -59,10 +59,10 @@ public sealed class MembersTests
         await DecideAllAsync(nodes["n1"], "shipped");
         await nodes.StopAsync("n3");
         Directory.Delete(nodes.DirectoryOf("n3"), recursive: true);
-        Assert.Null(await nodes["n1"].RemoveAsync("n2", othersMayBeDown: true));
+        Assert.Null(await nodes["n1"].Changes.RemoveAsync("n2", othersMayBeDown: true));
         await WaitAsync(() => nodes["n1"].Configuration.Epoch == 3);
         await nodes.StartAsync("n3");
-        await UntilAcceptedAsync(() => nodes["n1"].ReplaceAsync("n3"));
+        await UntilAcceptedAsync(() => nodes["n1"].Changes.ReplaceAsync("n3"));
         await SettledAsync(nodes["n1"]);
         await nodes.StopAsync("n2");
         await nodes.StopAsync("n1");
@@ -76,32 +76,32 @@ public sealed class MembersTests
         await AddAsync(nodes, "n1");
         await RemoveAsync(nodes, "n1", "n2");
         await WaitAsync(() => nodes["n2"].NotVotingReason?.Contains("removed this node", StringComparison.Ordinal) == true);
-        Assert.Null(await nodes["n1"].RemoveAsync("n2"));
+        Assert.Null(await nodes["n1"].Changes.RemoveAsync("n2"));
         await SettledAsync(nodes["n1"]);
         await nodes.StopAsync("n2");
 
         await nodes.StartAsync("n2");
 
         Assert.Contains("removed this node", nodes["n2"].NotVotingReason);
-        Assert.Contains(await nodes["n1"].StatusAsync(default), node => node.Node == "n2" && node.Problem is not null);
+        Assert.Contains(await nodes["n1"].Reporter.StatusAsync(default), node => node.Node == "n2" && node.Problem is not null);
         await nodes.StopAsync("n2");
-        Assert.DoesNotContain(await nodes["n1"].StatusAsync(default), node => node.Node == "n2");
+        Assert.DoesNotContain(await nodes["n1"].Reporter.StatusAsync(default), node => node.Node == "n2");
         // With its old disk it cannot come back.
-        Assert.Contains("does not answer", await nodes["n1"].AddAsync("n2", $"{nodes.AddressOf("n2")}"));
+        Assert.Contains("does not answer", await nodes["n1"].Changes.AddAsync("n2", $"{nodes.AddressOf("n2")}"));
         await nodes.StartAsync("n2");
-        Assert.Contains("were used before", await nodes["n1"].AddAsync("n2", $"{nodes.AddressOf("n2")}"));
+        Assert.Contains("were used before", await nodes["n1"].Changes.AddAsync("n2", $"{nodes.AddressOf("n2")}"));
     }
 
     [Fact]
     public async Task A_change_that_makes_no_sense_is_refused_with_what_to_do()
     {
         await using var nodes = await BareNodes.StartAsync();
-        Assert.Contains("3 nodes keep each register, and 2 would be left", await nodes["n1"].RemoveAsync("n2"));
-        Assert.Contains("There is no node 'n9'", await nodes["n1"].RemoveAsync("n9"));
-        Assert.Contains("Start it with an empty data directory and --join first", await nodes["n1"].AddAsync("n4", "127.0.0.1:1"));
-        Assert.Contains("is not host:port", await nodes["n1"].AddAsync("n4", "n4"));
-        Assert.Contains("no node name", await nodes["n1"].AddAsync("n/4", "127.0.0.1:1"));
-        Assert.Null(await nodes["n1"].AddAsync("n3", $"{nodes.AddressOf("n3")}"));
+        Assert.Contains("3 nodes keep each register, and 2 would be left", await nodes["n1"].Changes.RemoveAsync("n2"));
+        Assert.Contains("There is no node 'n9'", await nodes["n1"].Changes.RemoveAsync("n9"));
+        Assert.Contains("Start it with an empty data directory and --join first", await nodes["n1"].Changes.AddAsync("n4", "127.0.0.1:1"));
+        Assert.Contains("is not host:port", await nodes["n1"].Changes.AddAsync("n4", "n4"));
+        Assert.Contains("no node name", await nodes["n1"].Changes.AddAsync("n/4", "127.0.0.1:1"));
+        Assert.Null(await nodes["n1"].Changes.AddAsync("n3", $"{nodes.AddressOf("n3")}"));
         Assert.Equal(1, nodes["n1"].Configuration.Epoch);
     }
 
@@ -111,22 +111,22 @@ public sealed class MembersTests
     {
         await using var nodes = await BareNodes.StartAsync();
         await DecideAllAsync(nodes["n1"], "shipped");
-        Assert.Contains("5 acceptors need 5 nodes", await nodes["n1"].SetAcceptorsAsync(5));
-        Assert.Contains("3 or 5", await nodes["n1"].SetAcceptorsAsync(4));
-        Assert.Null(await nodes["n1"].SetAcceptorsAsync(3));
+        Assert.Contains("5 acceptors need 5 nodes", await nodes["n1"].Changes.SetAcceptorsAsync(5));
+        Assert.Contains("3 or 5", await nodes["n1"].Changes.SetAcceptorsAsync(4));
+        Assert.Null(await nodes["n1"].Changes.SetAcceptorsAsync(3));
         await AddAsync(nodes, "n1");
         await AddAsync(nodes, "n2");
 
-        await UntilAcceptedAsync(() => nodes["n1"].SetAcceptorsAsync(5));
+        await UntilAcceptedAsync(() => nodes["n1"].Changes.SetAcceptorsAsync(5));
 
         await SettledAsync(nodes["n1"]);
-        Assert.Contains("4 would be left", await nodes["n1"].RemoveAsync("n1"));
+        Assert.Contains("4 would be left", await nodes["n1"].Changes.RemoveAsync("n1"));
         await Task.WhenAll(nodes.StopAsync("n1"), nodes.StopAsync("n2"));
         await DecideAllAsync(nodes["n5"], "cancelled");
-        Assert.Contains("n1, n2 do not vote", await nodes["n5"].SetAcceptorsAsync(3));
+        Assert.Contains("n1, n2 do not vote", await nodes["n5"].Changes.SetAcceptorsAsync(3));
         await Task.WhenAll(nodes.StartAsync("n1"), nodes.StartAsync("n2"));
 
-        await UntilAcceptedAsync(() => nodes["n5"].SetAcceptorsAsync(3));
+        await UntilAcceptedAsync(() => nodes["n5"].Changes.SetAcceptorsAsync(3));
 
         await WaitAsync(() => nodes["n5"].Registers.Layout.Quorums is { Acceptors: 3, Remaining: null });
         foreach (var old in new[] { "n1", "n2" })
@@ -141,7 +141,7 @@ public sealed class MembersTests
     {
         var name = nodes.Extend();
         var joining = nodes.StartAsync(name, options => options.Join = true);
-        await UntilAcceptedAsync(() => nodes[driver].AddAsync(name, $"{nodes.AddressOf(name)}"));
+        await UntilAcceptedAsync(() => nodes[driver].Changes.AddAsync(name, $"{nodes.AddressOf(name)}"));
         await joining;
         await WaitAsync(() => nodes[name].NotVotingReason is null);
         return name;
@@ -149,7 +149,7 @@ public sealed class MembersTests
 
     private static async Task RemoveAsync(BareNodes nodes, string driver, string name)
     {
-        await UntilAcceptedAsync(() => nodes[driver].RemoveAsync(name));
+        await UntilAcceptedAsync(() => nodes[driver].Changes.RemoveAsync(name));
         await SettledAsync(nodes[driver]);
     }
 
@@ -168,8 +168,8 @@ public sealed class MembersTests
     {
         using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         while (
-            (await node.StatusAsync(late.Token)).Any(other =>
-                node.Nodes.Contains(other.Node)
+            (await node.Reporter.StatusAsync(late.Token)).Any(other =>
+                node.Cluster.Nodes.Contains(other.Node)
                 && !(other is { Problem: null, HasInherited: true } && other.Epoch == node.Configuration.Epoch)
             )
         )

@@ -45,7 +45,7 @@ public sealed class ReplacementTests
             nodes.Relocate("n3");
             await nodes.StartAsync("n3");
 
-            Assert.Null(await nodes["n1"].ReplaceAtAsync("n3", $"{nodes.AddressOf("n3")}"));
+            Assert.Null(await nodes["n1"].Changes.ReplaceAtAsync("n3", $"{nodes.AddressOf("n3")}"));
 
             await WaitAsync(nodes, () => nodes["n3"].NotVotingReason is null);
         }
@@ -70,7 +70,7 @@ public sealed class ReplacementTests
         await nodes.StartAsync("n3");
 
         await WaitAsync(nodes, () => nodes["n3"].NotVotingReason?.Contains("replaced in epoch 2", StringComparison.Ordinal) == true);
-        Assert.NotNull(nodes["n3"].Gate.NotVotingReason);
+        Assert.NotNull(nodes["n3"].Voting.RegistersGate.NotVotingReason);
     }
 
     [Fact]
@@ -118,11 +118,11 @@ public sealed class ReplacementTests
         await nodes.StopAsync("n3");
         Directory.Delete(nodes.DirectoryOf("n3"), recursive: true);
         await nodes.StartAsync("n3", disk: KeepFromVoting);
-        Assert.Null(await nodes["n1"].ReplaceAsync("n3", othersMayBeDown: false, CancellationToken.None));
+        Assert.Null(await nodes["n1"].Changes.ReplaceAsync("n3", othersMayBeDown: false, CancellationToken.None));
         await nodes.Log.WaitAsync("It cannot store the record of its start: The disk is full.");
         await nodes.StopAsync("n3");
         await LoseAsync(nodes, "n1");
-        Assert.Null(await nodes["n2"].ReplaceAsync("n1", othersMayBeDown: true, CancellationToken.None));
+        Assert.Null(await nodes["n2"].Changes.ReplaceAsync("n1", othersMayBeDown: true, CancellationToken.None));
         await WaitAsync(nodes, () => nodes["n1"].NotVotingReason is null);
         await nodes.StartAsync("n3", disk: KeepFromVoting);
         await WaitAsync(nodes, () => nodes["n3"].Configuration.Epoch == 3);
@@ -148,10 +148,10 @@ public sealed class ReplacementTests
         using var store = StartRegisters(nodes, "n3", RocksDbRegisterStore.Open(nodes.DirectoryOf("n3-registers"), "n3"));
         Assert.NotNull(await store.HearAsync([default, default, new StoreMark(7, 70)]));
 
-        await nodes["n3"].AttachAsync("registers", store);
+        await nodes["n3"].Cluster.Reconfiguration.AttachAsync("registers", store);
 
         Assert.Null(await store.HearAsync([]));
-        await nodes["n3"].DetachAsync("registers");
+        await nodes["n3"].Cluster.Reconfiguration.DetachAsync("registers");
     }
 
     /// <summary>Otherwise a node whose disk is full does not stop.</summary>
@@ -161,11 +161,13 @@ public sealed class ReplacementTests
         await using var nodes = await BareNodes.StartAsync();
         var disk = RocksDbRegisterStore.Open(nodes.DirectoryOf("n1-registers"), "n1");
         using var store = StartRegisters(nodes, "n1", new FailingStore(disk, NodeKeys.Owner, int.MaxValue, after: 2));
-        await nodes["n1"].AttachAsync("registers", store);
+        await nodes["n1"].Cluster.Reconfiguration.AttachAsync("registers", store);
         await nodes["n1"].DecideAsync(nodes["n1"].Configuration.Replacing("n3"));
         await nodes.Log.WaitAsync("Node n1 cannot move to the next configuration yet: The disk is full.");
 
-        await nodes["n1"].DetachAsync("registers").WaitAsync(TimeSpan.FromMinutes(5), TestContext.Current.CancellationToken);
+        await nodes["n1"]
+            .Cluster.Reconfiguration.DetachAsync("registers")
+            .WaitAsync(TimeSpan.FromMinutes(5), TestContext.Current.CancellationToken);
 
         Assert.Equal(1, store.Layout.Epoch);
         await WaitAsync(nodes, () => nodes["n1"].Configuration.Epoch == 2);
@@ -188,14 +190,18 @@ public sealed class ReplacementTests
     {
         await using var nodes = await BareNodes.StartAsync();
         var refused = await Assert.ThrowsAsync<BadHttpRequestException>(() =>
-            nodes["n1"].ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 2, After: null))
+            nodes["n1"].Cluster.Reconfiguration.Stores.ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 2, After: null))
         );
         Assert.Equal(StatusCodes.Status409Conflict, refused.StatusCode);
-        Assert.NotEmpty((await nodes["n1"].ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 1, After: null))).Registers);
+        Assert.NotEmpty(
+            (
+                await nodes["n1"].Cluster.Reconfiguration.Stores.ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 1, After: null))
+            ).Registers
+        );
 
         await LoseAsync(nodes, "n3");
         refused = await Assert.ThrowsAsync<BadHttpRequestException>(() =>
-            nodes["n3"].ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 1, After: null))
+            nodes["n3"].Cluster.Reconfiguration.Stores.ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 1, After: null))
         );
         Assert.Equal(StatusCodes.Status503ServiceUnavailable, refused.StatusCode);
     }
@@ -210,7 +216,11 @@ public sealed class ReplacementTests
         var decision = new Proposal(ProposalId.New(), new RegisterValue(default, ""));
         await Assert.ThrowsAsync<StoreException>(() => nodes["n1"].Registers.LearnAsync(Outcome, decision));
 
-        Assert.NotEmpty((await nodes["n1"].ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 1, After: null))).Registers);
+        Assert.NotEmpty(
+            (
+                await nodes["n1"].Cluster.Reconfiguration.Stores.ReadPageAsync(new PageRequest(StoreIds.Clustering, Epoch: 1, After: null))
+            ).Registers
+        );
     }
 
     /// <summary>Meanwhile the other nodes trim a log. The new store has inherited some of its slots, and must not take the others for slots
@@ -228,7 +238,7 @@ public sealed class ReplacementTests
         await nodes.StopAsync("n3");
         Directory.Delete(nodes.DirectoryOf("n3"), recursive: true);
         await nodes.StartAsync("n3", disk: store => new FailingStore(store, NodeKeys.OwnInheritance, int.MaxValue, after: 1));
-        Assert.Null(await nodes["n1"].ReplaceAsync("n3", othersMayBeDown: false, CancellationToken.None));
+        Assert.Null(await nodes["n1"].Changes.ReplaceAsync("n3", othersMayBeDown: false, CancellationToken.None));
         await nodes.Log.WaitAsync("Node n3 inherits its store 'clustering' and waits: The disk is full.");
         Assert.False(InheritanceRecord.Of(nodes["n3"].Registers.Inspect)!.IsWhole);
         Assert.NotNull(InheritanceRecord.Of(nodes["n3"].Registers.Inspect)!.After);
@@ -253,8 +263,8 @@ public sealed class ReplacementTests
         await using var nodes = await BareNodes.StartAsync(5);
         await nodes.StopAsync("n1");
         await LoseAsync(nodes, "n3");
-        Assert.Contains("n1 does not vote", await nodes["n2"].ReplaceAsync("n3", othersMayBeDown: false, CancellationToken.None));
-        Assert.Null(await nodes["n2"].ReplaceAsync("n3", othersMayBeDown: true, CancellationToken.None));
+        Assert.Contains("n1 does not vote", await nodes["n2"].Changes.ReplaceAsync("n3", othersMayBeDown: false, CancellationToken.None));
+        Assert.Null(await nodes["n2"].Changes.ReplaceAsync("n3", othersMayBeDown: true, CancellationToken.None));
         await WaitAsync(nodes, () => nodes["n3"].NotVotingReason is null);
 
         await nodes.StartAsync("n1");
@@ -273,7 +283,7 @@ public sealed class ReplacementTests
         Assert.Contains("n3 does not answer. Start it with an empty data directory", await RefusalAsync("n3"));
         Assert.Equal(1, nodes["n1"].Configuration.Epoch);
 
-        Task<string?> RefusalAsync(string name) => nodes["n1"].ReplaceAsync(name, othersMayBeDown: false, CancellationToken.None);
+        Task<string?> RefusalAsync(string name) => nodes["n1"].Changes.ReplaceAsync(name, othersMayBeDown: false, CancellationToken.None);
     }
 
     private sealed class SilentTransport : IAcceptorTransport
@@ -306,7 +316,7 @@ public sealed class ReplacementTests
 
     private static async Task ReplaceAsync(BareNodes nodes, string driver, string lost)
     {
-        Assert.Null(await nodes[driver].ReplaceAsync(lost, othersMayBeDown: false, CancellationToken.None));
+        Assert.Null(await nodes[driver].Changes.ReplaceAsync(lost, othersMayBeDown: false, CancellationToken.None));
         await WaitAsync(nodes, () => nodes[lost].NotVotingReason is null);
     }
 

@@ -3,8 +3,10 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Tests;
@@ -16,7 +18,7 @@ internal sealed class BareNodes : IAsyncDisposable
     public static TimeSpan Short { get; } = TimeSpan.FromSeconds(4);
 
     private readonly string _root = Directory.CreateTempSubdirectory("clustering-").FullName;
-    private readonly Dictionary<string, MembershipHost> _running = [];
+    private readonly Dictionary<string, SiloStart> _running = [];
     private readonly Dictionary<string, string> _addresses;
 
     public BareNodes(int nodes = 3)
@@ -90,16 +92,22 @@ internal sealed class BareNodes : IAsyncDisposable
         await Task.WhenAll(started);
     }
 
-    public MembershipHost this[string name] => _running[name];
+    public MembershipHost this[string name] => (MembershipHost)_running[name].Membership!;
 
-    public WriteOnceMembershipTable Table(string name) => new(_running[name]);
+    public WriteOnceMembershipTable Table(string name) => new(this[name], _running[name].StartMembershipAsync);
 
     public NodeAddress AddressOf(string name) => NodeAddress.Parse(_addresses[name]);
 
     public string DirectoryOf(string name) => Path.Combine(_root, name);
 
-    /// <summary>A node that has not started; the set does not own it.</summary>
-    public MembershipHost Create(string name, Action<WriteOnceClusteringOptions>? configure = null, params IBoundStore[] stores)
+    /// <summary>The start of a node, which has not begun; the set does not own it.</summary>
+    /// <inheritdoc cref="StartAsync(string, Action{WriteOnceClusteringOptions}, Func{IRegisterStore, IRegisterStore}, IBoundStore[])"/>
+    public SiloStart Create(
+        string name,
+        Action<WriteOnceClusteringOptions>? configure = null,
+        Func<IRegisterStore, IRegisterStore>? disk = null,
+        params IBoundStore[] stores
+    )
     {
         var options = new WriteOnceClusteringOptions
         {
@@ -112,11 +120,10 @@ internal sealed class BareNodes : IAsyncDisposable
         foreach (var (node, address) in _addresses)
             options.Nodes.Add(node, address);
         configure?.Invoke(options);
-        return new MembershipHost(name, "test", options, stores, LoggerFactory.Create(logging => logging.AddProvider(Log)), Time)
-        {
-            WrapTransport = WrapTransport,
-            Formats = Formats,
-        };
+        var settings = new MembershipSettings(name, "test", options, LoggerFactory.Create(logging => logging.AddProvider(Log)), Time);
+        var open = settings.OpenStore;
+        settings = settings with { WrapTransport = WrapTransport, OpenStore = disk is null ? open : () => disk(open()) };
+        return new SiloStart(new MembershipHost(settings, stores) { Formats = Formats }, new ServiceCollection().BuildServiceProvider());
     }
 
     /// <param name="name">The node.</param>
@@ -130,17 +137,15 @@ internal sealed class BareNodes : IAsyncDisposable
         params IBoundStore[] stores
     )
     {
-        var node = Create(name, configure, stores);
-        if (disk is not null && node.OpenStore is var open)
-            node.OpenStore = () => disk(open());
+        var node = Create(name, configure, disk, stores);
         lock (_running)
             _running.Add(name, node);
-        await node.StartAsync(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(5));
+        await node.StartMembershipAsync(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(5));
     }
 
     public async Task StopAsync(string name)
     {
-        MembershipHost? node;
+        SiloStart? node;
         lock (_running)
             _running.Remove(name, out node);
         if (node is not null)

@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
@@ -93,7 +94,10 @@ internal sealed class SiloSet : IAsyncDisposable
         lock (_running)
             _running.Add(name, host);
         if (nodeFirst)
-            await host.Services.GetRequiredService<MembershipHost>().StartAsync(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(5));
+            await host
+                .Services.GetRequiredService<SiloStart>()
+                .StartMembershipAsync(CancellationToken.None)
+                .WaitAsync(TimeSpan.FromMinutes(5));
         try
         {
             await host.StartAsync().WaitAsync(TimeSpan.FromMinutes(5));

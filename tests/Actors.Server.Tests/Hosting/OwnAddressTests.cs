@@ -31,8 +31,8 @@ public sealed class OwnAddressTests : IDisposable
             [IPAddress.Loopback, IPAddress.Loopback, IPAddress.Loopback],
             [endpoints.AdvertisedIPAddress, endpoints.SiloListeningEndpoint?.Address, endpoints.GatewayListeningEndpoint?.Address]
         );
-        await using var node = host.Services.GetRequiredService<MembershipHost>();
-        _ = node.StartAsync(Token);
+        await using var start = host.Services.GetRequiredService<SiloStart>();
+        _ = start.StartMembershipAsync(Token);
         await Eventually.IsAsync("the cluster transport listens", () => CanConnectAsync(IPAddress.Loopback));
         Assert.False(await CanConnectAsync(IPAddress.IPv6Loopback));
         Assert.Equal(1, _asked);
@@ -53,8 +53,8 @@ public sealed class OwnAddressTests : IDisposable
     {
         var isKnown = false;
         using var host = Build(_ => Volatile.Read(ref isKnown) ? [IPAddress.Loopback] : throw new SocketException(11001));
-        await using var node = host.Services.GetRequiredService<MembershipHost>();
-        var started = node.StartAsync(Token);
+        await using var start = host.Services.GetRequiredService<SiloStart>();
+        var (node, started) = (host.Services.GetRequiredService<MembershipHost>(), start.StartMembershipAsync(Token));
         await Eventually.IsAsync("it waits", () => Task.FromResult(node.WaitsBecause?.Contains("its own host 'n1.test'") == true));
         Assert.Contains("'n1.test'", node.NotVotingReason, StringComparison.Ordinal);
         Volatile.Write(ref isKnown, true);

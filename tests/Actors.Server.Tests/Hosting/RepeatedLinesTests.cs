@@ -1,5 +1,4 @@
 using Actors.Server.Hosting;
-using Actors.Server.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;

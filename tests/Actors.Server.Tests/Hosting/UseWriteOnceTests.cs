@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
 using System.Text;
-using Actors.ClusterClient.Direct;
+using Actors.ClusterClient;
 using Actors.Protocol.Register;
-using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -121,15 +119,11 @@ public sealed class UseWriteOnceTests
         await SendLargeMessagesAsync(nodes.Services("n1").GetRequiredService<IGrainFactory>());
         await nodes.KillAsync("n1");
 
-        var greetings = new ConcurrentQueue<Greeting>();
-        var n2 = nodes.Services("n2").GetRequiredService<MembershipHost>();
-        var welcome = n2.Welcome!;
-        n2.Welcome = (greeting, caller) =>
-        {
-            greetings.Enqueue(greeting);
-            return welcome(greeting, caller);
-        };
-        using var client = NodeSet.Build(builder => builder.UseOrleansClient(configure), settings);
+        var batchesByGrainCall = 0;
+        using var client = NodeSet.Build(
+            builder => builder.UseOrleansClient(orleans => configure(orleans.AddOutgoingGrainCallFilter(CountAsync))),
+            settings
+        );
         await client.StartAsync(Token);
         var registers = client.Services.GetRequiredKeyedService<IRegisters>("WriteOnce");
         Assert.Same(registers, client.Services.GetRequiredService<IRegisters>());
@@ -139,10 +133,11 @@ public sealed class UseWriteOnceTests
             Assert.NotEqual(OutcomeKind.Undecided, read.Kind);
             return read.Proposal == proposal;
         });
-        await Eventually.IsAsync("the client has a direct connection", async () =>
+        await Eventually.IsAsync("a quorum answers the client by direct connections", async () =>
         {
-            await registers.ReadAsync(new RegisterKey($"{Guid.NewGuid()}"), Token);
-            return greetings.Any(greeting => greeting.From.Length == 0);
+            var before = Volatile.Read(ref batchesByGrainCall);
+            var read = await registers.ReadAsync(new RegisterKey($"{Guid.NewGuid()}"), Token);
+            return read.Kind == OutcomeKind.Undecided && Volatile.Read(ref batchesByGrainCall) == before;
         });
         // Until its silo is declared dead, calls to a grain that was there fail.
         await Eventually.IsAsync("the cart goes on at another node", async () =>
@@ -158,6 +153,14 @@ public sealed class UseWriteOnceTests
             }
         });
         await client.StopAsync(Token);
+
+        // Batches for the killed node have no other way.
+        Task CountAsync(IOutgoingGrainCallContext call)
+        {
+            if (call.InterfaceMethod.Name == nameof(IClientEndpointGrain.ProcessAsync) && call.Request.GetArgument(1) is not "n1")
+                Interlocked.Increment(ref batchesByGrainCall);
+            return call.Invoke();
+        }
     }
 
     /// <summary>Our own messages are smaller, and those of the application are none of our business.</summary>

@@ -98,8 +98,8 @@ public sealed class ClockTests
         await MembershipTableTests.InsertAsync(nodes.Table("n1"), future);
         await nodes.StopAsync("n2");
         await nodes.StartAsync("n2");
-        Assert.Equal(2_000_000_001, nodes["n2"].GenerationAt(new IPEndPoint(IPAddress.Loopback, 12_345)));
-        Assert.InRange(nodes["n2"].GenerationAt(new IPEndPoint(IPAddress.Loopback, 12_346)), 1, 1_999_999_999);
+        Assert.Equal(2_000_000_001, nodes["n2"].SiloGenerationAt(new IPEndPoint(IPAddress.Loopback, 12_345)));
+        Assert.InRange(nodes["n2"].SiloGenerationAt(new IPEndPoint(IPAddress.Loopback, 12_346)), 1, 1_999_999_999);
     }
 
     [Fact]

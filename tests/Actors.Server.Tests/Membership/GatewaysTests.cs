@@ -45,7 +45,7 @@ public sealed class GatewaysTests
             },
         };
         ActivitySource.AddActivityListener(listener);
-        var found = await Task.WhenAll(Enumerable.Range(0, Polls).Select(_ => node.Gateways.FindAsync(default)));
+        var found = await Task.WhenAll(Enumerable.Range(0, Polls).Select(_ => node.Paxos.Gateways.FindAsync(default)));
         Assert.All(found, gateways => Assert.Single(gateways));
         // It asks again under the same deadline as often as it is told that there is no quorum: a few times, and not once for each of them.
         Assert.InRange(reads, 1, 5);

@@ -17,7 +17,7 @@ public sealed class AmnesiaTests
         for (var i = 0; i < 3; i++)
         {
             Assert.All(nodes.Names, name => Assert.Null(nodes[name].NotVotingReason));
-            Assert.All(nodes.Names, name => Assert.Null(nodes[name].Gate.NotVotingReason));
+            Assert.All(nodes.Names, name => Assert.Null(nodes[name].Voting.RegistersGate.NotVotingReason));
             await nodes.StopAllAsync();
             await nodes.StartAllAsync();
         }
@@ -33,9 +33,9 @@ public sealed class AmnesiaTests
         await nodes.StartAsync("n1");
 
         Assert.Contains(bound.ToString(), nodes["n1"].NotVotingReason);
-        Assert.NotNull(nodes["n1"].Gate.NotVotingReason);
+        Assert.NotNull(nodes["n1"].Voting.RegistersGate.NotVotingReason);
         Assert.True(nodes.Log.Has("Node n1 does not vote"));
-        var status = await nodes["n2"].StatusAsync(CancellationToken.None);
+        var status = await nodes["n2"].Reporter.StatusAsync(CancellationToken.None);
         Assert.Equal(nodes["n1"].NotVotingReason, status.Single(node => node.Node == "n1").Problem);
         Assert.Null(status.Single(node => node.Node == "n3").Problem);
 
@@ -104,7 +104,7 @@ public sealed class AmnesiaTests
         var third = nodes.StartAsync("n3");
         await nodes.StartAsync("n1");
         Assert.Contains("start 2 of this node has happened before", nodes["n1"].NotVotingReason);
-        Assert.NotNull(nodes["n1"].Gate.NotVotingReason);
+        Assert.NotNull(nodes["n1"].Voting.RegistersGate.NotVotingReason);
         Assert.Null(await TryDecideAsync(nodes["n3"], outcome, "cancelled"));
 
         await nodes.StopAsync("n1");
@@ -147,7 +147,7 @@ public sealed class AmnesiaTests
         Assert.Equal("shipped", await DecideAsync(nodes["n1"], outcome, "shipped"));
         foreach (var name in nodes.Names)
             nodes[name].BeginLeaving();
-        await Task.WhenAll(nodes.Names.Select(name => nodes[name].LeaveAsync(CancellationToken.None)));
+        await Task.WhenAll(nodes.Names.Select(name => nodes[name].Barrier.RunAsync(CancellationToken.None)));
         await nodes.StopAllAsync();
         Directory.Delete(present, recursive: true);
         Directory.Move(old, present);
@@ -170,13 +170,13 @@ public sealed class AmnesiaTests
         Task Start(string name) => nodes.StartAsync(name, stores: new NamedStore("registers", ids[name]));
         await Task.WhenAll(nodes.Names.Select(Start));
         StoreMark[] marks = [new(1, 11), new(1, 12), new(2, 13, 5)];
-        nodes["n1"].Memory.Note(marks, epoch: 1);
+        nodes["n1"].Cluster.Memory.Note(marks, epoch: 1);
         foreach (var name in nodes.Names)
             nodes[name].BeginLeaving();
-        await Task.WhenAll(nodes.Names.Select(name => nodes[name].LeaveAsync(CancellationToken.None)));
+        await Task.WhenAll(nodes.Names.Select(name => nodes[name].Barrier.RunAsync(CancellationToken.None)));
         await nodes.StopAllAsync();
         await Task.WhenAll(nodes.Names.Select(Start));
-        Assert.Equal(marks, nodes["n1"].Memory.Marks);
+        Assert.Equal(marks, nodes["n1"].Cluster.Memory.Marks);
     }
 
     [Fact]
@@ -197,7 +197,7 @@ public sealed class AmnesiaTests
         Directory.Move(old, present);
         await nodes.StartAsync("n2");
         Assert.Contains("another node has seen", nodes["n2"].NotVotingReason);
-        Assert.NotNull(nodes["n2"].Gate.NotVotingReason);
+        Assert.NotNull(nodes["n2"].Voting.RegistersGate.NotVotingReason);
 
         // The others go on without it.
         await MembershipTableTests.InsertAsync(nodes.Table("n1"), Member.New());
@@ -304,6 +304,6 @@ public sealed class AmnesiaTests
         await nodes.StopAsync("n3");
         await nodes.StartAsync("n3", stores: new NamedStore("registers", Guid.NewGuid()));
         Assert.Contains("store 'registers' is", nodes["n3"].NotVotingReason);
-        Assert.NotNull(nodes["n3"].Gate.NotVotingReason);
+        Assert.NotNull(nodes["n3"].Voting.RegistersGate.NotVotingReason);
     }
 }

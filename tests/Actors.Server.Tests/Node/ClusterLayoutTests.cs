@@ -2,7 +2,7 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
-using Actors.Server.Node;
+using Actors.Server.Hosting;
 using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
 
@@ -161,12 +161,12 @@ public sealed class ClusterLayoutTests
         );
     }
 
-    private static async Task<string> RefusalAsync(MembershipHost node)
+    private static async Task<string> RefusalAsync(SiloStart node)
     {
         await using (node)
             return (
                 await Assert.ThrowsAsync<ClusteringException>(() =>
-                    node.StartAsync(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(5))
+                    node.StartMembershipAsync(CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(5))
                 )
             ).Message;
     }

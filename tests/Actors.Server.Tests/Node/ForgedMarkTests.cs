@@ -55,16 +55,16 @@ public sealed class ForgedMarkTests
         await using var nodes = await BareNodes.StartAsync();
         await ForgeAsync(nodes, "n1", Plausible);
         await LeaveAsync(nodes, "n1");
-        var start = nodes["n1"].Records.LastStart;
-        Assert.Null(nodes["n1"].Records.StopOf("n1", start));
-        Assert.Null(nodes["n2"].Records.StopOf("n1", start));
+        var start = nodes["n1"].Store.Records.LastStart;
+        Assert.Null(nodes["n1"].Store.Records.StopOf("n1", start));
+        Assert.Null(nodes["n2"].Store.Records.StopOf("n1", start));
     }
 
     [Fact]
     public async Task A_record_of_a_stop_that_a_stranger_has_decided_keeps_no_node_from_starting()
     {
         await using var nodes = await BareNodes.StartAsync();
-        var start = nodes["n1"].Records.LastStart;
+        var start = nodes["n1"].Store.Records.LastStart;
         foreach (
             var (name, forged) in new[]
             {
@@ -131,6 +131,6 @@ public sealed class ForgedMarkTests
         var leaving = names.Length == 0 ? nodes.Names : names;
         foreach (var name in leaving)
             nodes[name].BeginLeaving();
-        await Task.WhenAll(leaving.Select(name => nodes[name].LeaveAsync(CancellationToken.None)));
+        await Task.WhenAll(leaving.Select(name => nodes[name].Barrier.RunAsync(CancellationToken.None)));
     }
 }

@@ -110,7 +110,7 @@ public sealed class NodeFailureTests
         FailingStore? disk = null;
         // Once for the node itself, once for the hint that comes anyway, and once more.
         await nodes.StartAsync("n1", disk: store => disk = new FailingStore(store, key, times: 3));
-        Assert.Null(nodes["n1"].Gate.NotVotingReason);
+        Assert.Null(nodes["n1"].Voting.RegistersGate.NotVotingReason);
         Assert.Null(nodes["n1"].NotVotingReason);
         Assert.NotNull(nodes["n1"].Registers.Inspect(key).Chosen);
         Assert.Equal(3, disk!.Failed);

@@ -49,7 +49,7 @@ public sealed class OwnProposerTests
         var jam = JamOf(nodes);
         await nodes.StartAsync("n1", Jam.Patiently);
         jam().Sticks = request => request.Messages.Any(message => message.Message is Read);
-        var gateways = nodes["n1"].Gateways.FindAsync(default);
+        var gateways = nodes["n1"].Paxos.Gateways.FindAsync(default);
         await StuckAsync(jam());
         jam().Sticks = _ => false;
         await MembershipTableTests.InsertAsync(nodes.Table("n1"), Member.New());

@@ -12,7 +12,7 @@ namespace Actors.Server.Tests;
 public sealed class StoreOrderTests
 {
     [Fact]
-    public async Task The_stores_of_registers_are_there_before_the_nodes_own()
+    public void The_stores_of_registers_are_there_before_the_nodes_own()
     {
         List<string> opened = [];
         var options = new WriteOnceClusteringOptions
@@ -25,14 +25,7 @@ public sealed class StoreOrderTests
                 ["n3"] = "127.0.0.1:3",
             },
         };
-        await using var node = new MembershipHost(
-            "n1",
-            "cluster",
-            options,
-            [new Registers(opened)],
-            NullLoggerFactory.Instance,
-            TimeProvider.System
-        )
+        var settings = new MembershipSettings("n1", "cluster", options, NullLoggerFactory.Instance, TimeProvider.System)
         {
             OpenStore = () =>
             {
@@ -40,7 +33,8 @@ public sealed class StoreOrderTests
                 throw new StoreException("The disk is gone.");
             },
         };
-        Assert.Throws<StoreException>(() => node.GenerationAt(new IPEndPoint(IPAddress.Loopback, 1)));
+        var node = new MembershipHost(settings, [new Registers(opened)]);
+        Assert.Throws<StoreException>(() => node.SiloGenerationAt(new IPEndPoint(IPAddress.Loopback, 1)));
         Assert.Equal(["registers", "own"], opened);
     }
 

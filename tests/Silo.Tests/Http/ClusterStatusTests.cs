@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Silo.Tests;
@@ -25,8 +27,8 @@ public sealed class ClusterStatusTests(ProcessCluster shared)
         // Its part in the clustering alone, with nothing that could answer for its registers.
         await using (var bare = Bare(cluster, registers))
         {
-            await bare.StartAsync(CancellationToken.None);
-            Assert.Null(bare.NotVotingReason);
+            await bare.StartMembershipAsync(CancellationToken.None);
+            Assert.Null(NotVotingReasonOf(bare));
             var node = await RefusingAsync(cluster);
             Assert.StartsWith(
                 "It is up, but its silo does not answer: ",
@@ -36,9 +38,9 @@ public sealed class ClusterStatusTests(ProcessCluster shared)
         }
         await using (var foreign = Bare(cluster, Guid.NewGuid()))
         {
-            await foreign.StartAsync(CancellationToken.None);
+            await foreign.StartMembershipAsync(CancellationToken.None);
             var node = await RefusingAsync(cluster);
-            Assert.Equal(foreign.NotVotingReason, node.GetProperty("problem").GetString());
+            Assert.Equal(NotVotingReasonOf(foreign), node.GetProperty("problem").GetString());
         }
     }
 
@@ -52,12 +54,15 @@ public sealed class ClusterStatusTests(ProcessCluster shared)
         return node;
     }
 
-    private static MembershipHost Bare(ProcessCluster cluster, Guid registers)
+    private static string? NotVotingReasonOf(SiloStart node) => ((MembershipHost)node.Membership!).NotVotingReason;
+
+    private static SiloStart Bare(ProcessCluster cluster, Guid registers)
     {
         var options = new WriteOnceClusteringOptions { DataDirectory = Path.Combine(cluster.DataOf("n3"), "cluster") };
         foreach (var node in ProcessCluster.Nodes)
             options.Nodes[node] = cluster.TransportOf(node).Authority;
-        return new MembershipHost("n3", "actors", options, [new Registers(registers)], NullLoggerFactory.Instance, TimeProvider.System);
+        var settings = new MembershipSettings("n3", "actors", options, NullLoggerFactory.Instance, TimeProvider.System);
+        return new SiloStart(new MembershipHost(settings, [new Registers(registers)]), new ServiceCollection().BuildServiceProvider());
     }
 
     private sealed class Registers(Guid id) : IBoundStore

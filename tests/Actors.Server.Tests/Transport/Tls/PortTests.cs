@@ -81,6 +81,7 @@ public sealed class PortTests(TlsNodes cluster)
     public async Task A_direct_connection_speaks_for_the_certificate_of_its_caller()
     {
         var silo = cluster.Nodes.Services("n1").GetRequiredService<RegisterHost>();
+        var acceptors = cluster.Nodes.Services("n1").GetRequiredService<AcceptorEndpoint>();
         var n1 = new NodeAddress("127.0.0.1", cluster.PortOf("n1") + 2);
         var client = cluster.Certificates.Write(cluster.Certificates.Of(ClusterRole.OrleansClient, "shop"));
         using var certificates = CertificatesOf(client);
@@ -88,7 +89,7 @@ public sealed class PortTests(TlsNodes cluster)
 
         byte[] From(string sender) =>
             BatchCodec.Encode(new AcceptorRequest(sender, default, [], []) { Epoch = silo.Node.Layout.Epoch }, silo.Node.Layout);
-        var own = new Greeting("n1", (await silo.HandshakeAsync()).Fingerprint);
+        var own = new Greeting("n1", (await acceptors.HandshakeAsync()).Fingerprint);
         Task<DirectConnection> OpenAsync(Greeting greeting, ClusterCertificates shown) =>
             DirectConnection.OpenAsync(n1, greeting, shown, TimeProvider.System, Token);
         using (var connection = await OpenAsync(own, certificates))
@@ -106,8 +107,7 @@ public sealed class PortTests(TlsNodes cluster)
         await Assert.ThrowsAnyAsync<IOException>(() => OpenAsync(asN3, certificates));
 
         // Without TLS, no certificate tells that another node answers at the address.
-        var welcome = cluster.Nodes.Services("n1").GetRequiredService<MembershipHost>().Welcome!;
-        Assert.Throws<InvalidDataException>(() => welcome(own with { Node = "n2" }, null));
+        Assert.Throws<InvalidDataException>(() => acceptors.Welcome(own with { Node = "n2" }, null));
 
         using var node = await OpenAsync(asN3, ofNode);
         Assert.NotNull(await node.ProcessAsync(From("n3"), Token));
@@ -180,8 +180,8 @@ public sealed class PortTests(TlsNodes cluster)
     [Fact]
     public async Task A_direct_connection_ends_when_the_certificate_of_the_node_is_revoked()
     {
-        var silo = cluster.Nodes.Services("n1").GetRequiredService<RegisterHost>();
-        var greeting = new Greeting("n1", (await silo.HandshakeAsync()).Fingerprint);
+        var acceptors = cluster.Nodes.Services("n1").GetRequiredService<AcceptorEndpoint>();
+        var greeting = new Greeting("n1", (await acceptors.HandshakeAsync()).Fingerprint);
         var client = cluster.Certificates.Write(cluster.Certificates.Of(ClusterRole.OrleansClient, "revoking"));
         using var certificates = CertificatesOf(client);
         var address = new NodeAddress("127.0.0.1", cluster.PortOf("n1") + 2);

@@ -2,51 +2,40 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
+using Actors.Server.Changes;
 using Actors.Server.Clustering;
-using Actors.Server.Membership;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Node;
 
-/// <summary>Runs a node's <see cref="StartEngine"/>: asks the other nodes, stores records, and gets registers decided. The engine
-/// makes all decisions.</summary>
-/// <param name="node">The node's own store.</param>
-/// <param name="engine">The rules.</param>
-/// <param name="meeting">Waits for the other nodes.</param>
-/// <param name="registers">The registers by which nodes are known.</param>
-/// <param name="others">The gate of the node's other stores. The engine has that of its own.</param>
-/// <param name="recall">Told what was recorded of all stores when nodes stopped.</param>
-/// <param name="first">Finds what to propose for epoch 1. The engine takes whichever configuration wins.</param>
-/// <param name="move">Moves all stores to a configuration.</param>
-/// <param name="waits">Told what it waits for.</param>
-/// <param name="logger">For the node.</param>
-/// <param name="time">The clock.</param>
-internal sealed partial class NodeStart(
-    PaxosNode node,
+/// <summary>Runs a node's <see cref="StartEngine"/> once: asks the other nodes, stores records, and gets registers decided. The engine
+/// makes all decisions, and opens the gate of the membership; this class opens the gate of the other stores.</summary>
+internal sealed partial class StartLoop(
+    MembershipSettings settings,
+    KnownCluster cluster,
+    MembershipStore store,
+    VotingState voting,
+    MembershipPaxos paxos,
+    AutomaticChanges changes,
     StartEngine engine,
-    StartupQuorum meeting,
-    RetryingRegisters registers,
-    VotingGate others,
-    Action<StopRecord> recall,
-    Func<CancellationToken, Task<ClusterConfiguration>> first,
-    Func<ClusterConfiguration, CancellationToken, Task> move,
-    WaitLog waits,
-    ILogger logger,
-    TimeProvider time
+    long epoch
 )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
+    private readonly ILogger _logger = settings.Loggers.CreateLogger(LogCategories.Start);
+    private readonly PaxosNode _node = paxos.Node;
+    private readonly StartupQuorum _meeting = cluster.Meet(voting.Waits);
     private bool _isRefused;
 
-    /// <summary>Ends when the gates are open, or closed until the next start. Retries failures of the disk.</summary>
+    /// <summary>Ends when the gates are open, or closed until the next start. Retries after disk failures.</summary>
     /// <exception cref="ClusteringException">The other nodes are configured for another cluster, or run an earlier version that cannot work
     /// beside this one.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var step = await MeetAsync(cancellationToken);
         if (engine.IsNewcomer)
-            LogIsNew(node.Name);
+            LogIsNew(_node.Name);
         while (true)
         {
             switch (step)
@@ -55,27 +44,27 @@ internal sealed partial class NodeStart(
                     step = await MeetAsync(cancellationToken);
                     break;
                 case StartStep.Note note:
-                    step = await StoreAsync(() => node.NoteAsync(note.Key, note.Value), cancellationToken);
+                    step = await StoreAsync(() => _node.NoteAsync(note.Key, note.Value), cancellationToken);
                     break;
                 case StartStep.Remember remember:
-                    step = await StoreAsync(() => node.LearnAsync(remember.Key, remember.Value), cancellationToken);
+                    step = await StoreAsync(() => _node.LearnAsync(remember.Key, remember.Value), cancellationToken);
                     break;
                 case StartStep.Decide decide:
                     if (decide.Proposal == ClusterConfiguration.Serving.Proposal)
-                        decide = decide with { Proposal = (await first(cancellationToken)).Proposal };
+                        decide = decide with { Proposal = (await changes.FindFirstAsync(cancellationToken)).Proposal };
                     step = engine.OnDecided(await DecideAsync(decide, cancellationToken));
                     break;
                 case StartStep.Move next:
-                    await move(next.Next, cancellationToken);
+                    await cluster.Reconfiguration.MoveToAsync(next.Next, cancellationToken);
                     step = engine.OnMoved();
                     break;
                 case StartStep.Votes:
-                    LogVotes(node.Name, engine.Start.Number);
-                    others.Open();
+                    LogVotes(_node.Name, engine.Start.Number);
+                    voting.RegistersGate.Open();
                     return;
                 case StartStep.Refuses refuses:
-                    LogRefuses(node.Name, refuses.Reason);
-                    others.Close(refuses.Reason);
+                    LogRefuses(_node.Name, refuses.Reason);
+                    voting.RegistersGate.Close(refuses.Reason);
                     _isRefused = true;
                     step = engine.OnRefused();
                     break;
@@ -89,24 +78,27 @@ internal sealed partial class NodeStart(
 
     private async Task<StartStep> MeetAsync(CancellationToken cancellationToken)
     {
-        var step = await meeting.WaitAsync(engine, cancellationToken);
+        var step = await _meeting.WaitAsync(engine, cancellationToken);
         if (step is StartStep.Stops or StartStep.Refuses)
             return step;
-        recall(engine.Stopped);
-        await node.RollCall.WaitAsync(cancellationToken);
-        return await node.HearAsync(engine.Stopped.Of(StoreIds.Clustering)) is { } behind ? engine.OnStoreBehind(behind) : step;
+        // The marks are in the order of the engine's epoch. If the stores have moved on since, the memory ignores them: the other nodes
+        // have recalled them.
+        foreach (var other in store.Others)
+            cluster.Memory.Note(engine.Stopped.Of(other.Name), epoch);
+        await _node.RollCall.WaitAsync(cancellationToken);
+        return await _node.HearAsync(engine.Stopped.Of(StoreIds.Clustering)) is { } behind ? engine.OnStoreBehind(behind) : step;
     }
 
-    /// <summary>Tries until the record is stored, because the node must not vote before. A store that is behind can never
-    /// store it.</summary>
-    private async Task<StartStep> StoreAsync(Func<Task> store, CancellationToken cancellationToken)
+    /// <summary>Retries until the record is stored, because the node must not vote before. A store that is behind never
+    /// stores a record.</summary>
+    private async Task<StartStep> StoreAsync(Func<Task> write, CancellationToken cancellationToken)
     {
         while (true)
         {
             try
             {
-                await store();
-                waits.End();
+                await write();
+                voting.Waits.End();
                 return engine.OnRemembered();
             }
             catch (StoreBehindException exception)
@@ -115,28 +107,28 @@ internal sealed partial class NodeStart(
             }
             catch (StoreException exception)
             {
-                waits.Wait($"cannot store the record of its start: {exception.Message}", isFault: true);
+                voting.Waits.Wait($"cannot store the record of its start: {exception.Message}", isFault: true);
             }
-            await Task.Delay(Pause, time, cancellationToken);
+            await Task.Delay(Pause, settings.Time, cancellationToken);
         }
     }
 
-    /// <summary>Tries until a quorum answers. Without one, this node has nothing else to do.</summary>
+    /// <summary>Retries until a quorum answers, because the start cannot go on without the decision.</summary>
     private async Task<Proposal> DecideAsync(StartStep.Decide decide, CancellationToken cancellationToken)
     {
         while (true)
         {
             try
             {
-                var decided = await registers.ProposeAsync(decide.Key, decide.Proposal, cancellationToken);
-                waits.End();
+                var decided = await paxos.Identity.ProposeAsync(decide.Key, decide.Proposal, cancellationToken);
+                voting.Waits.End();
                 return decided;
             }
             catch (ClusteringException exception)
             {
-                // Otherwise nothing waits for that but the silo.
+                // A node that has refused to vote reports its refusal, not this wait.
                 if (!_isRefused)
-                    waits.Wait($"waits until a majority confirms its stores: {exception.Message}");
+                    voting.Waits.Wait($"waits until a majority confirms its stores: {exception.Message}");
             }
         }
     }

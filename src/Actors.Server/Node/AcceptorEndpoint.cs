@@ -1,0 +1,176 @@
+using Actors.ClusterClient;
+using Actors.ClusterClient.Direct;
+using Actors.ClusterClient.Relay;
+using Actors.ClusterClient.Tls;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+using Actors.Runtime;
+using Actors.Runtime.Tracing;
+using Actors.Server.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Actors.Server.Node;
+
+/// <summary>Answers the proposers of other nodes, guests and clients with the acceptors of the application's registers. Their requests
+/// come as grain calls or over direct connections.</summary>
+/// <remarks>The grains only forward to this class: in a grain, each continuation would wait for the grain's turn.</remarks>
+internal sealed partial class AcceptorEndpoint(
+    RegisterHost host,
+    IGrainFactory grains,
+    LiveNodes nodes,
+    TimeProvider time,
+    ILoggerFactory loggers,
+    MembershipHost? membership = null,
+    INodeObserver? observer = null
+)
+{
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Registers);
+    private readonly LogThrottle _refused = new(time);
+    private volatile string? _fingerprint;
+
+    private string Name => host.Name;
+
+    private PaxosNode Node => host.Node;
+
+    /// <inheritdoc cref="IAcceptorBatchGrain.ProcessAsync"/>
+    /// <param name="batch">The encoded request.</param>
+    /// <param name="from">The only node that may have sent the batch; null for any.</param>
+    public async Task<byte[]> ProcessAsync(ReadOnlyMemory<byte> batch, string? from = null)
+    {
+        var node = Node;
+        var request = await node.Epochs.DecodeAsync(batch).ConfigureAwait(false);
+        if (from is not null && from != request.From)
+            throw new ArgumentException($"The batch is from '{request.From}', and the connection is from '{from}'.");
+        // Nodes decide only one identity register on this path: the id of the cluster's setup.
+        RequireNoIdentity(request, but: NodeKeys.Setup);
+        return await AnswerAsync(node, request).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc cref="IClientEndpointGrain.ProcessAsync"/>
+    public async Task<BatchAnswer> ProcessAsync(string fingerprint, string node, ReadOnlyMemory<byte> batch)
+    {
+        if (observer?.IsCut(Name, node) == true)
+            throw new TimeoutException($"Between '{Name}' and '{node}' the way is cut off.");
+        if (await LayoutOfAsync(fingerprint).ConfigureAwait(false) is not { } layout)
+            return default;
+        var request = DecodeOfClient(batch, layout);
+        RequireNoIdentity(request);
+        if (node == Name)
+            return new BatchAnswer(await AnswerAsync(Node, request).ConfigureAwait(false), Forwarded: false);
+        nodes.Require(node);
+        var answer = await grains.GetGrain<IAcceptorBatchGrain>(node).ProcessAsync(batch.ToArray()).ConfigureAwait(false);
+        return new BatchAnswer(answer, Forwarded: true);
+    }
+
+    /// <inheritdoc cref="IClientEndpointGrain.RelayAsync"/>
+    public async Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request) =>
+        await LayoutOfAsync(fingerprint).ConfigureAwait(false) is null ? RelayAnswer.Foreign
+        : host.Relay is { } relay ? await relay.AskAsync(request).ConfigureAwait(false)
+        : RelayAnswer.Ended;
+
+    /// <summary>The layout that a client's fingerprint names; null if the client is of another cluster or epoch.</summary>
+    private async ValueTask<ClusterLayout?> LayoutOfAsync(string fingerprint)
+    {
+        var own = await FingerprintAsync().ConfigureAwait(false);
+        // The client may know an epoch that this node is about to enter, so the node waits for it. A client of another cluster is
+        // refused at once, because the wait would exceed its timeout.
+        if (fingerprint.StartsWith(own, StringComparison.Ordinal))
+            await Node.Epochs.ReachAsync(EpochOf(fingerprint)).ConfigureAwait(false);
+        return Node.Layout is var layout && fingerprint == In(own, layout) ? layout : null;
+    }
+
+    /// <summary>A build without epochs repeats the fingerprint of the handshake, but makes its batches for epoch 0.</summary>
+    private AcceptorRequest DecodeOfClient(ReadOnlyMemory<byte> batch, ClusterLayout layout)
+    {
+        try
+        {
+            return BatchCodec.DecodeRequest(batch.Span, layout);
+        }
+        catch (OtherConfigurationException exception)
+        {
+            const string refusal = "It runs an earlier version, by which two callers could get one lock. Install this version there.";
+            if (_refused.IsDue(refusal))
+                LogRefused(Name, refusal);
+            throw new OtherConfigurationException($"{refusal} {exception.Message}");
+        }
+    }
+
+    /// <inheritdoc cref="DirectPort.Welcome"/>
+    public DirectService Welcome(Greeting greeting, CertifiedName? caller)
+    {
+        if (greeting.Node != Name)
+            throw new InvalidDataException($"This is node '{Name}', not '{greeting.Node}'.");
+        // The port admits operators too, and a batch can tell an acceptor that another value is decided.
+        if (caller?.ProblemAs(ClusterRole.OrleansClient) is { } problem)
+            throw new InvalidDataException($"The caller's certificate opens no direct connection: {problem}");
+        if (greeting.From.Length == 0)
+            return new DirectService(batch => ProcessAsync(greeting.Fingerprint, Name, batch));
+        if (greeting.Fingerprint != membership!.Identity.Fingerprint)
+            throw new InvalidDataException($"'{greeting.From}' belongs to another cluster.");
+        if (caller is not null && caller != new CertifiedName(ClusterRole.Node, greeting.From))
+            throw new InvalidDataException($"The greeting is from node '{greeting.From}', and the certificate is of {caller}.");
+        return new DirectService(
+            async batch => new BatchAnswer(await ProcessAsync(batch, greeting.From).ConfigureAwait(false), Forwarded: false),
+            host.AppendForPeerAsync
+        );
+    }
+
+    /// <inheritdoc cref="IClientEndpointGrain.HandshakeAsync"/>
+    public async Task<Handshake> HandshakeAsync()
+    {
+        var fingerprint = await FingerprintAsync().ConfigureAwait(false);
+        var layout = Node.Layout;
+        return new Handshake(
+            Name,
+            In(fingerprint, layout),
+            layout.Nodes,
+            layout.Quorums.Acceptors,
+            layout.Epoch,
+            layout.Format,
+            layout.Quorums.Remaining,
+            membership?.Addresses.TryGetValue(Name, out var address) == true ? address.ToString() : null
+        );
+    }
+
+    public NodeView Describe() => new(Name, Answers: true, Node.NotVotingReason, Node.Incarnation, Node.StoreId);
+
+    private static async Task<byte[]> AnswerAsync(PaxosNode node, AcceptorRequest request) =>
+        BatchCodec.Encode(await node.ProcessAsync(request, goesOnBriefly: true).ConfigureAwait(false));
+
+    /// <summary>Identity registers bind nodes to their stores, so a client must not write them.</summary>
+    private static void RequireNoIdentity(AcceptorRequest request, RegisterKey? but = null)
+    {
+        foreach (var (key, message) in request.Messages)
+            if (message is not Read && key != but && KeySpace.KindOfAny(key) == KeyKind.Identity)
+                throw new ArgumentException(
+                    $"'{request.From}' sends {message.GetType().Name} for register "
+                        + $"'{key}', which only nodes write. Nothing of its batch was done."
+                );
+    }
+
+    /// <summary>Adds the epoch. Votes count only in their own epoch, so a client of an earlier epoch must repeat the handshake.</summary>
+    private static string In(string fingerprint, ClusterLayout layout) => layout.Epoch == 0 ? fingerprint : $"{fingerprint}@{layout.Epoch}";
+
+    private static long EpochOf(string fingerprint) =>
+        fingerprint.Split('@', 3) is [_, var number] && long.TryParse(number, out var epoch) ? epoch : 0;
+
+    private ValueTask<string> FingerprintAsync() => _fingerprint is { } known ? new(known) : new(FindFingerprintAsync());
+
+    /// <summary>All nodes of a cluster have the same fingerprint. A cluster that is set up anew has a different one.</summary>
+    private async Task<string> FindFingerprintAsync()
+    {
+        var node = Node;
+        var setup = await ClusterSetup.FindAsync(node, (key, own) => host.ProposeAnyAsync(key, own)).ConfigureAwait(false)
+            ?? throw new SiloUnavailableException($"Node '{Name}' has no quorum, so it does not know which cluster it is of.");
+        // The fingerprint must be the same in every epoch, so it uses the cluster's first layout.
+        var first = new ClusterLayout(
+            membership?.Identity.Nodes ?? node.Layout.Nodes,
+            membership?.Configuration.Members?.FirstAcceptors ?? node.Layout.Quorums.Acceptors
+        );
+        return _fingerprint = ClusterIdentity.Of(setup.Id.ToString(), first).Fingerprint;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} refuses an Orleans client: {Refusal}")]
+    private partial void LogRefused(string node, string refusal);
+}

@@ -1,0 +1,48 @@
+using Actors.ClusterClient.Tls;
+using Actors.Protocol.Node;
+using Actors.Runtime;
+using Actors.Server.Clustering.Hosting;
+using Actors.Storage.RocksDb;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace Actors.Server.Node;
+
+/// <summary>The settings that all parts of a <see cref="MembershipHost"/> share.</summary>
+/// <param name="Node">The node's name, one of the options' nodes.</param>
+/// <param name="ClusterId">The cluster's id, the same on all nodes.</param>
+/// <param name="Options">Valid options.</param>
+/// <param name="Loggers">Creates the loggers.</param>
+/// <param name="Time">The clock.</param>
+/// <param name="Certificates">The certificates of this process; null without TLS.</param>
+internal sealed record MembershipSettings(
+    string Node,
+    string ClusterId,
+    WriteOnceClusteringOptions Options,
+    ILoggerFactory Loggers,
+    TimeProvider Time,
+    ClusterCertificates? Certificates = null
+)
+{
+    private static readonly RocksDbStoreOptions SmallStore = new()
+    {
+        BlockCacheBytes = 4 << 20,
+        WriteBufferBytes = 4 << 20,
+        MaxOpenFiles = 64,
+    };
+
+    /// <summary>Runs before the node opens or creates a store, and throws if the configuration is wrong.</summary>
+    public Action BeforeOpening { get; init; } = () => { };
+
+    /// <summary>Opens the store of the membership.</summary>
+    public Func<IRegisterStore> OpenStore { get; init; } = () => RocksDbRegisterStore.Open(Options.DataDirectory, Node, SmallStore);
+
+    /// <summary>Wraps the transport; by default unchanged.</summary>
+    public Func<IAcceptorTransport, IAcceptorTransport> WrapTransport { get; init; } = transport => transport;
+
+    /// <summary>Answers the requests of operators; null if the node takes none.</summary>
+    public RequestDelegate? Operators { get; init; }
+
+    /// <summary>The error for a call before the start or after the stop.</summary>
+    public InvalidOperationException NotRunning() => new($"Node '{Node}' is not running: it has not started yet, or is stopping.");
+}

@@ -1,0 +1,100 @@
+using System.Collections.Concurrent;
+using Actors.Protocol.Node.Identity;
+using Actors.Server.Membership;
+using Actors.Server.Transport;
+
+namespace Actors.Server.Node;
+
+/// <summary>Describes this node to other nodes and to operators, and collects the descriptions of the other nodes.</summary>
+internal sealed class NodeReporter(
+    MembershipSettings settings,
+    KnownCluster cluster,
+    MembershipStore store,
+    VotingState voting,
+    MembershipPaxos paxos,
+    ShutdownBarrier barrier,
+    Heartbeats heartbeats
+)
+{
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _lastAlive = new();
+    private readonly Lock _lock = new();
+    private DateTimeOffset? _refusesSince = settings.Time.GetUtcNow();
+
+    /// <param name="asker">The starting node that asks about itself; null for any other caller.</param>
+    /// <param name="start">The start that the asker tries.</param>
+    /// <exception cref="InvalidOperationException">The store is not open.</exception>
+    public NodeDescription Describe(string? asker, StartRecord? start) =>
+        new(
+            settings.Node,
+            cluster.Identity,
+            store.Opened.StoreId,
+            paxos.Running?.Incarnation ?? 0,
+            paxos.NotVotingReason,
+            store.Records.IsBound,
+            barrier.IsLeaving,
+            barrier.IsRecording,
+            asker is not null && start is not null && store.Records.KnowsOpen(asker, start),
+            paxos.Versions?.Known.Version ?? 0,
+            asker is null ? null : store.Records.BindingOf(asker)?.Ids,
+            voting.Opened,
+            asker is null || start is null ? null : store.Records.StopOf(asker, start.Number - 1)?.Marks,
+            store.StoreGeneration is null,
+            voting.Inheritance?.Progress,
+            cluster.Configuration,
+            cluster.Reconfiguration.Formats,
+            voting.InheritedIn == cluster.Configuration.Epoch,
+            asker is null ? FindDetails() : null,
+            paxos.IsPaused
+        );
+
+    /// <summary>The descriptions of this node, and of the other nodes that answer in time.</summary>
+    public async Task<IReadOnlyList<NodeDescription>> DescribeAllAsync(CancellationToken cancellationToken) =>
+        [Describe(null, null), .. await cluster.Peers.DescribeAsync(null, cancellationToken)];
+
+    /// <summary>The status of all nodes, in the order of their names. Takes at most the message timeout.</summary>
+    public async Task<IReadOnlyList<MembershipNodeStatus>> StatusAsync(CancellationToken cancellationToken)
+    {
+        var answers = await DescribeAllAsync(cancellationToken);
+        // A removed node is shown as long as it runs.
+        var nodes = cluster.Nodes.Union(answers.Select(answer => answer.Node)).Order(StringComparer.Ordinal);
+        return [.. nodes.Select(node => StatusOf(node, answers.FirstOrDefault(answer => answer.Node == node)))];
+    }
+
+    private MembershipNodeStatus StatusOf(string node, NodeDescription? answer)
+    {
+        var status = answer?.ToStatus(settings.Options.Join && paxos.Running is null ? null : cluster.Identity)
+            ?? new MembershipNodeStatus(node, Answers: false, cluster.Peers.TimeProblemOf(node) ?? "It does not answer.", null, null, null);
+        return status with { Address = cluster.AddressOf(node)?.ToString(), LastAlive = LastAliveOf(node) };
+    }
+
+    private NodeDetails FindDetails()
+    {
+        var counts = cluster.Reconfiguration.Stores.Find(StoreIds.Registers)?.Metrics?.Counts;
+        return new NodeDetails(
+            NodeDetails.ThisVersion,
+            voting.VotesSince,
+            counts?.Decided,
+            counts?.StoreBytes,
+            NodeDetails.FreeAt(settings.Options.DataDirectory),
+            cluster.Reconfiguration.Earlier,
+            FindRefusesSince(),
+            cluster.Reconfiguration.PresentSince,
+            paxos.Running?.Layout.Quorums.Acceptors
+        );
+    }
+
+    /// <summary>The node's start, if it has not voted since; otherwise the first request that found the node refusing.</summary>
+    private DateTimeOffset? FindRefusesSince()
+    {
+        var (refuses, votesSince) = (paxos.NotVotingReason is not null, voting.VotesSince);
+        lock (_lock)
+            return _refusesSince =
+                !refuses ? null
+                : _refusesSince is null || _refusesSince < votesSince ? settings.Time.GetUtcNow()
+                : _refusesSince;
+    }
+
+    /// <summary>The table drops dead silos. Then the last known time counts, or else the time of the first request.</summary>
+    private DateTimeOffset LastAliveOf(string node) =>
+        heartbeats.LastAliveOf(node) is { } alive ? _lastAlive[node] = alive : _lastAlive.GetOrAdd(node, settings.Time.GetUtcNow());
+}
