@@ -198,14 +198,17 @@ internal sealed class SiloStart(ISiloMembership? membership, IServiceProvider si
         await DisposeAsync();
     }
 
-    /// <summary>Stops at once, as in a crash: the other nodes expect that at any time.</summary>
+    /// <summary>Stops what still runs, at once: the other nodes expect a crash at any time. Orleans runs no stop after a failed start, so
+    /// this is the only stop then.</summary>
     public async ValueTask DisposeAsync()
     {
+        await _stopping.CancelAsync();
+        if (_registers is { IsRunning: true })
+            await StopRegistersAsync(CancellationToken.None);
         if (membership is MembershipGuest guest)
             await guest.DisposeAsync();
         if (Node is not { } node)
             return;
-        await _stopping.CancelAsync();
         if (_started is { } started)
             await started.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await StopNodeAsync(node);

@@ -1,3 +1,4 @@
+using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -36,6 +37,23 @@ public sealed class FailedStartTests
             await Task.Delay(TimeSpan.FromMilliseconds(300));
             return membership.Looks == looks;
         });
+    }
+
+    /// <summary>Otherwise its acceptors keep the store locked, and no later silo of the process can start.</summary>
+    [Fact]
+    public async Task Its_store_is_closed()
+    {
+        using var data = new TempDirectory();
+        await using var cluster = SiloCluster.Prepare(silo: silo =>
+            silo.AddWriteOnce(node => RocksDbRegisterStore.Open(data.Path, node), _ => { })
+                .AddStartupTask(
+                    (_, _) => throw new InvalidOperationException("The application refuses to start."),
+                    ServiceLifecycleStage.ApplicationServices
+                )
+        );
+        await Assert.ThrowsAsync<InvalidOperationException>(() => cluster.StartAsync("n1"));
+        using var store = RocksDbRegisterStore.Open(data.Path, "n1");
+        Assert.Equal(2, store.RaiseIncarnation());
     }
 
     private sealed class CountedMembership(IClusterMembershipService membership) : IClusterMembershipService
