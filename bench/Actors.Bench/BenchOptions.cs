@@ -127,6 +127,12 @@ internal sealed class BenchOptions
     /// <summary>The program of the sample of this name.</summary>
     public static string Counter => Metadata("Counter");
 
+    /// <summary>An application with one silo.</summary>
+    public static string OneSilo => Metadata("OneSilo");
+
+    /// <summary>The same application with Orleans' own providers for development.</summary>
+    public static string MemorySilo => Metadata("MemorySilo");
+
     public ActorsSystem Own(ParseResult parsed) => new(Silo(parsed));
 
     public BenchSettings Settings(ParseResult parsed)

@@ -55,11 +55,13 @@ public sealed class RoomsTests
             "Actors.Testing",
             "Actors.Tool",
         ],
-        // Silo, Client and Actors.Bench.DotNext are started as processes, never called.
+        // Silo, Client and the other projects of the bench are started as processes, never called.
         ["Actors.Bench"] =
         [
             "Actors.Abstractions",
             "Actors.Bench.DotNext",
+            "Actors.Bench.OneSilo",
+            "Actors.Bench.OneSilo.Memory",
             "Actors.ClusterClient",
             "Actors.Log",
             "Actors.Server",
@@ -70,6 +72,8 @@ public sealed class RoomsTests
             "Silo",
         ],
         ["Actors.Bench.DotNext"] = [],
+        ["Actors.Bench.OneSilo"] = ["Actors.Server"],
+        ["Actors.Bench.OneSilo.Memory"] = [],
         ["Actors.MicroBench"] = ["Actors.Protocol", "Actors.Runtime"],
     };
 

@@ -28,6 +28,8 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
         {
             await StartAsync(round, cancellationToken);
             await StartApplicationAsync(round, cancellationToken);
+            await StartOneSiloAsync(round, StartComparison.OneSilo, BenchOptions.OneSilo, cancellationToken);
+            await StartOneSiloAsync(round, StartComparison.MemorySilo, BenchOptions.MemorySilo, cancellationToken);
             await IdleAsync(round, cancellationToken);
         }
     }
@@ -85,6 +87,32 @@ internal sealed class StartRun(ActorsSystem system, BenchSettings settings, Prog
             foreach (var silo in silos)
                 using (silo)
                     await silo.EndAsync();
+        }
+        Directory.Delete(directory, recursive: true);
+    }
+
+    /// <summary>The second start of an application that a developer has killed.</summary>
+    private async Task StartOneSiloAsync(int round, string workload, string program, CancellationToken cancellationToken)
+    {
+        var (directory, url) = (settings.EmptyPlace("silo"), $"http://127.0.0.1:{SamplePort}");
+        var spec = new ServerSpec(workload, Path.Combine(directory, "app"), "dotnet", [program, "--urls", url], [SamplePort])
+        {
+            RunsInDirectory = true,
+        };
+        for (var start = 1; start <= 2; start++)
+        {
+            var started = Stopwatch.GetTimestamp();
+            using var silo = ServerProcess.Start(spec);
+            try
+            {
+                await ReadyAsync(silo, url, cancellationToken);
+                if (start == 2)
+                    Add(round, workload, started, [silo.Id]);
+            }
+            finally
+            {
+                await silo.EndAsync();
+            }
         }
         Directory.Delete(directory, recursive: true);
     }
