@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.IO.Pipelines;
 using System.Text.Json;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node;
@@ -8,7 +7,6 @@ using Actors.Server.Backups;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Actors.Server.Node;
 
@@ -121,7 +119,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private async Task AnswerAcceptorsAsync(HttpContext context)
     {
         using var share = _bodies.Open();
-        var request = await node.Registers.Epochs.DecodeAsync(await ReadBodyAsync(context, Wire.BodyBytesMax, share));
+        var request = await node.Registers.Epochs.DecodeAsync(await RequestBody.ReadAsync(context, Wire.BodyBytesMax, share));
         // A node that proposes in the name of another could use its ballots for other values.
         if (HasTls && IsNode(request.From) && CallerOf(context)?.Name != request.From)
         {
@@ -139,21 +137,21 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private async Task AnswerAliveAsync(HttpContext context)
     {
         using var share = _bodies.Open();
-        HeartbeatExchange.Note(node.Heartbeats, await ReadBodyAsync(context, Wire.AliveBytesMax, share), Now);
+        HeartbeatExchange.Note(node.Heartbeats, await RequestBody.ReadAsync(context, Wire.AliveBytesMax, share), Now);
         await WriteAsync(context, HeartbeatExchange.Encode(node.Heartbeats, Now), "application/json");
     }
 
     private async Task AnswerConfigurationAsync(HttpContext context)
     {
         using var share = _bodies.Open();
-        var told = await ReadBodyAsync(context, Wire.ConfigurationBytesMax, share);
+        var told = await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share);
         node.Cluster.Reconfiguration.OnConfiguration(JsonSerializer.Deserialize(told, WireJson.Default.ClusterConfiguration));
     }
 
     private async Task AnswerPageAsync(HttpContext context)
     {
         using var share = _bodies.Open();
-        var asked = WireJson.Read(await ReadBodyAsync(context, Wire.ConfigurationBytesMax, share), WireJson.Default.PageRequest);
+        var asked = WireJson.Read(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share), WireJson.Default.PageRequest);
         var page = await node.Cluster.Reconfiguration.Stores.ReadPageAsync(asked);
         await WriteAsync(context, PageCodec.Encode(page), "application/octet-stream");
     }
@@ -161,7 +159,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private async Task AnswerBackupAsync(HttpContext context, string path)
     {
         using var share = _bodies.Open();
-        var asked = await ReadBodyAsync(context, Wire.BodyBytesMax, share);
+        var asked = await RequestBody.ReadAsync(context, Wire.BodyBytesMax, share);
         await WriteAsync(context, await node.OwnBackups.AnswerAsync(path, asked), "application/octet-stream");
     }
 
@@ -201,29 +199,6 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private bool IsNode(string name) => node.Cluster.Knows(name) || node.Identity.Nodes.Contains(name);
 
     private static CertifiedName? CallerOf(HttpContext context) => context.Features.Get<CertifiedName>();
-
-    /// <exception cref="BadHttpRequestException">The body or its declared length exceeds the limit, or the budget is used up.</exception>
-    internal static async Task<byte[]> ReadBodyAsync(HttpContext context, int bytesMax, BodyBudget.Share share)
-    {
-        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = bytesMax;
-        if (context.Request.ContentLength > bytesMax)
-            throw new BadHttpRequestException(
-                $"The body has {context.Request.ContentLength} bytes; at most {bytesMax} are read.",
-                StatusCodes.Status413PayloadTooLarge
-            );
-        // The buffer grows as bytes arrive, so a declared length reserves no memory.
-        using var body = new MemoryStream();
-        ReadResult read;
-        do
-        {
-            read = await context.Request.BodyReader.ReadAsync(context.RequestAborted);
-            share.Take(read.Buffer.Length);
-            foreach (var part in read.Buffer)
-                body.Write(part.Span);
-            context.Request.BodyReader.AdvanceTo(read.Buffer.End);
-        } while (!read.IsCompleted);
-        return body.ToArray();
-    }
 
     private static Task WriteAsync(HttpContext context, byte[] bytes, string contentType)
     {

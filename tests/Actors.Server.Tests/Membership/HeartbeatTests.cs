@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using Actors.Server.Membership;
-using Actors.Server.Node;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -108,15 +107,11 @@ public sealed class HeartbeatTests
     public async Task Nothing_is_set_aside_for_a_body_that_is_only_announced()
     {
         var before = GC.GetAllocatedBytesForCurrentThread();
-        var body = NodeEndpoints.ReadBodyAsync(
-            Announcing(Wire.BodyBytesMax),
-            Wire.BodyBytesMax,
-            new BodyBudget(Wire.BodiesBytesMax).Open()
-        );
+        var body = RequestBody.ReadAsync(Announcing(Wire.BodyBytesMax), Wire.BodyBytesMax, new BodyBudget(Wire.BodiesBytesMax).Open());
         Assert.True(body.IsCompletedSuccessfully);
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 256 * 1024);
         await Assert.ThrowsAsync<BadHttpRequestException>(() =>
-            NodeEndpoints.ReadBodyAsync(Announcing(Wire.BodyBytesMax + 1L), Wire.BodyBytesMax, new BodyBudget(Wire.BodiesBytesMax).Open())
+            RequestBody.ReadAsync(Announcing(Wire.BodyBytesMax + 1L), Wire.BodyBytesMax, new BodyBudget(Wire.BodiesBytesMax).Open())
         );
 
         static DefaultHttpContext Announcing(long length)
