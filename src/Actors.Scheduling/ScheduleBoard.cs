@@ -21,7 +21,7 @@ internal sealed class ScheduleBoard(IEnumerable<AddedJob> jobs, ScheduleStore st
     }
 
     public Task<bool> RunAsync(string name, CancellationToken cancellationToken = default) =>
-        store.AskAsync(CommandFor(name) with { RunAt = store.Now }, cancellationToken);
+        SteerAsync(CommandFor(name) with { RunAt = store.Now }, cancellationToken);
 
     public async Task<bool> CancelAsync(string name, DateTimeOffset? planned = null, CancellationToken cancellationToken = default)
     {
@@ -38,13 +38,27 @@ internal sealed class ScheduleBoard(IEnumerable<AddedJob> jobs, ScheduleStore st
     }
 
     public Task<bool> PauseAsync(string name, CancellationToken cancellationToken = default) =>
-        store.AskAsync(CommandFor(name) with { Pause = true }, cancellationToken);
+        SteerAsync(CommandFor(name) with { Pause = true }, cancellationToken);
 
     public Task<bool> ResumeAsync(string name, CancellationToken cancellationToken = default) =>
-        store.AskAsync(CommandFor(name) with { Pause = false }, cancellationToken);
+        SteerAsync(CommandFor(name) with { Pause = false }, cancellationToken);
 
     public async Task<bool> RemoveAsync(string name, CancellationToken cancellationToken = default) =>
         jobs.All(job => job.Name != name) && await store.AskAsync(CommandFor(name) with { Removes = true }, cancellationToken);
+
+    /// <summary>The nodes tell the cluster of a new schedule just after their start. A call that comes before waits for that.</summary>
+    private async Task<bool> SteerAsync(ScheduleCommand command, CancellationToken cancellationToken)
+    {
+        if (jobs.Any(job => job.Name == command.Schedule))
+        {
+            using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            patience.CancelAfter(ScheduleStore.LookAgain);
+            await store
+                .UntilAsync(command.Schedule, schedule => schedule is not null, patience.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        }
+        return await store.AskAsync(command, cancellationToken);
+    }
 
     private ScheduleCommand CommandFor(string name) => new(name, store.Nodes.Own);
 

@@ -1,4 +1,6 @@
 using Actors.Protocol.Scheduling;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
 
 namespace Actors.Scheduling.Tests;
 
@@ -152,6 +154,20 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         _nodes.Move(TimeSpan.FromHours(23));
         await _nodes.UntilAsync("the next one is done", status => status.Occurrences is [{ State: OccurrenceState.Done }, _]);
         Assert.Equal([ScheduledNodes.Start, First.AddDays(1)], _nodes.Begun.Select(begun => begun.Attempt.Planned));
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_new_schedule_runs_on_demand_before_a_node_has_told_of_it()
+    {
+        // Without its services, n1 tells nothing.
+        _nodes.Services = (_, services) => services.RemoveAll<IHostedService>();
+        await _nodes.StartAsync(Daily, null, "n1");
+        var asked = _nodes["n1"].RunAsync(ScheduledNodes.Schedule, Token);
+        Assert.False(await _nodes["n1"].RunAsync("other", Token));
+        _nodes.Services = null;
+        await _nodes.StartAsync(Daily, null, "n2", "n3");
+        Assert.True(await asked);
+        await _nodes.UntilAsync("it is done", status => status.Occurrences is [{ State: OccurrenceState.Done }]);
     }
 
     [Fact(Timeout = 600_000)]
