@@ -7,7 +7,7 @@ var builder = WebApplication.CreateBuilder();
 // Aspire sets these in the environment.
 if (builder.Configuration["Orleans:Clustering:Node"] is null)
 {
-    var node = args.FirstOrDefault() ?? "n1";
+    var node = args.FirstOrDefault(arg => arg.StartsWith('n')) ?? "n1";
     builder.WebHost.UseUrls($"http://127.0.0.1:{5110 + int.Parse(node[1..])}");
     builder.Configuration["Orleans:Clustering:Node"] = node;
     builder.Configuration["Orleans:Clustering:DataDirectory"] = $"data/{node}";

@@ -18,10 +18,9 @@ public sealed class MemoryRegisters : ILogRegisters
 {
     private const int Nodes = 3;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
-
     private readonly ConcurrentDictionary<RegisterKey, TaskCompletionSource<Proposal>> _registers;
     private readonly ConcurrentDictionary<string, long> _floors;
+    private readonly FaultyCalls _calls;
     private volatile RegisterFault? _fault;
 
     /// <summary>Creates registers, all of them undecided.</summary>
@@ -31,7 +30,7 @@ public sealed class MemoryRegisters : ILogRegisters
     private MemoryRegisters(
         ConcurrentDictionary<RegisterKey, TaskCompletionSource<Proposal>> registers,
         ConcurrentDictionary<string, long> floors
-    ) => (_registers, _floors) = (registers, floors);
+    ) => (_registers, _floors, _calls) = (registers, floors, new(() => _fault));
 
     /// <summary>The fault between the callers of this object and the registers. Default: null, no fault.</summary>
     public RegisterFault? Fault
@@ -72,21 +71,12 @@ public sealed class MemoryRegisters : ILogRegisters
 
     /// <inheritdoc/>
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
-        CallAsync(new RegisterCall(RegisterCallKind.Read, key), () => Task.FromResult(Look(key)), cancellationToken);
+        _calls.CallAsync(new RegisterCall(RegisterCallKind.Read, key), () => Task.FromResult(Look(key)), cancellationToken);
 
     /// <inheritdoc/>
-    public async Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default)
+    public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default)
     {
-        var call = new RegisterCall(RegisterCallKind.Wait, key);
-        while (true)
-        {
-            var fault = _fault;
-            var outcome = await CallAsync(call, DecidedAsync, cancellationToken).ConfigureAwait(false);
-            // A fault that was set while the register was undecided also holds back the answer.
-            if (outcome.Proposal is { } winner && fault == _fault)
-                return winner;
-            await Task.Delay(Pause, cancellationToken).ConfigureAwait(false);
-        }
+        return _calls.WaitAsync(key, DecidedAsync, cancellationToken);
 
         async Task<Outcome> DecidedAsync()
         {
@@ -97,11 +87,9 @@ public sealed class MemoryRegisters : ILogRegisters
     }
 
     /// <inheritdoc/>
-    public async Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default)
+    public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default)
     {
-        var outcome = await CallAsync(new RegisterCall(RegisterCallKind.Trim, below.Key), ForgetAsync, cancellationToken)
-            .ConfigureAwait(false);
-        return outcome.Kind is OutcomeKind.Decided or OutcomeKind.Undecided ? Nodes : 0;
+        return _calls.TrimAsync(below, ForgetAsync, cancellationToken);
 
         Task<Outcome> ForgetAsync()
         {
@@ -116,7 +104,7 @@ public sealed class MemoryRegisters : ILogRegisters
     public long FloorOf(SlotKey log) => _floors.GetValueOrDefault(log.Log);
 
     private Task<Outcome> DecideAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
-        CallAsync(
+        _calls.CallAsync(
             new RegisterCall(RegisterCallKind.Propose, key, proposal),
             () =>
             {
@@ -125,15 +113,6 @@ public sealed class MemoryRegisters : ILogRegisters
             },
             cancellationToken
         );
-
-    private async Task<Outcome> CallAsync(RegisterCall call, Func<Task<Outcome>> next, CancellationToken cancellationToken)
-    {
-        cancellationToken.ThrowIfCancellationRequested();
-        // As in a cluster, no call completes synchronously.
-        await Task.Yield();
-        var answer = _fault is { } fault ? fault(call, next) : next();
-        return await answer.WaitAsync(cancellationToken).ConfigureAwait(false);
-    }
 
     private Outcome Look(RegisterKey key) =>
         IsTrimmed(key) ? new Outcome(OutcomeKind.Decided, TrimmedSlot.Proposal, Nodes, 0)

@@ -32,6 +32,7 @@ public sealed class RoomsTests
         ["Actors.Streaming"] = ["Actors.Log", "Actors.Server"],
         ["Actors.Aspire.Hosting"] = [],
         ["Actors.Testing"] = ["Actors.Abstractions", "Actors.Protocol"],
+        ["Actors.TestingHost"] = ["Actors.Server", "Actors.Testing"],
         ["Actors.Schedules"] = ["Actors.Protocol"],
         ["Actors.Simulation"] = ["Actors.Log", "Actors.Protocol", "Actors.Schedules", "Actors.Testing"],
         ["Actors.Demo"] = ["Actors.Abstractions", "Actors.Log"],
@@ -43,6 +44,7 @@ public sealed class RoomsTests
         ["Counter"] = [],
         ["NightlyJob"] = [],
         ["Orders"] = [],
+        ["Orders.Tests"] = ["Orders"],
         ["Seats.Tests"] = [],
         ["Silo"] = ["Actors.Abstractions", "Actors.AspNetCore", "Actors.Demo", "Actors.Log", "Actors.Pages", "Actors.Server"],
         ["Client"] =

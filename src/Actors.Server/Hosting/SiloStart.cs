@@ -32,7 +32,7 @@ internal sealed class SiloStart(ISiloMembership? membership, IServiceProvider si
     /// <summary>Orleans runs the starts from the first line to the last, and the stops from the last line to the first.</summary>
     public void Subscribe(ISiloLifecycle lifecycle)
     {
-        _registers = silo.GetService<SiloRegisters>()?.Registers as RegisterHost;
+        _registers = silo.GetService<SiloRegisters>()?.Host;
         var serving = silo.GetService<ServingWait>();
 
         // 1 to 7: see StartNodeAsync. The silo reads the membership first, and writes it last.

@@ -47,6 +47,7 @@ public static class UseWriteOnceSiloBuilderExtensions
         services.AddSingleton<IConfigurationValidator, SingleNodeValidator>();
         services.ConfigureOptions<NodeConfiguration>();
         services.ConfigureOptions<OwnEndpoints>();
+        services.ConfigureOptions<TestClusterValidator>();
         builder.UseAtPorts(static (services, port) => LimitOf(services, port).Bound);
         builder.UseWriteOnceClustering(static _ => { });
         services.AddSingleton(OpenStore);

@@ -63,8 +63,9 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetService<HostNames>(),
             services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None
         ));
+        builder.Services.AddSingleton(SettingsOf);
         builder.Services.AddSingleton(services => new MembershipHost(
-            SettingsOf(services),
+            services.GetRequiredService<MembershipSettings>(),
             services.GetServices<IBoundStore>(),
             services.GetRequiredService<OwnAddress>()
         ));

@@ -102,8 +102,11 @@ public static class WriteOnceSiloBuilderExtensions
 
     private static bool Votes(IServiceProvider services) => services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.Votes;
 
-    private static SiloRegisters NodeRegisters(IServiceProvider services) =>
-        new(services.GetRequiredService<RegisterHost>(), services.GetRequiredService<NodeInspector>());
+    private static SiloRegisters NodeRegisters(IServiceProvider services)
+    {
+        var host = services.GetRequiredService<RegisterHost>();
+        return new SiloRegisters(host, services.GetRequiredService<NodeInspector>(), host);
+    }
 
     /// <summary>A guest proposes as a client does.</summary>
     private static SiloRegisters GuestRegisters(IServiceProvider services)

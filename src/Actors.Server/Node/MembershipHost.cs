@@ -125,7 +125,11 @@ internal sealed class MembershipHost : ISiloMembership
         return Math.Max(Store.SiloGeneration, checked((Paxos.Versions?.Known.LatestGeneration(endpoint) ?? 0) + 1));
     }
 
-    public void Abandon() => Paxos.Versions?.Abandon();
+    public void Abandon()
+    {
+        Barrier.Abandon();
+        Paxos.Versions?.Abandon();
+    }
 
     public void BeginLeaving()
     {

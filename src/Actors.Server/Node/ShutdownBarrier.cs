@@ -23,6 +23,7 @@ internal sealed partial class ShutdownBarrier(
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly ILogger _logger = settings.Loggers.CreateLogger<ShutdownBarrier>();
+    private volatile bool _isAbandoned;
 
     /// <summary>Whether the silo is stopping and has not left the membership yet.</summary>
     public bool IsLeaving { get; private set; }
@@ -32,6 +33,9 @@ internal sealed partial class ShutdownBarrier(
 
     /// <summary>The silo begins to stop. It needs the other nodes until <see cref="RunAsync"/> ends.</summary>
     public void Begin() => IsLeaving = IsRecording = true;
+
+    /// <summary>The silo is to stop as in a crash, so it records nothing.</summary>
+    public void Abandon() => _isAbandoned = true;
 
     /// <summary>Runs after the silo has left the membership. Ends when no reachable node needs this node, after 6 s, or on
     /// cancellation. Never throws.</summary>
@@ -74,7 +78,7 @@ internal sealed partial class ShutdownBarrier(
     /// <summary>Decides the node's <see cref="StopRecord"/>. A node that does not vote records nothing: its store may be wrong.</summary>
     private async Task DecideStopAsync(CancellationToken cancellationToken)
     {
-        if (paxos.Running is not { NotVotingReason: null } running || voting.Opened is not { } start)
+        if (_isAbandoned || paxos.Running is not { NotVotingReason: null } running || voting.Opened is not { } start)
             return;
         // Compare first: a recorded mark that the store has not reached would keep this node from voting permanently.
         if (await running.HearAsync(running.Marks) is not null)

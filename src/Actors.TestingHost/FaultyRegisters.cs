@@ -1,0 +1,64 @@
+using Actors.Infrastructure;
+using Actors.Protocol.Register;
+
+namespace Actors.Testing;
+
+/// <summary>Real registers behind the fault of a test.</summary>
+internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : ILogRegisters, IDisposable
+{
+    public int Format => real.Format;
+
+    /// <summary>Entries that another node appends for this one would pass the fault.</summary>
+    ILogPeers? ILogRegisters.Peers => calls.HasFault ? null : real.Peers;
+
+    RunningMachines? ILogRegisters.Machines => real.Machines;
+
+    public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
+    {
+        KeySpace.RequireWritable(key);
+        return calls.CallAsync(
+            new(RegisterCallKind.Propose, key, proposal),
+            () => real.ProposeAsync(key, proposal, cancellationToken),
+            cancellationToken
+        );
+    }
+
+    public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
+        calls.CallAsync(
+            new(RegisterCallKind.Propose, key.Key, proposal),
+            () => real.ProposeSystemAsync(key, proposal, cancellationToken),
+            cancellationToken
+        );
+
+    public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
+        calls.CallAsync(new(RegisterCallKind.Read, key), () => real.ReadAsync(key, cancellationToken), cancellationToken);
+
+    public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
+        calls.WaitAsync(
+            key,
+            async () => new(OutcomeKind.Decided, await real.WaitAsync(key, cancellationToken).ConfigureAwait(false), 1, 0),
+            cancellationToken
+        );
+
+    public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default) =>
+        calls.TrimAsync(
+            below,
+            async () => new(OutcomeKind.Undecided, null, await real.TrimAsync(below, cancellationToken).ConfigureAwait(false), 0),
+            cancellationToken
+        );
+
+    public void TrimSoon(SlotKey below)
+    {
+        if (calls.HasFault)
+            TrimAsync(below).Ignore();
+        else
+            real.TrimSoon(below);
+    }
+
+    public long FloorOf(SlotKey log) => real.FloorOf(log);
+
+    bool ILogRegisters.IsRelayed(SlotKey slot) => real.IsRelayed(slot);
+
+    /// <summary>The container disposes this object in place of the real one.</summary>
+    public void Dispose() => (real as IDisposable)?.Dispose();
+}
