@@ -28,7 +28,12 @@ public sealed class CertificateTests(CertifiedSilo silo) : IClassFixture<Certifi
         Assert.Equal(isWriter, await AskAsync("PUT", $"/registers/by-{name}") == HttpStatusCode.Created);
         Assert.Equal(HttpStatusCode.Forbidden, await AskAsync("PUT", "/registers/log%2Flocks%2F0"));
         // The dashboard has an Orleans client, which shows the certificate of its node.
-        Assert.Equal(isOperator, await AskAsync("GET", "/dashboard/version") == HttpStatusCode.OK);
+        if (isOperator)
+            await Eventually.IsAsync("that client is connected", async () =>
+                await AskAsync("GET", "/dashboard/version") == HttpStatusCode.OK
+            );
+        else
+            Assert.NotEqual(HttpStatusCode.OK, await AskAsync("GET", "/dashboard/version"));
         // What an operator asks for is refused for other reasons: there is no such node.
         foreach (var attack in (string[])["/nodes/n9/stop", "/cluster/replace/n9", "/cluster/remove/n9"])
             Assert.Equal(isOperator, await AskAsync("POST", attack) != HttpStatusCode.Forbidden);

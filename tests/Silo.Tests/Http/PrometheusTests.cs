@@ -44,16 +44,25 @@ public sealed partial class PrometheusTests(SharedSilo silo)
     [Fact]
     public async Task A_backup_counts_when_its_caller_has_stored_it()
     {
-        const string time = "write_once_backup_time_seconds";
-        var before = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+        // Other tests back this server up too, and the metric counts in seconds.
+        var before = Now() + 1;
+        await Eventually.IsAsync("the next second begins", () => Task.FromResult(Now() >= before));
         using var begun = await silo.Client.PostAsync("/cluster/backups", null);
         var backup = (await begun.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetGuid();
         (await silo.Client.GetAsync($"/cluster/backups/{backup}")).EnsureSuccessStatusCode();
         (await silo.Client.PostAsync($"/cluster/backups/{Guid.NewGuid()}/end", null)).EnsureSuccessStatusCode();
-        Assert.Equal(0, Sum(await ReadAsync(), time));
+        Assert.InRange(await LatestAsync(), 0, before - 1);
         (await silo.Client.PostAsync($"/cluster/backups/{backup}/end", null)).EnsureSuccessStatusCode();
-        await Eventually.IsAsync("the backup counts", async () => Sum(await ReadAsync(), time) > 0);
-        Assert.InRange(Sum(await ReadAsync(), time), before, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+        await Eventually.IsAsync("the backup counts", async () => await LatestAsync() >= before);
+        Assert.InRange(await LatestAsync(), before, Now());
+
+        static long Now() => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+
+        async Task<double> LatestAsync()
+        {
+            var lines = await ReadAsync();
+            return Nodes.Max(node => Sum(lines, "write_once_backup_time_seconds", $"write_once_node=\"{node}\""));
+        }
     }
 
     [Theory]
