@@ -60,6 +60,22 @@ public sealed class NodeHistoryTests
     public void Rates_and_shares_are_written_short() =>
         Assert.Equal(["0.3", "12,346", "98 %"], [FigureText.Rate(0.29), FigureText.Rate(12_345.6), FigureText.Share(0.98)]);
 
+    [Theory]
+    [InlineData(90, new long[] { 90, 90, 90 })]
+    [InlineData(90, new long[] { 90, 90, 0 })]
+    [InlineData(120, new long[] { 90, 90, 90, 90 })]
+    public void The_total_counts_each_register_once(double total, long[] learned)
+    {
+        var cluster = new ClusterHistory();
+        foreach (var second in (int[])[1, 2])
+            cluster.Add([
+                .. learned.Select(
+                    (count, node) => new NodeReport($"n{node}", null, Report(second, 0).Figures! with { Decided = second * count })
+                ),
+            ]);
+        Assert.Equal(total, cluster.DecidedPerSecond);
+    }
+
     private static NodeReport Report(int second, long decisions) =>
         new(
             "n1",

@@ -13,8 +13,10 @@ public sealed class ClusterHistory
     /// <summary>The names of the silos that are up and are no nodes.</summary>
     public IReadOnlyList<string> Guests { get; private set; } = [];
 
-    /// <summary>Every node that keeps a register learns its value, so the sum counts each register that many times.</summary>
-    public double DecidedPerSecond => _nodes.Sum(node => (node.Rates?.LearnedPerSecond ?? 0) / (node.Latest.Figures?.Acceptors ?? 1));
+    /// <summary>Every node that keeps a register learns its value, so the sum counts each register that many times. While a node is down
+    /// or cut off, the sum lacks its share, and the busiest node may be closer to the truth.</summary>
+    public double DecidedPerSecond =>
+        _nodes.Select(Learned).Append(_nodes.Sum(node => Learned(node) / (node.Latest.Figures?.Acceptors ?? 1))).Max();
 
     /// <summary>The calls that failed.</summary>
     public double Failed => _nodes.Sum(node => node.Series(rates => rates.Failed).Sum() ?? 0);
@@ -41,4 +43,6 @@ public sealed class ClusterHistory
 
     /// <summary>The top of a plot. All nodes have the same scale, so that they can be compared.</summary>
     internal double Max(Plot plot) => plot.Ceiling ?? _nodes.SelectMany(plot.Series).Max() ?? 0;
+
+    private static double Learned(NodeHistory node) => node.Rates?.LearnedPerSecond ?? 0;
 }
