@@ -21,8 +21,8 @@ public sealed partial class DashboardTests(Application application)
     public async Task Nodes_are_shown_with_their_rates_and_one_that_is_down_with_the_reason()
     {
         application.Cluster.Nodes = [("n1", null), ("n2", null), ("n3", $"Node 'n3' does not answer. {Attack}")];
-        // Two nodes that answer learn 300 registers a second each, and three keep every register.
-        var page = await UntilAsync("/cluster", "of 3 nodes answer</dt><dd>2<", "per second</dt><dd>200<", "data-status=\"n3-Silent\"");
+        // The two nodes that answer learn the same 300 registers a second.
+        var page = await UntilAsync("/cluster", "of 3 nodes answer</dt><dd>2<", "per second</dt><dd>300<", "data-status=\"n3-Silent\"");
         Assert.Contains("data-node=\"n1\" data-how=\"votes\"", page, StringComparison.Ordinal);
         Assert.Contains("data-node=\"n3\" data-how=\"does not answer\"", page, StringComparison.Ordinal);
         Assert.Contains("data-skips=\"n1-n3-skips\"", page, StringComparison.Ordinal);
