@@ -1,4 +1,5 @@
 using Actors.AspNetCore.Calls;
+using Actors.Server.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
@@ -24,6 +25,10 @@ internal static class Descriptions
             )
                 (parameter.Description, parameter.Example) = (description, example);
         });
+
+    /// <summary>The call honours the header Idempotency-Key.</summary>
+    public static RouteHandlerBuilder WithIdempotencyKey(this RouteHandlerBuilder route, string description) =>
+        route.WithHeader(RequestParts.IdempotencyKey, $"{description} Default: a new one.", "6f1b1f0e-4f3a-4c55-9f0e-3a1d2c4b5a69", "uuid");
 
     /// <summary>Describes a parameter of the query that the handler reads itself.</summary>
     public static TBuilder WithQuery<TBuilder>(

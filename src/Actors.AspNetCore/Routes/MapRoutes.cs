@@ -13,8 +13,7 @@ internal static class MapRoutes
 {
     private const string Advice =
         "The change may still take effect: ask again with the same Idempotency-Key. If you sent none, look with GET before you repeat it.";
-    private const string Condition = "\"42\"",
-        ChangeId = "6f1b1f0e-4f3a-4c55-9f0e-3a1d2c4b5a69";
+    private const string Condition = "\"42\"";
     private const int LimitMax = 1000;
 
     public static void MapKeyValues(this IEndpointRouteBuilder routes, Api api)
@@ -57,12 +56,7 @@ internal static class MapRoutes
                     + "caller sees a part. At most 128 conditions and changes, and 64 KiB. Linearizable, and done "
                     + "once for an Idempotency-Key."
             )
-            .WithHeader(
-                RequestParts.IdempotencyKey,
-                "Names the changes: a retry with it is the same request. Default: a new one.",
-                ChangeId,
-                "uuid"
-            )
+            .WithIdempotencyKey("Names the changes: a retry with it is the same request.")
             .Produces<TransactionModel>()
             .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status413PayloadTooLarge)
@@ -85,12 +79,7 @@ internal static class MapRoutes
             .WithHeader("If-Match", "Only if the value has this ETag: one, and not *.", Condition)
             .WithHeader("If-None-Match", "* sets it only if there is none.", "*")
             .WithHeader(RequestParts.ExpiresAfter, "Removes it after so many seconds, unless it is set again. Default: never.", "30")
-            .WithHeader(
-                RequestParts.IdempotencyKey,
-                "Names the change: a retry with it is the same change. Default: a new one.",
-                ChangeId,
-                "uuid"
-            )
+            .WithIdempotencyKey("Names the change: a retry with it is the same change.")
             .WithAnyBody()
             .Produces(StatusCodes.Status201Created)
             .Produces(StatusCodes.Status204NoContent)
@@ -106,12 +95,7 @@ internal static class MapRoutes
             .WithDescription("Linearizable, and done once for an Idempotency-Key.")
             .WithWriteOnceProblems(Advice)
             .WithHeader("If-Match", "Only if the value has this ETag: one, or * for any.", Condition)
-            .WithHeader(
-                RequestParts.IdempotencyKey,
-                "Names the change: a retry with it is the same change. Default: a new one.",
-                ChangeId,
-                "uuid"
-            )
+            .WithIdempotencyKey("Names the change: a retry with it is the same change.")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status404NotFound)
             .ProducesProblem(StatusCodes.Status412PreconditionFailed)

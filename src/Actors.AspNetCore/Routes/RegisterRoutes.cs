@@ -34,12 +34,7 @@ internal static class RegisterRoutes
                     + "(log/, log-floor/, node/, cluster/, config/, format/, bucket/, membership/, system/) and of "
                     + "the application cannot be written here: reserved-key."
             )
-            .WithHeader(
-                RequestParts.IdempotencyKey,
-                "Names the proposal: after an unknown outcome a retry with it is the same proposal. Default: a new one.",
-                "6f1b1f0e-4f3a-4c55-9f0e-3a1d2c4b5a69",
-                "uuid"
-            )
+            .WithIdempotencyKey("Names the proposal: after an unknown outcome a retry with it is the same proposal.")
             .WithHeader("If-Match", "Only if the register is decided, with one of these ETags, or * for any.", "*")
             .WithHeader("If-None-Match", "* proposes; a value that was there before is 412 instead of 200.", "*")
             .WithWriteOnceProblems(
