@@ -36,6 +36,15 @@ internal sealed class LocalRegisters(LocalNodes nodes, NodeCuts cuts, SiloSettin
         }
     }
 
+    public async Task<RegisterPage> ListPageAsync(
+        string prefix,
+        string? after = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) =>
+        await TryAsync((services, token) => services.Registers.ListPageAsync(prefix, after, limit, token), cancellationToken)
+        ?? throw new NoQuorumException(nodes.MissingBecause);
+
     public async Task<IReadOnlyList<AcceptorView>> GetAcceptorsAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
         await TryAsync((services, token) => services.Inspector.GetAcceptorsAsync(key, token), cancellationToken)
         ?? throw new NoQuorumException($"Register '{key}': {nodes.MissingBecause}");

@@ -1,6 +1,8 @@
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Microsoft.Extensions.DependencyInjection;
@@ -75,6 +77,34 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
                 // Another proposer has begun.
             }
         }
+    }
+
+    /// <inheritdoc/>
+    public Task<RegisterPage> ListPageAsync(
+        string prefix,
+        string? after = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
+
+    async Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken)
+    {
+        var asked = RangeCodec.Encode(request);
+        try
+        {
+            return PageCodec.Decode(await AskAsync(ReadAtAsync, cancellationToken).ConfigureAwait(false));
+        }
+        catch (TimeoutException exception)
+        {
+            throw new NoQuorumException(exception.Message, inner: exception);
+        }
+
+        async Task<byte[]> ReadAtAsync(IClientEndpointGrain node) =>
+            // Nodes without a cluster transport stay in epoch 0, and in the first format.
+            _proposers.Format < RangeRequest.Format
+            && await node.HandshakeAsync().ConfigureAwait(false) is { Epoch: > 0, Format: < RangeRequest.Format and var format }
+                ? throw RangeRequest.TooEarly(format)
+                : await node.ReadRangeAsync(asked).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>

@@ -28,6 +28,11 @@ internal interface IClientEndpointGrain : IGrainWithIntegerKey
     [Alias("relay"), ResponseTimeout("00:00:30")]
     Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request);
 
+    /// <summary>Reads one page of a list from a quorum. Only from <see cref="Protocol.Node.Listing.RangeRequest.Format"/> on.</summary>
+    /// <param name="request">In the form of <see cref="Protocol.Node.Listing.RangeCodec"/>.</param>
+    [Alias("range")]
+    Task<byte[]> ReadRangeAsync([Immutable] byte[] request);
+
     /// <inheritdoc cref="IClusterInspector.GetAcceptorsAsync"/>
     [Alias("inspect")]
     Task<IReadOnlyList<AcceptorView>> InspectAsync(string key);

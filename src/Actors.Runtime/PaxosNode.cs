@@ -1,5 +1,6 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime.Metrics;
 using Actors.Runtime.Tracing;
@@ -265,6 +266,9 @@ internal sealed class PaxosNode : IDisposable
     /// <inheritdoc cref="IRegisterStore.ReadPage"/>
     /// <exception cref="StoreException">Unreadable or damaged.</exception>
     public StorePage ReadPage(RegisterKey? after, int bytesMax) => _store.ReadPage(after, bytesMax);
+
+    /// <summary>A part of its store, for a list.</summary>
+    public StoreRange Range(RangeRequest request) => new(_store, request);
 
     /// <summary>Gets a register decided, with this proposal or another. Ends before the operation timeout.</summary>
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>

@@ -106,6 +106,35 @@ internal sealed class Database : IDisposable
 
     public string Property(string name) => TakeText(rocksdb_property_value(_handle, name));
 
+    /// <summary>About how many bytes the registers from one key up to another take, in files and in memory; null if unknown.</summary>
+    public unsafe long? SizeBetween(byte[] first, byte[] end)
+    {
+        const byte MemoryAndFiles = 1 | 2;
+        nint error = 0;
+        fixed (byte* from = first)
+        fixed (byte* to = end)
+        {
+            var firsts = stackalloc byte*[] { from };
+            var ends = stackalloc byte*[] { to };
+            rocksdb_approximate_sizes_cf_with_flags(
+                _handle,
+                Registers.Handle,
+                1,
+                firsts,
+                first.Length,
+                ends,
+                end.Length,
+                MemoryAndFiles,
+                out var size,
+                ref error
+            );
+            if (error == 0)
+                return (long)size;
+        }
+        rocksdb_free(error);
+        return null;
+    }
+
     public void CompactRange(byte[] first, byte[] end) => rocksdb_compact_range(_handle, first, first.Length, end, end.Length);
 
     /// <summary>Makes <see cref="CompactRange"/> end soon, now and in later calls.</summary>

@@ -92,6 +92,20 @@ internal static partial class Native
     internal static partial nint rocksdb_property_value(nint database, string name);
 
     [LibraryImport(Library)]
+    internal static unsafe partial void rocksdb_approximate_sizes_cf_with_flags(
+        nint database,
+        nint family,
+        int ranges,
+        byte** firsts,
+        in nint firstLengths,
+        byte** ends,
+        in nint endLengths,
+        byte included,
+        out ulong sizes,
+        ref nint error
+    );
+
+    [LibraryImport(Library)]
     internal static partial void rocksdb_compact_range(
         nint database,
         ReadOnlySpan<byte> first,

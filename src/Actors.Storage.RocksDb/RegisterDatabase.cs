@@ -224,6 +224,11 @@ internal sealed class RegisterDatabase : IDisposable
         );
     }
 
+    /// <inheritdoc cref="IRegisterStore.SizeBetween"/>
+    internal long? SizeBetween(string first, string end) =>
+        // An empty array has no address.
+        _database.SizeBetween(Encoding.UTF8.GetBytes(first is "" ? "\0" : first), Encoding.UTF8.GetBytes(end));
+
     public void Dispose()
     {
         lock (_frozen)

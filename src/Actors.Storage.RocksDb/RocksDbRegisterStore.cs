@@ -114,6 +114,10 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     public StorePage ReadPage(RegisterKey? after, int bytesMax) =>
         Read(after, (after, bytesMax), static (database, page) => database.ReadPage(page.after, page.bytesMax));
 
+    /// <inheritdoc/>
+    public long? SizeBetween(string first, string end) =>
+        Read(null, (first, end), static (database, range) => database.SizeBetween(range.first, range.end));
+
     /// <summary>Reads a part of the database, and closes the store if that is damaged or unreadable.</summary>
     /// <param name="key">The part, as <see cref="StoreVerification.Close"/> names it.</param>
     /// <param name="part">The part, for the reader.</param>

@@ -1,3 +1,5 @@
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 
 namespace Actors.Testing;
@@ -33,6 +35,15 @@ internal sealed class FaultyCalls(Func<RegisterFault?> present)
                 return winner;
             await Task.Delay(Pause, cancellationToken).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>To a fault, a page of a list is a read of its prefix; of <c>*</c> if it has none.</summary>
+    public async Task<StorePage> ReadRangeAsync(RangeRequest request, Func<Task<StorePage>> read, CancellationToken cancellationToken)
+    {
+        var call = new RegisterCall(RegisterCallKind.Read, new RegisterKey(request.Prefix is "" ? "*" : request.Prefix));
+        var passed = Task.FromResult(new Outcome(OutcomeKind.Undecided, null, 0, 0));
+        (await CallAsync(call, () => passed, cancellationToken).ConfigureAwait(false)).Winner(call.Key);
+        return await read().ConfigureAwait(false);
     }
 
     /// <summary>How many nodes the caller knows to have trimmed.</summary>

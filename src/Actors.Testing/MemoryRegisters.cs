@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 
 namespace Actors.Testing;
@@ -83,6 +85,28 @@ public sealed class MemoryRegisters : ILogRegisters
             if (!IsTrimmed(key))
                 await Of(key).Task.WaitAsync(cancellationToken).ConfigureAwait(false);
             return Look(key);
+        }
+    }
+
+    /// <inheritdoc/>
+    public Task<RegisterPage> ListPageAsync(
+        string prefix,
+        string? after = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
+
+    Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken)
+    {
+        return _calls.ReadRangeAsync(request, () => Task.FromResult(Read()), cancellationToken);
+
+        StorePage Read()
+        {
+            using var store = new MemoryDisk().Open();
+            store.Write(Decided.ToDictionary(each => each.Key, each => AcceptorState.Initial with { Chosen = each.Value }), durable: false);
+            foreach (var (log, floor) in _floors)
+                store.Trim(new SlotKey(log, floor));
+            return new StoreRange(store, request).Read();
         }
     }
 

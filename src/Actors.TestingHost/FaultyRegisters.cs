@@ -1,4 +1,6 @@
 using Actors.Infrastructure;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 
 namespace Actors.Testing;
@@ -39,6 +41,16 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
             async () => new(OutcomeKind.Decided, await real.WaitAsync(key, cancellationToken).ConfigureAwait(false), 1, 0),
             cancellationToken
         );
+
+    public Task<RegisterPage> ListPageAsync(
+        string prefix,
+        string? after = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
+
+    Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
+        calls.ReadRangeAsync(request, () => real.ReadRangeAsync(request, cancellationToken), cancellationToken);
 
     public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default) =>
         calls.TrimAsync(

@@ -2,15 +2,21 @@ using System.Diagnostics;
 using System.Net.Http.Json;
 using Actors.Operations;
 using Actors.Protocol.Log;
+using Actors.Protocol.Node.Identity;
 using Actors.Upgrade.Tests.Stored;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>Format 5, beside real processes of 0.4.</summary>
+/// <summary>The latest format, beside real processes of 0.4.</summary>
 public sealed class FormatTests
 {
-    private const string Guest = UpgradeCluster.Guest,
-        Refusal = "The cluster works in format 5, and this version reads formats 3 to 3. Install a later version here.";
+    private const string Guest = UpgradeCluster.Guest;
+
+    private static readonly int Latest = FormatRange.Present.Max;
+
+    private static readonly string Refusal =
+        $"The cluster works in format {Latest}, and this version reads formats 3 to 3. Install a later version here.";
 
     private static readonly LockCounts AllHeld = new(Waiting: 0, Held: 3, Lost: 0, Refused: 0);
 
@@ -42,10 +48,15 @@ public sealed class FormatTests
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, Guest));
             using var client = await UpgradeClient.ConnectAsync(nodes.Addresses);
             Assert.Equal((1, 2, 2), await MachineRules.FindAsync(client.Services, VersionStepKind.Ask));
+            var registers = client.Services.GetRequiredService<IRegisters>();
+            await Assert.ThrowsAsync<NotSupportedException>(() => registers.ListPageAsync("of-guest"));
 
             await nodes.ChangeAsync(Build.Present, Guest);
 
-            await Eventually.IsAsync("the way back is closed", async () => await StatusAsync(nodes) is { CanGoBack: false, Format: 5 });
+            await Eventually.IsAsync("the way back is closed", async () =>
+                await StatusAsync(nodes) is { CanGoBack: false } status && status.Format == Latest
+            );
+            Assert.Equal("of-guest", Assert.Single((await registers.ListPageAsync("of-guest")).Registers).Key.Value);
             await load.EndAsync();
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
             Assert.Equal(Refusal, await RunClientAsync(nodes, release));
@@ -61,6 +72,7 @@ public sealed class FormatTests
         await using var again = new UpgradeCluster(release.Release);
         await using (var restored = await StoredApplication.RestoreAsync(release.Release, again.Data, backup))
         {
+            Assert.NotEqual(0, (await restored.Services.GetRequiredService<IGrainStates>().CountAsync("")).States);
             var listener = StoredStreams.Listener(restored.Services, "ada");
             await StoredStreams.Open(restored.Services, StoredStreams.Events, "ada").OnNextAsync("restored");
             await Eventually.IsAsync("the event arrives", async () => await listener.HeardAsync() is [.., { Event: "restored" }]);

@@ -1,5 +1,7 @@
 using Actors.Protocol.Log;
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 
 namespace Actors.Infrastructure;
@@ -30,6 +32,12 @@ public interface ILogRegisters : IRegisters
     /// <summary>Whether a node tells this process when a slot is decided, and has shown no gap at it. Then a follower that waits for the
     /// slot need not read. Asks no other node.</summary>
     internal bool IsRelayed(SlotKey slot) => false;
+
+    /// <summary>Reads one page of a list from the stores of a quorum: see <see cref="RangeMerge.Merge"/>. Writes nothing.</summary>
+    /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
+    /// <exception cref="NotSupportedException">The cluster has not reached <see cref="RangeRequest.Format"/>.</exception>
+    internal Task<StorePage> ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
+        throw RegisterListing.NotImplementedBy(this);
 
     /// <summary>A format that the cluster is known to have reached. Asks no other node. New rules of maps and locks wait for their
     /// format.</summary>

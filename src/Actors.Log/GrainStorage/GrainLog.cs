@@ -18,6 +18,10 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
     /// <summary>A writer that proposes for the given slot first.</summary>
     public AppendCursor CursorAt(long next) => new((slot, own, _) => AskAsync(token => slots.DecideAsync(slot, own, token)), next);
 
+    /// <summary>Gets a slot decided, and returns the winner.</summary>
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public Task<Proposal> DecideAsync(long slot, Proposal own) => AskAsync(token => slots.DecideAsync(slot, own, token));
+
     /// <summary>The winner of a slot; null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public Task<Proposal?> ReadAsync(long slot) => AskAsync(token => slots.ReadAsync(slot, token));

@@ -1,39 +1,37 @@
-using System.Security.Cryptography;
-using System.Text;
-using System.Text.Unicode;
 using Actors.Protocol.Register;
 
 namespace Actors.Log.GrainStorage;
 
-/// <summary>The logs that belong to grains.</summary>
+/// <summary>The logs that belong to grains: see <see cref="GrainLogNames"/>.</summary>
 /// <param name="registers">Returns the registers of this silo. Called when they are needed.</param>
 /// <param name="timeout">How long a call asks before its outcome is unknown.</param>
 /// <param name="time">The clock.</param>
 internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, TimeProvider time)
 {
-    private const int NameBytesMax = 400;
-
     /// <summary>The log of a grain's state.</summary>
     /// <exception cref="ArgumentException">A name is not well-formed Unicode.</exception>
-    public GrainLog StateOf(string storage, string state, GrainId grain) => Of("grains", grain, storage, state);
+    public GrainLog StateOf(string storage, string state, GrainId grain) => Of(GrainLogNames.Of(new(grain, state, storage)));
 
     /// <summary>The log of a grain's fencing tokens.</summary>
     /// <inheritdoc cref="StateOf" path="/exception"/>
-    public GrainLog FenceOf(GrainId grain) => Of("fences", grain);
+    public GrainLog FenceOf(GrainId grain) => Of(GrainLogNames.FenceOf(grain));
 
-    private GrainLog Of(string kind, GrainId grain, params IEnumerable<string> names)
-    {
-        if (!Utf8.IsValid(grain.Key.AsSpan()))
-            throw new ArgumentException($"The key of grain {grain} is no well-formed UTF-8.", nameof(grain));
-        var name = string.Join('/', [kind, .. names.Append(grain.ToString()).Select(Escape)]);
-        if (name.Length > NameBytesMax)
-            name = $"{kind}/sha256/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))}";
-        return new GrainLog(new LogSlots(registers(), name), timeout, time);
-    }
+    /// <summary>The log with a name.</summary>
+    public GrainLog Of(string name) => new(new LogSlots(registers(), name), timeout, time);
 
-    /// <summary>Escaping ill-formed text could give two names one form.</summary>
-    private static string Escape(string name) =>
-        WellFormed.Problem("The name of a storage or a state", name) is { } problem
-            ? throw new ArgumentException(problem, nameof(name))
-            : Uri.EscapeDataString(name);
+    /// <summary>Stores the name of a state if its log has only a hash of it, so that lists can place it.</summary>
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public Task NameAsync(StateLog log, GrainStateId id) =>
+        GrainLogNames.NameLogOf(log.Name) is { } names && GrainLogNames.NameRecordOf(id) is { } name
+            ? Of(names).DecideAsync(0, new Proposal(ProposalId.New(), name))
+            : Task.CompletedTask;
+
+    /// <summary>The state in a hashed log; null if its name is not stored.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<GrainStateId?> FindNameAsync(string log) =>
+        GrainLogNames.NameLogOf(log) is { } names
+        && GrainLogNames.Parse(await Of(names).ReadAsync(0).ConfigureAwait(false)) is { } id
+        && GrainLogNames.Of(id) == log
+            ? id
+            : null;
 }

@@ -38,6 +38,22 @@ internal sealed class StateCodec(
     /// <summary>What is wrong with states.</summary>
     public StateProblems Problems => problems;
 
+    /// <inheritdoc cref="StateCodec" path="/param[@name='bytesMax']"/>
+    public int BytesMax => bytesMax;
+
+    /// <summary>Why a class cannot read bytes that are not stored yet; null if it can.</summary>
+    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes)
+    {
+        try
+        {
+            return serializer.Deserialize<T>(new BinaryData(bytes)) is null ? "The grain would get null. Clear the state instead." : null;
+        }
+        catch (Exception cause)
+        {
+            return cause.Message;
+        }
+    }
+
     /// <summary>The state of a grain that has none.</summary>
     public T Empty<T>() => activators.GetActivator<T>().Create();
 
@@ -47,7 +63,7 @@ internal sealed class StateCodec(
     /// <exception cref="ArgumentException">The state is too large, or would not read back.</exception>
     public ReadOnlyMemory<byte> Encode<T>(string stateName, GrainId grainId, T? state)
     {
-        var id = new StateId(storage, stateName, grainId);
+        var id = new GrainStateId(grainId, stateName, storage);
         BinaryData bytes;
         try
         {
@@ -79,12 +95,12 @@ internal sealed class StateCodec(
             var state = serializer.Deserialize<T>(new BinaryData(bytes))!;
             if (stateName == SubscriptionLists.StateName)
                 _lists.OnStored(state);
-            problems.OnRead(new(storage, stateName, grainId));
+            problems.OnRead(new(grainId, stateName, storage));
             return state;
         }
         catch (Exception cause)
         {
-            problems.Note(new(storage, stateName, grainId), StateProblem.Unreadable, $"{typeof(T)}");
+            problems.Note(new(grainId, stateName, storage), StateProblem.Unreadable, $"{typeof(T)}");
             var failure =
                 $"in storage '{storage}' cannot be read as {typeof(T)}. {cause.Message} The stored state is unchanged: deploy a class "
                 + "and a serializer that read it, such as those that have written it.";
@@ -92,7 +108,7 @@ internal sealed class StateCodec(
         }
     }
 
-    private void CheckSize(StateId id, int state, (int BytesMax, string Remedy) limit)
+    private void CheckSize(GrainStateId id, int state, (int BytesMax, string Remedy) limit)
     {
         var problem = state > limit.BytesMax ? StateProblem.TooLarge : StateProblem.NearlyTooLarge;
         problems.Note(id, problem, $"{state} bytes, and the storage takes at most {bytesMax}", limit.Remedy);

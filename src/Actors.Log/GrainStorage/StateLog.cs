@@ -16,6 +16,9 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     /// <summary>The greatest size of a state: 16 MiB.</summary>
     public const int StateBytesMax = 16 * 1024 * 1024;
 
+    /// <inheritdoc cref="GrainLog.Name"/>
+    public string Name => log.Name;
+
     /// <summary>Whether this log has the versions of the given state.</summary>
     public bool IsOf(string stateName, GrainId grainId) => state == stateName && grain == grainId;
 

@@ -13,9 +13,6 @@ internal enum StateProblem
     Damaged,
 }
 
-/// <summary>Names one state of one grain.</summary>
-internal readonly record struct StateId(string Storage, string State, GrainId Grain);
-
 /// <summary>The states that a silo has lately refused or could not read. It keeps no message of an exception, which may have their
 /// content.</summary>
 internal sealed class StateProblems(TimeProvider time) : IProblemSource
@@ -28,14 +25,14 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
     /// <summary>How many states are looked up each time that the list is shown.</summary>
     private const int LooksMax = 100;
 
-    private readonly ConcurrentDictionary<StateId, Entry> _entries = new();
+    private readonly ConcurrentDictionary<GrainStateId, Entry> _entries = new();
     private int _looking;
 
     /// <param name="state">Which one.</param>
     /// <param name="problem">Takes the place of its earlier one.</param>
     /// <param name="fact">Its class, or its size and the limit.</param>
     /// <param name="sizeRemedy">What to do about its size.</param>
-    public void Note(StateId state, StateProblem problem, string fact = "", string sizeRemedy = "")
+    public void Note(GrainStateId state, StateProblem problem, string fact = "", string sizeRemedy = "")
     {
         var now = time.GetTimestamp();
         var isKnown = _entries.TryGetValue(state, out var known);
@@ -48,21 +45,21 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
 
     /// <summary>Tells of which version the problem of a state is, if one was just noted. Its grain may move, and a later version that
     /// another silo writes ends the problem too.</summary>
-    public void OnVersion(StateId state, StateLog log, long version)
+    public void OnVersion(GrainStateId state, StateLog log, long version)
     {
         if (_entries.TryGetValue(state, out var known) && known.Of is null)
             _entries.TryUpdate(state, known with { Of = (log, version) }, known);
     }
 
     /// <summary>The state is fit to be written, or is cleared.</summary>
-    public void OnWritten(StateId state)
+    public void OnWritten(GrainStateId state)
     {
         if (_entries.ContainsKey(state))
             _entries.TryRemove(state, out _);
     }
 
     /// <summary>A write that was refused would be refused again.</summary>
-    public void OnRead(StateId state)
+    public void OnRead(GrainStateId state)
     {
         if (_entries.TryGetValue(state, out var known) && known.Problem is StateProblem.Unreadable or StateProblem.Damaged)
             _entries.TryRemove(state, out _);
@@ -75,9 +72,7 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
         // The list must answer without a quorum, so the next one has the result.
         if (Interlocked.Exchange(ref _looking, 1) == 0)
             _ = DropOverwrittenAsync();
-        return Task.FromResult<IReadOnlyList<Finding>>([
-            .. _entries.Select(entry => entry.Value.ToFinding($"state '{entry.Key.State}' of {entry.Key.Grain} in '{entry.Key.Storage}'")),
-        ]);
+        return Task.FromResult<IReadOnlyList<Finding>>([.. _entries.Select(entry => entry.Value.ToFinding(entry.Key.ToString()))]);
     }
 
     private async Task DropOverwrittenAsync()
@@ -87,7 +82,7 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
         await Task.WhenAll(entries.Take(LooksMax).Select(DropAsync)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         Volatile.Write(ref _looking, 0);
 
-        async Task DropAsync(KeyValuePair<StateId, Entry> entry)
+        async Task DropAsync(KeyValuePair<GrainStateId, Entry> entry)
         {
             if (entry.Value.Of is var (log, version) && (await log.FindAsync(Math.Max(0, version)).ConfigureAwait(false)).Slot > version)
                 _entries.TryRemove(entry);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Orleans.Storage;
 
@@ -18,21 +19,29 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
     : IGrainStorage
 {
     private readonly ConditionalWeakTable<object, StatePosition> _positions = [];
+    private readonly ConcurrentDictionary<(GrainType, string State), Type> _classes = new();
+
+    /// <inheritdoc cref="StateCodec.BytesMax"/>
+    public int BytesMax => codec.BytesMax;
 
     /// <inheritdoc/>
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
+        _classes.GetOrAdd((grainId.Type, stateName), typeof(T));
         var (log, fence) = (LogOf(stateName, grainId, grainState), fenceOfCaller());
         var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
+        // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
+        if (StateRecord.IsState(latest.Record))
+            await logs.NameAsync(log, new(grainId, stateName, name)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // An activation whose fence was taken over must not take the state back when it reads it again.
         if (fence is not null && !_positions.TryGetValue(grainState, out _))
             latest = await log.TakeAsync(latest).ConfigureAwait(false);
-        (latest, var state) = await LoadAsync(new(name, stateName, grainId), log, latest).ConfigureAwait(false);
+        (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
         if (fence is not null)
             await fence.RequireCurrentAsync().ConfigureAwait(false);
         if (state is { } bytes)
             (grainState.State, grainState.ETag, grainState.RecordExists) = (
-                Decode<T>(new(name, stateName, grainId), log, latest, bytes),
+                Decode<T>(new(grainId, stateName, name), log, latest, bytes),
                 StateETag.Of(latest.Slot, latest.Record!.Id),
                 true
             );
@@ -51,13 +60,15 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
             var state = codec.Encode(stateName, grainId, grainState.State);
             var log = LogOf(stateName, grainId, grainState);
             var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
+            if (position.ETag is null)
+                await logs.NameAsync(log, new(grainId, stateName, name)).ConfigureAwait(false);
             await log.WriteAsync(position, state).ConfigureAwait(false);
             (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
         }
         finally
         {
             if (_positions.TryGetValue(grainState, out var known) && known.Log.IsOf(stateName, grainId))
-                codec.Problems.OnVersion(new(name, stateName, grainId), known.Log, known.Version);
+                codec.Problems.OnVersion(new(grainId, stateName, name), known.Log, known.Version);
         }
     }
 
@@ -71,9 +82,19 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
             && !StateRecord.IsState((await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).Record);
         if (!isClear)
             await log.ClearAsync(position).ConfigureAwait(false);
-        codec.Problems.OnWritten(new(name, stateName, grainId));
+        codec.Problems.OnWritten(new(grainId, stateName, name));
         Forget(grainState);
     }
+
+    /// <summary>The class as which activations on this silo have read such a state; null if none has.</summary>
+    public Type? ClassOf(GrainStateId id) => _classes.GetValueOrDefault((id.Grain.Type, id.State));
+
+    /// <inheritdoc cref="StateCodec.ProblemOf"/>
+    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes) => codec.ProblemOf<T>(bytes);
+
+    /// <inheritdoc cref="StateReplacement.MakeAsync"/>
+    public Task<StateChangeResult> ChangeAsync(StateChange change) =>
+        StateReplacement.MakeAsync(logs, NewLog(change.Id.State, change.Id.Grain), change);
 
     /// <summary>Whether an activation has used this object here.</summary>
     public bool Knows(object grainState) => _positions.TryGetValue(grainState, out _);
@@ -88,9 +109,9 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
     {
         var log = NewLog(stateName, grainId);
         var latest = await log.FindAsync(0).ConfigureAwait(false);
-        (latest, var state) = await LoadAsync(new(name, stateName, grainId), log, latest).ConfigureAwait(false);
+        (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
         return latest.Record is null ? null
-            : state is { } bytes ? new(Decode<T>(new(name, stateName, grainId), log, latest, bytes)) { RecordExists = true }
+            : state is { } bytes ? new(Decode<T>(new(grainId, stateName, name), log, latest, bytes)) { RecordExists = true }
             : Empty<T>();
     }
 
@@ -102,6 +123,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         if (latest.Record is not null)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
+        await logs.NameAsync(log, new(grainId, stateName, name)).ConfigureAwait(false);
         await log.WriteAsync(log.PositionAt(latest, etag: null), bytes).ConfigureAwait(false);
     }
 
@@ -112,7 +134,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
 
     /// <inheritdoc cref="StateLog.LoadAsync"/>
-    private async Task<(StateVersion Version, ReadOnlyMemory<byte>? State)> LoadAsync(StateId id, StateLog log, StateVersion latest)
+    private async Task<(StateVersion Version, ReadOnlyMemory<byte>? State)> LoadAsync(GrainStateId id, StateLog log, StateVersion latest)
     {
         try
         {
@@ -129,7 +151,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         }
     }
 
-    private T Decode<T>(StateId id, StateLog log, StateVersion version, ReadOnlyMemory<byte> bytes)
+    private T Decode<T>(GrainStateId id, StateLog log, StateVersion version, ReadOnlyMemory<byte> bytes)
     {
         try
         {

@@ -34,6 +34,9 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
         Failed,
     }
 
+    /// <inheritdoc cref="MovingGrainStorage" path="/param[@name='here']"/>
+    public WriteOnceGrainStorage Here => here;
+
     // The storage in registers finds the fence of an activation only on the activation's own scheduler, so the calls stay there.
 
     /// <inheritdoc/>
@@ -58,6 +61,19 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
         await MoveInAsync(stateName, grainId, grainState).ConfigureAwait(true);
         await here.ClearStateAsync(stateName, grainId, grainState).ConfigureAwait(false);
         await TryLevelAsync<T>(stateName, grainId, isNew: true).ConfigureAwait(false);
+    }
+
+    /// <summary>Makes a change that does not come from the grain. As before a grain's write, the state moves in first, also for a dry run:
+    /// otherwise the change would replace a state that its caller has not seen.</summary>
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public async Task<StateChangeResult> ChangeAsync<T>(StateChange change)
+    {
+        var (grainId, stateName, _) = change.Id;
+        await MoveInAsync(stateName, grainId, here.Empty<T>()).ConfigureAwait(false);
+        var result = await here.ChangeAsync(change).ConfigureAwait(false);
+        if (!change.IsDryRun && result.Refusal is null)
+            await TryLevelAsync<T>(stateName, grainId, isNew: result.Outcome is not StateChangeOutcome.Unchanged).ConfigureAwait(false);
+        return result;
     }
 
     /// <inheritdoc/>

@@ -14,5 +14,11 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(MapChange))]
 [JsonSerializable(typeof(IReadOnlyList<ScheduleStatus>))]
 [JsonSerializable(typeof(IReadOnlyList<StreamFailureStatus>))]
+[JsonSerializable(typeof(StateRows))]
+[JsonSerializable(typeof(StateChangeResult))]
+[JsonSerializable(typeof(RegisterRows))]
+[JsonSerializable(typeof(ReminderPage))]
+[JsonSerializable(typeof(Usage))]
+[JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(JsonElement))]
 internal sealed partial class OperatorJson : JsonSerializerContext;

@@ -27,10 +27,13 @@ public readonly record struct RegisterKey : IComparable<RegisterKey>
     /// <summary>The order of the UTF-8 bytes, in which stores keep their registers.</summary>
     public int CompareTo(RegisterKey other)
     {
-        Span<byte> own = stackalloc byte[MaxBytes],
-            others = stackalloc byte[MaxBytes];
-        own = own[..Encoding.UTF8.GetBytes(Value, own)];
-        return own.SequenceCompareTo(others[..Encoding.UTF8.GetBytes(other.Value, others)]);
+        ReadOnlySpan<char> own = Value,
+            others = other.Value;
+        var common = own.CommonPrefixLength(others);
+        return common == own.Length || common == others.Length ? own.Length - others.Length : Rank(own[common]) - Rank(others[common]);
+
+        // In UTF-16 alone, the characters that take two units sort before the last ones that take one.
+        static int Rank(char unit) => char.IsSurrogate(unit) ? unit + 0x10000 : unit;
     }
 
     private static string? Describe(string value)

@@ -19,6 +19,8 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public StorePage ReadPage(RegisterKey? after, int bytesMax) => store.ReadPage(after, bytesMax);
 
+    public long? SizeBetween(string first, string end) => store.SizeBetween(first, end);
+
     public IStoreView Freeze() => store.Freeze();
 
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable)

@@ -15,6 +15,9 @@ internal sealed class AcceptorGrain(RegisterHost node, AcceptorEndpoint endpoint
 
     public Task<Proposal?> WaitAsync(string key) => RegisterHost.LongPollAsync(new RegisterKey(key), CancellationToken.None);
 
+    public Task<(byte[] Page, bool Inherits)> ReadRangeAsync(byte[] request, long epoch, long layout) =>
+        endpoint.ReadRangeAsync(request, epoch, layout);
+
     public Task<NodeView> DescribeAsync() => Task.FromResult(endpoint.Describe());
 
     public Task<AcceptorState> InspectAsync(string key) => RegisterHost.Node.HoldsAsync(new RegisterKey(key));

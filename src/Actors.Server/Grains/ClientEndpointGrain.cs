@@ -18,6 +18,8 @@ internal sealed class ClientEndpointGrain(RegisterHost node, AcceptorEndpoint en
 
     public Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request) => endpoint.RelayAsync(fingerprint, request);
 
+    public Task<byte[]> ReadRangeAsync(byte[] request) => endpoint.MergeRangeAsync(request);
+
     public Task<IReadOnlyList<AcceptorView>> InspectAsync(string key) => inspector.GetAcceptorsAsync(new RegisterKey(key));
 
     public Task<int> TrimAsync(string log, long below)

@@ -4,6 +4,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Backups;
+using Actors.Server.Data;
 using Actors.Server.Diagnostics;
 using Actors.Server.Grains;
 using Actors.Server.GrainState;
@@ -86,6 +87,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton(services => services.GetRequiredService<SiloRegisters>().Inspector);
         builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<SiloRegisters>().Registers.Machines!);
         builder.Services.AddGrainLogs();
+        StoredData.Add(builder.Services);
         MapExpiry.Add(builder.Services);
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();

@@ -2,8 +2,10 @@ using Actors.ClusterClient;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Relay;
 using Actors.ClusterClient.Tls;
+using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Tracing;
@@ -68,6 +70,19 @@ internal sealed partial class AcceptorEndpoint(
         await LayoutOfAsync(fingerprint).ConfigureAwait(false) is null ? RelayAnswer.Foreign
         : host.Relay is { } relay ? await relay.AskAsync(request).ConfigureAwait(false)
         : RelayAnswer.Ended;
+
+    /// <inheritdoc cref="IAcceptorBatchGrain.ReadRangeAsync"/>
+    public async Task<(byte[] Page, bool Inherits)> ReadRangeAsync(byte[] request, long epoch, long layout)
+    {
+        var range = await host.Ranges.Source.ReadAsync(Node, RangeCodec.Decode(request), epoch, layout).ConfigureAwait(false);
+        return (PageCodec.Encode(range.Page), range.Inherits);
+    }
+
+    /// <inheritdoc cref="IClientEndpointGrain.ReadRangeAsync"/>
+    public async Task<byte[]> MergeRangeAsync(byte[] request) =>
+        PageCodec.Encode(
+            await ((ILogRegisters)host).ReadRangeAsync(RangeCodec.Decode(request), CancellationToken.None).ConfigureAwait(false)
+        );
 
     /// <summary>The layout that a client's fingerprint names; null if the client is of another cluster or epoch.</summary>
     private async ValueTask<ClusterLayout?> LayoutOfAsync(string fingerprint)

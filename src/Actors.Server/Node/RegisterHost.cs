@@ -1,7 +1,9 @@
 using Actors.ClusterClient.Direct;
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Tracing;
@@ -60,10 +62,13 @@ internal sealed class RegisterHost(
 
     public RunningMachines Machines { get; } = new();
 
+    /// <summary>Reads the pages of lists.</summary>
+    public QuorumRanges Ranges { get; } = new(options, grains, nodes, time);
+
     ILogPeers ILogRegisters.Peers => this;
 
     /// <summary>Starts the Paxos node in the present configuration. It votes while its gate is open.</summary>
-    /// <exception cref="Protocol.Node.StoreException">The store cannot be opened, or belongs to another node or layout.</exception>
+    /// <exception cref="StoreException">The store cannot be opened, or belongs to another node or layout.</exception>
     public void Start()
     {
         var value = options.Value;
@@ -113,6 +118,19 @@ internal sealed class RegisterHost(
         AcceptorsOf(key) is var acceptors && acceptors.Contains(Node.Name)
             ? UnlessStopped(Node.WaitAsync(key, cancellationToken))
             : WaitElsewhereAsync(key, acceptors, cancellationToken);
+
+    public Task<RegisterPage> ListPageAsync(
+        string prefix,
+        string? after = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
+
+    /// <remarks>Without a membership, the nodes stay in the first format. Then a node of an earlier release counts as down.</remarks>
+    Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
+        Node is var node && membership is not null && node.Layout.Format < RangeRequest.Format
+            ? throw RangeRequest.TooEarly(node.Layout.Format)
+            : Ranges.ReadAsync(node, request, cancellationToken);
 
     /// <summary>Waits for the winner of a register on behalf of a grain call. Returns null before any response timeout; the caller then
     /// calls again.</summary>

@@ -21,6 +21,8 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
             return $"{nameof(options.OperationTimeout)} must be between 100 ms and 25 s; it is {options.OperationTimeout}.";
         if (options.MessageTimeout < TimeSpan.FromMilliseconds(10) || options.MessageTimeout > TimeSpan.FromSeconds(10))
             return $"{nameof(options.MessageTimeout)} must be between 10 ms and 10 s; it is {options.MessageTimeout}.";
+        if (options.ListBytesPerSecond < 65_536)
+            return $"{nameof(options.ListBytesPerSecond)} must be at least 65536; it is {options.ListBytesPerSecond}.";
         if (StartTimeoutProblem(options.StartTimeout) is { } start)
             return start;
         if (options.Votes && SizeProblem(options.Nodes, options.Acceptors) is { } size)

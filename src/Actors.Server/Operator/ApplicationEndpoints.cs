@@ -4,6 +4,7 @@ using Actors.Log;
 using Actors.Log.Locks;
 using Actors.Operations;
 using Actors.Protocol.Register;
+using Actors.Server.Data;
 using Actors.Server.Http;
 using Actors.Server.Maps;
 using Actors.Server.Node;
@@ -57,15 +58,23 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
             ("POST", ["schedules", .. { Length: > 0 } name, var action]) => SteerAsync(string.Join('/', name), action, context),
             ("GET", ["streams", "failures"]) => ListFailuresAsync(context),
             ("POST", ["streams", { Length: > 0 } provider, "failures", var id, var action]) => SteerAsync(provider, id, action, context),
+            (_, ["states" or "reminders" or "usage", ..] or ["registers"]) => AnswerDataAsync(context, path),
             _ => throw NoSuchCall(),
         };
+
+    private async Task AnswerDataAsync(HttpContext context, string[] path)
+    {
+        if (!await DataEndpoints.TryAnswerAsync(services.GetService<StoredData>() ?? throw NoRegisters(), context, path))
+            throw NoSuchCall();
+    }
+
+    private static ProblemException NoRegisters() =>
+        ProblemException.NotFound("This silo has no registers: it was started without AddWriteOnce.");
 
     private static ProblemException NoSuchCall() =>
         ProblemException.NotFound("There is no such call, or a part of it is missing. A later version may have it.");
 
-    private SiloRegisters Registers =>
-        services.GetService<SiloRegisters>()
-        ?? throw ProblemException.NotFound("This silo has no registers: it was started without AddWriteOnce.");
+    private SiloRegisters Registers => services.GetService<SiloRegisters>() ?? throw NoRegisters();
 
     private ISchedules Schedules =>
         services.GetService<ISchedules>()

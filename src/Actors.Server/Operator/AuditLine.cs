@@ -33,5 +33,8 @@ internal sealed record AuditLine(
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
+    /// <summary>What was to be changed and how that has ended, if the path does not tell. Never a value.</summary>
+    public string? Subject { get; init; }
+
     public override string ToString() => JsonSerializer.Serialize(this, Json);
 }

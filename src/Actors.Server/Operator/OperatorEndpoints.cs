@@ -41,8 +41,8 @@ internal sealed partial class OperatorEndpoints(
             if (CallerOf(context) is not { } caller)
                 throw new InvalidDataException($"The header {OperatorClient.Header} must name the operator, as in ada@laptop.");
             var path = PathOf(context);
-            // A restore has thousands of parts.
-            if (!HttpMethods.IsGet(context.Request.Method) && path is not [.., "parts"])
+            // A restore has thousands of parts, and a check changes nothing.
+            if (!HttpMethods.IsGet(context.Request.Method) && path is not ([.., "parts"] or ["states", "check"]))
                 context.Response.OnCompleted(() =>
                 {
                     LogLine(LineOf(context, caller));
@@ -129,7 +129,10 @@ internal sealed partial class OperatorEndpoints(
             context.Request.Method,
             context.Request.Path.Value!,
             context.Response.StatusCode
-        );
+        )
+        {
+            Subject = context.Features.Get<AuditSubject>()?.Text,
+        };
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Line}")]
     private partial void LogLine(AuditLine line);

@@ -16,6 +16,13 @@ internal interface IAcceptorBatchGrain : IGrainWithStringKey
     [Alias("wait")]
     Task<Proposal?> WaitAsync(string key);
 
+    /// <summary>Reads one page of a list from this node's store: see <see cref="Protocol.Node.Listing.NodeRange"/>.</summary>
+    /// <param name="request">In the form of <see cref="Protocol.Node.Listing.RangeCodec"/>.</param>
+    /// <param name="epoch">The epoch of the caller.</param>
+    /// <param name="layout">The fingerprint of its layout. A node with another one refuses.</param>
+    [Alias("range")]
+    Task<(byte[] Page, bool Inherits)> ReadRangeAsync([Immutable] byte[] request, long epoch, long layout);
+
     /// <inheritdoc cref="IAcceptorGrain.DescribeAsync"/>
     [Alias("describe")]
     Task<NodeView> DescribeAsync();

@@ -33,23 +33,13 @@ internal static class BackupPages
 
     private static StorePage Merge(IReadOnlyCollection<StorePage> pages, Func<RegisterKey, AcceptorState?[], Proposal?> decisionOf)
     {
-        var upto = StorePage.EndOf(pages);
-        var found = new SortedDictionary<RegisterKey, AcceptorState?[]>();
-        var source = 0;
-        foreach (var page in pages)
-        {
-            foreach (var (key, state) in page.Until(upto))
-                if (KeySpace.KindOfAny(key) != KeyKind.Identity)
-                    (found.TryGetValue(key, out var states) ? states : found[key] = new AcceptorState?[pages.Count])[source] = state;
-            source++;
-        }
-        var registers = new List<KeyValuePair<RegisterKey, AcceptorState>>(found.Count);
-        foreach (var (key, states) in found)
+        var registers = new List<KeyValuePair<RegisterKey, AcceptorState>>();
+        foreach (var (key, states) in StorePage.ByKey(pages).Where(register => KeySpace.KindOfAny(register.Key) != KeyKind.Identity))
             if (SlotKey.IsFloor(key))
                 registers.Add(new(key, states.OfType<AcceptorState>().MaxBy(TrimmedSlot.FloorOf)!));
             else if (decisionOf(key, states) is { } decision)
                 registers.Add(new(key, AcceptorState.Initial with { Chosen = decision }));
-        return new StorePage(registers, upto, pages.Max(page => page.Total));
+        return new StorePage(registers, StorePage.EndOf(pages), pages.Max(page => page.Total));
     }
 
     private static Proposal? DecisionOf(ClusterLayout layout, RegisterKey key, int[] sources, AcceptorState?[] states)

@@ -18,6 +18,20 @@ public sealed record StorePage(IReadOnlyList<KeyValuePair<RegisterKey, AcceptorS
         return upto;
     }
 
+    /// <summary>The registers that pages after one key have up to their common end, in order. Each has the state in each page; null if
+    /// that lacks it.</summary>
+    internal static SortedDictionary<RegisterKey, AcceptorState?[]> ByKey(IReadOnlyCollection<StorePage> pages)
+    {
+        var (upto, found, source) = (EndOf(pages), new SortedDictionary<RegisterKey, AcceptorState?[]>(), 0);
+        foreach (var page in pages)
+        {
+            foreach (var (key, state) in page.Until(upto))
+                (found.TryGetValue(key, out var states) ? states : found[key] = new AcceptorState?[pages.Count])[source] = state;
+            source++;
+        }
+        return found;
+    }
+
     /// <summary>The registers up to a key.</summary>
     internal IEnumerable<KeyValuePair<RegisterKey, AcceptorState>> Until(RegisterKey? upto)
     {

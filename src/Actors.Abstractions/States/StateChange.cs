@@ -1,0 +1,51 @@
+namespace Actors;
+
+/// <summary>A change of a state that does not come from its grain.</summary>
+/// <param name="Id">The state.</param>
+/// <param name="Bytes">The new version as it is to be stored; null to clear the state.</param>
+/// <param name="ETag">The version that the change replaces; null if the state must not exist.</param>
+/// <param name="IsDryRun">Whether to check only. Then <paramref name="ETag"/> is no condition, and the result has the present one.</param>
+[GenerateSerializer, Immutable, Alias("actors.state-change")]
+internal sealed record StateChange(
+    [property: Id(0)] GrainStateId Id,
+    [property: Id(1)] byte[]? Bytes,
+    [property: Id(2)] string? ETag,
+    [property: Id(3)] bool IsDryRun = false
+)
+{
+    /// <summary>Whether another version is a conflict even if it has these bytes. Two callers that each add one to a number must not both
+    /// succeed.</summary>
+    [Id(4)]
+    public bool IsStrict { get; init; }
+}
+
+/// <summary>What a <see cref="StateChange"/> did, or would do.</summary>
+/// <param name="Outcome">The kind of result.</param>
+/// <param name="ETag">The version that the state has now; null if it has none.</param>
+/// <param name="Refusal">Cause and remedy, if the change is refused or meets another version.</param>
+/// <param name="CheckedAs">The class that has read the new version; null if no silo knows the class.</param>
+/// <param name="WasActive">Whether the grain was active. It was asked to deactivate, and may answer with the old state until then.</param>
+[GenerateSerializer, Immutable, Alias("actors.state-change-result")]
+internal sealed record StateChangeResult(
+    [property: Id(0)] StateChangeOutcome Outcome,
+    [property: Id(1)] string? ETag,
+    [property: Id(2)] string? Refusal = null,
+    [property: Id(3)] string? CheckedAs = null,
+    [property: Id(4)] bool WasActive = false
+);
+
+[GenerateSerializer, Alias("actors.state-change-outcome")]
+internal enum StateChangeOutcome
+{
+    /// <summary>The state has these bytes already, or is clear already, whatever its ETag. Nothing was written.</summary>
+    Unchanged,
+    Created,
+    Replaced,
+    Cleared,
+
+    /// <summary>The state has another version. Nothing was written.</summary>
+    Conflict,
+
+    /// <summary>The new version is too large or unreadable, or the application has no such storage. Nothing was written.</summary>
+    Refused,
+}

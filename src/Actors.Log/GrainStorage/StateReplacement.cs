@@ -1,0 +1,57 @@
+using Orleans.Storage;
+
+namespace Actors.Log.GrainStorage;
+
+/// <summary>Makes a <see cref="StateChange"/> in the log of its state. It appends a version as an activation does, so the next write of
+/// every activation that has read an earlier one is refused.</summary>
+internal static class StateReplacement
+{
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public static async Task<StateChangeResult> MakeAsync(GrainLogs logs, StateLog log, StateChange change)
+    {
+        var latest = await log.FindAsync(0).ConfigureAwait(false);
+        var isSame = false;
+        try
+        {
+            (latest, var state) = await log.LoadAsync(latest).ConfigureAwait(false);
+            isSame = state is { } stored ? change.Bytes is { } bytes && stored.Span.SequenceEqual(bytes) : change.Bytes is null;
+        }
+        catch (InvalidDataException)
+        {
+            // A damaged state needs a new version most.
+        }
+        var etag = ETagOf(latest);
+        if (etag != change.ETag && !change.IsDryRun && (!isSame || change.IsStrict))
+            return Conflict(change, etag);
+        var outcome =
+            isSame ? StateChangeOutcome.Unchanged
+            : change.Bytes is null ? StateChangeOutcome.Cleared
+            : etag is null ? StateChangeOutcome.Created
+            : StateChangeOutcome.Replaced;
+        if (isSame || change.IsDryRun)
+            return new(outcome, etag);
+        await logs.NameAsync(log, change.Id).ConfigureAwait(false);
+        var position = log.PositionAt(latest, etag);
+        try
+        {
+            await (change.Bytes is null ? log.ClearAsync(position) : log.WriteAsync(position, change.Bytes)).ConfigureAwait(false);
+            return new(outcome, position.ETag);
+        }
+        catch (InconsistentStateException)
+        {
+            return Conflict(change, ETagOf(await log.FindAsync(Math.Max(0, latest.Slot)).ConfigureAwait(false)));
+        }
+    }
+
+    private static string? ETagOf(StateVersion version) =>
+        StateRecord.IsState(version.Record) ? StateETag.Of(version.Slot, version.Record.Id) : null;
+
+    private static StateChangeResult Conflict(StateChange change, string? etag) =>
+        new(
+            StateChangeOutcome.Conflict,
+            etag,
+            $"The {change.Id} was not changed: it has {Version(etag)}, and the change expects {Version(change.ETag)}. Read it again."
+        );
+
+    private static string Version(string? etag) => etag is null ? "no value" : $"the ETag {etag}";
+}

@@ -1,0 +1,41 @@
+using Actors.Protocol.Register;
+
+namespace Actors.Protocol.Node.Listing;
+
+/// <summary>Asks for the next page of the rows whose keys begin with a prefix.</summary>
+/// <param name="Kind">Which rows.</param>
+/// <param name="Prefix">What their keys begin with; empty for all.</param>
+/// <param name="After">The <see cref="StorePage.Upto"/> of the page before; null for the first page.</param>
+/// <param name="RowsMax">About how many rows a store gives.</param>
+internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? After, int RowsMax)
+{
+    /// <summary>The first format in which nodes answer such requests.</summary>
+    public const int Format = 6;
+
+    /// <summary>The error for a cluster that has not reached <see cref="Format"/>.</summary>
+    public static NotSupportedException TooEarly(int format) =>
+        new(
+            $"Lists need format {Format}, and the cluster still works in format {format}. Finish the upgrade of all nodes and guests: "
+                + "'actors status' names what it waits for."
+        );
+
+    /// <summary>A key after those that begin with a prefix, for a list that skips them. Only the last character of Unicode sorts
+    /// later.</summary>
+    public static RegisterKey Past(string prefix) => new(prefix + "\U0010FFFF");
+}
+
+/// <summary>The kinds of <see cref="RangeRequest"/>. The numbers travel between nodes.</summary>
+internal enum RangeKind
+{
+    /// <summary>The application's registers, without those of the system.</summary>
+    Registers,
+
+    /// <summary>
+    /// One row for each log: its last slot. A store that has trimmed all its slots of the log gives the floor, without a value. The prefix
+    /// begins with <see cref="KeySpace.Log"/>, and no name of a log under it continues another one with a slash.
+    /// </summary>
+    Heads,
+
+    /// <summary>All rows but those of identity. <see cref="StorePage.Total"/> estimates how many there are from this page on.</summary>
+    Rows,
+}

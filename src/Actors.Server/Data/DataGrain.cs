@@ -1,0 +1,41 @@
+using Actors.Server.Grains;
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Concurrency;
+using Orleans.GrainDirectory;
+using Orleans.Placement;
+using Orleans.Timers;
+
+namespace Actors.Server.Data;
+
+/// <summary>Changes what an application has stored, on one silo. The string key is the silo's name; it may be a guest.</summary>
+[Alias("actors.data")]
+internal interface IDataGrain : IGrainWithStringKey
+{
+    /// <inheritdoc cref="StateEditor.ChangeAsync"/>
+    [Alias("change")]
+    Task<StateChangeResult> ChangeAsync(StateChange change);
+
+    /// <inheritdoc cref="Operations.ILiveData.RemoveReminderAsync"/>
+    [Alias("remove-reminder")]
+    Task<bool> RemoveReminderAsync(GrainId grain, string name);
+}
+
+/// <inheritdoc cref="IDataGrain"/>
+[NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType(Type)]
+internal sealed class DataGrain : Grain, IDataGrain
+{
+    public const string Type = "actors.data";
+
+    public Task<StateChangeResult> ChangeAsync(StateChange change) => ServiceProvider.GetRequiredService<StateEditor>().ChangeAsync(change);
+
+    /// <summary>Orleans' registry also stops the timer, which a change of the table would leave for minutes. Only a grain may call
+    /// it.</summary>
+    public async Task<bool> RemoveReminderAsync(GrainId grain, string name)
+    {
+        var reminders = ServiceProvider.GetRequiredService<IReminderRegistry>();
+        if (await reminders.GetReminder(grain, name) is not { } reminder)
+            return false;
+        await reminders.UnregisterReminder(grain, reminder);
+        return true;
+    }
+}

@@ -1,0 +1,152 @@
+using System.Runtime.CompilerServices;
+using Actors.Infrastructure;
+using Actors.Log.GrainStorage.Listing;
+using Actors.Server.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Storage;
+
+namespace Actors.Server.Data;
+
+/// <inheritdoc cref="IGrainStates"/>
+internal sealed partial class GrainStates(
+    StoredData data,
+    StateListing states,
+    StateClasses classes,
+    IOptionsMonitor<WriteOnceGrainStorageOptions> storages,
+    ILogger<GrainStates> logger
+) : IGrainStates
+{
+    public async IAsyncEnumerable<StoredState<T>> ListAsync<T>(
+        StateQuery query,
+        [EnumeratorCancellation] CancellationToken cancellationToken = default
+    )
+    {
+        var nameless = 0L;
+        await foreach (var page in PagesAsync(Narrow<T>(query), withBytes: true, cancellationToken))
+        {
+            nameless += page.Nameless;
+            foreach (var state in page.States)
+                yield return As<T>(state);
+        }
+        if (nameless > 0)
+            LogNameless(query.Prefix, nameless);
+    }
+
+    public Task<StatePage> ListPageAsync(
+        StateQuery query,
+        string? after = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) => states.ReadAsync(query, after, limit, withBytes: true, cancellationToken);
+
+    public async Task<StateCount> CountAsync(StateQuery query, CancellationToken cancellationToken = default)
+    {
+        var count = new StateCount(0, 0, 0);
+        await foreach (var page in PagesAsync(query, withBytes: false, cancellationToken))
+            count = new(
+                count.States + page.States.Count,
+                count.Bytes + page.States.Sum(state => (long)state.Size),
+                count.Nameless + page.Nameless
+            );
+        return count;
+    }
+
+    public async Task<StoredState<T>?> FindAsync<T>(GrainStateId id, CancellationToken cancellationToken = default) =>
+        await states.FindAsync(id, withBytes: true).WaitAsync(cancellationToken) is { } state ? As<T>(state) : null;
+
+    public async Task<string> WriteAsync<T>(GrainStateId id, T state, string? etag, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(state);
+        var serializer = SerializerOf(id);
+        byte[] bytes;
+        try
+        {
+            bytes = serializer.Serialize(state).ToArray();
+        }
+        catch (Exception exception)
+        {
+            throw new ArgumentException($"The {id} was not written, because it would not read back. {exception.Message}", exception);
+        }
+        return (await ChangeAsync(new(id, bytes, etag), cancellationToken))!;
+    }
+
+    public Task ClearAsync(GrainStateId id, string etag, CancellationToken cancellationToken = default) =>
+        ChangeAsync(new(id, null, etag), cancellationToken);
+
+    private async Task<string?> ChangeAsync(StateChange change, CancellationToken cancellationToken)
+    {
+        var result = await data.ChangeStateAsync(change with { IsStrict = true }, cancellationToken);
+        return result.Outcome switch
+        {
+            StateChangeOutcome.Refused => throw new ArgumentException(result.Refusal),
+            StateChangeOutcome.Conflict => throw new InconsistentStateException(result.Refusal!, result.ETag!, change.ETag!),
+            _ => result.ETag,
+        };
+    }
+
+    private async IAsyncEnumerable<StatePage> PagesAsync(
+        StateQuery query,
+        bool withBytes,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        string? after = null;
+        do
+        {
+            var page = await states.ReadAsync(query, after, Paging.LimitMax, withBytes, cancellationToken);
+            yield return page;
+            after = page.Next;
+        } while (after is not null);
+    }
+
+    /// <summary>Selects the state that a class is for. Another state of the same grains would read as an empty object of it.</summary>
+    private StateQuery Narrow<T>(StateQuery query)
+    {
+        if (query.State is not null || query.Prefix.Split('/') is not [{ Length: > 0 } type, _, ..])
+            return query;
+        List<DeclaredState> declared =
+        [
+            .. classes.Of(GrainType.Create(type)).Where(each => (query.Storage ?? each.Storage) == each.Storage),
+        ];
+        var fitting = declared.Count > 1 ? declared.FindAll(each => each.Class == typeof(T)) : declared;
+        if (fitting is [var one])
+            return query with { State = one.State, Storage = one.Storage };
+        return declared is []
+            ? query
+            : throw new ArgumentException(
+                $"Grains of type '{type}' have several states: {string.Join(", ", declared)}. "
+                    + $"Name the one to read as {typeof(T)} in {nameof(StateQuery)}.{nameof(StateQuery.State)}.",
+                nameof(query)
+            );
+    }
+
+    private StoredState<T> As<T>(StoredState state) => new(state, () => Read<T>(state));
+
+    private T Read<T>(StoredState state)
+    {
+        if (state.Bytes is not { } bytes)
+            throw new InvalidDataException(
+                $"The {state.Id} is damaged: some of its parts are lost or were changed. Restore it from a backup."
+            );
+        try
+        {
+            return SerializerOf(state.Id).Deserialize<T>(new BinaryData(bytes))!;
+        }
+        catch (Exception exception)
+        {
+            throw new InvalidDataException($"The {state.Id} cannot be read as {typeof(T)}. {exception.Message}", exception);
+        }
+    }
+
+    private IGrainStorageSerializer SerializerOf(GrainStateId id) =>
+        storages.Get(id.Storage).GrainStorageSerializer
+        ?? throw new ArgumentException($"This silo has no grain storage '{id.Storage}'. Add it with AddWriteOnceGrainStorage.", nameof(id));
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The list of states with the prefix '{Prefix}' may lack up to {Count} states. Release 0.4 stored only a hash of their "
+            + "long names. Each gets its name when its grain next reads it."
+    )]
+    private partial void LogNameless(string prefix, long count);
+}

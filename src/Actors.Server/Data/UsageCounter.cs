@@ -1,0 +1,108 @@
+using Actors.Operations;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Listing;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+
+namespace Actors.Server.Data;
+
+/// <summary>Tells at once what fills the stores. It counts small stores for each answer. For large ones it gives an estimate, counts in
+/// the background, and then gives that count for some time. No count confirms a row, so none writes.</summary>
+internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDisposable
+{
+    /// <summary>An answer counts so many pages before it takes samples, and reads at most four times as many.</summary>
+    private const int ExactPages = 16;
+
+    /// <summary>A count is given for so many times its duration, so a page that stays open costs little.</summary>
+    private const int KeptForDurations = 20;
+
+    private static readonly TimeSpan KeptForMin = TimeSpan.FromMinutes(10),
+        RetryAfter = TimeSpan.FromMinutes(1);
+
+    private readonly CancellationTokenSource _disposed = new();
+    private readonly Lock _lock = new();
+    private UsageCount? _running;
+    private Ended? _last;
+
+    /// <inheritdoc cref="IStoredData.GetUsageAsync"/>
+    public async Task<Usage> GetAsync(bool recount, CancellationToken cancellationToken)
+    {
+        var usage = Last?.Usage ?? await EstimateAsync(cancellationToken);
+        lock (_lock)
+        {
+            if (usage.Basis is UsageBasis.Count)
+                return usage;
+            if (_running is null && (recount || Last is null))
+            {
+                var count = _running = new UsageCount();
+                _ = Task.Run(() => CountAsync(count), CancellationToken.None);
+            }
+            // A count may have ended meanwhile.
+            return (Last?.Usage ?? usage) with { Counting = _running?.Rows, Failure = _running is null ? Last?.Failure : null };
+        }
+    }
+
+    public void Dispose() => _disposed.Cancel();
+
+    private Ended? Last => Volatile.Read(ref _last) is { } last && time.GetElapsedTime(last.At) < last.KeptFor ? last : null;
+
+    private async Task<Usage> EstimateAsync(CancellationToken cancellationToken)
+    {
+        var (count, at, isExact) = (new UsageCount(), time.GetUtcNow(), true);
+        RegisterKey? after = null;
+        for (var pages = 1; ; pages++)
+        {
+            var page = await ReadAsync("", after, cancellationToken);
+            count.Add(page.Registers);
+            if (page.Upto is not { } upto)
+                return count.End(isExact ? UsageBasis.Count : UsageBasis.Estimate, at);
+            if (pages >= 4 * ExactPages)
+            {
+                count.AddUncounted(Math.Max(0, page.Total - page.Registers.Count));
+                return count.End(UsageBasis.Estimate, at);
+            }
+            after = upto;
+            if (pages < ExactPages || UsageKey.RunOf(upto) is not { Length: < SlotKey.LogBytesMax } run)
+                continue;
+            pages++;
+            if (
+                await ReadAsync(run, upto, cancellationToken) is { Upto: not null, Registers.Count: > 0 and var rows } sample
+                && sample.Total > rows
+            )
+            {
+                count.Add(sample.Registers, weight: (double)sample.Total / rows);
+                (after, isExact) = (RangeRequest.Past(run), false);
+            }
+        }
+    }
+
+    private async Task CountAsync(UsageCount count)
+    {
+        var (at, started) = (time.GetUtcNow(), time.GetTimestamp());
+        Ended ended;
+        try
+        {
+            RegisterKey? after = null;
+            do
+            {
+                var page = await ReadAsync("", after, _disposed.Token);
+                count.Add(page.Registers);
+                after = page.Upto;
+            } while (after is not null);
+            var keptFor = KeptForDurations * time.GetElapsedTime(started);
+            ended = new(count.End(UsageBasis.EarlierCount, at), null, time.GetTimestamp(), keptFor > KeptForMin ? keptFor : KeptForMin);
+        }
+        catch (Exception exception)
+        {
+            ended = new(null, exception.Message, time.GetTimestamp(), RetryAfter);
+        }
+        lock (_lock)
+            (_last, _running) = (ended, null);
+    }
+
+    private Task<StorePage> ReadAsync(string prefix, RegisterKey? after, CancellationToken cancellationToken) =>
+        silo.Registers.ReadRangeAsync(new(RangeKind.Rows, prefix, after, int.MaxValue), cancellationToken);
+
+    /// <summary>The result of a count, or why it has none; when it has ended, and for how long that holds.</summary>
+    private sealed record Ended(Usage? Usage, string? Failure, long At, TimeSpan KeptFor);
+}

@@ -1,0 +1,97 @@
+using System.Collections.Concurrent;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Listing;
+using Actors.Runtime;
+using Actors.Server.Hosting;
+using Actors.Server.Transport;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Node;
+
+/// <summary>Asks all nodes for a page of a list, and merges their answers: see <see cref="RangeMerge"/>.</summary>
+internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFactory grains, LiveNodes nodes, TimeProvider time)
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>For each node, a request that was not waited for. While that is open, the node is asked only if it is needed.</summary>
+    private readonly ConcurrentDictionary<string, Task> _overdue = new();
+
+    /// <summary>This node's own store.</summary>
+    public RangeSource Source { get; } = new(() => options.Value.ListBytesPerSecond, time);
+
+    /// <inheritdoc cref="Infrastructure.ILogRegisters.ReadRangeAsync"/>
+    public async Task<StorePage> ReadAsync(PaxosNode node, RangeRequest request, CancellationToken cancellationToken)
+    {
+        var started = time.GetTimestamp();
+        for (var attempt = 0; ; attempt++)
+        {
+            // Each attempt takes the layout anew, so a list goes on when the nodes change.
+            var layout = node.Layout;
+            var asked = layout
+                .Nodes.Where(name => attempt > 0 || !(_overdue.TryGetValue(name, out var earlier) && !earlier.IsCompleted))
+                .Select(name => (Node: name, Answer: AskAsync(node, name, request, layout)))
+                .ToList();
+            var answers = await GatherAsync(node, layout, asked, cancellationToken).ConfigureAwait(false);
+            if (RangeMerge.IsEnough(layout, answers.Values))
+                return RangeMerge.Merge(layout, request.Kind, answers);
+            if (attempt > 0 && layout == node.Layout && time.GetElapsedTime(started) >= options.Value.Proposer.NoQuorumAfter)
+                throw new NoQuorumException(
+                    string.Join(" ", asked.Select(each => each.Answer.Result.Problem).OfType<string>().Prepend("Too few nodes answer.")),
+                    "Try again when more nodes are up."
+                );
+            await Task.Delay(Pause, time, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Waits until the answers are enough or all have come, and then some time for the others: without all its votes, the fast
+    /// round of a register looks open.</summary>
+    private async Task<Dictionary<string, NodeRange>> GatherAsync(
+        PaxosNode node,
+        ClusterLayout layout,
+        List<(string Node, Task<Answer> Answer)> asked,
+        CancellationToken cancellationToken
+    )
+    {
+        while (Open() is [_, ..] open && !RangeMerge.IsEnough(layout, Answers().Values))
+            await Task.WhenAny(open.Select(each => each.Answer)).WaitAsync(cancellationToken).ConfigureAwait(false);
+        Task rest = Task.WhenAll(Open().Where(each => !node.Suspects(each.Node)).Select(each => each.Answer));
+        await rest.WaitAsync(options.Value.MessageTimeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        cancellationToken.ThrowIfCancellationRequested();
+        foreach (var (name, answer) in Open())
+            _overdue[name] = answer;
+        return Answers();
+
+        List<(string Node, Task<Answer> Answer)> Open() => asked.FindAll(each => !each.Answer.IsCompleted);
+
+        Dictionary<string, NodeRange> Answers() =>
+            asked
+                .Where(each => each.Answer is { IsCompleted: true, Result.Range: not null })
+                .ToDictionary(each => each.Node, each => each.Answer.Result.Range!);
+    }
+
+    private async Task<Answer> AskAsync(PaxosNode node, string name, RangeRequest request, ClusterLayout layout)
+    {
+        try
+        {
+            var range = name == node.Name ? Source.ReadAsync(node, request, layout.Epoch, layout.Fingerprint) : AskPeerAsync();
+            return new(await range.WaitAsync(options.Value.OperationTimeout, time).ConfigureAwait(false), null);
+        }
+        catch (Exception exception)
+        {
+            return new(null, LiveNodes.ReasonOf(name, exception));
+        }
+
+        async Task<NodeRange> AskPeerAsync()
+        {
+            nodes.Require(name);
+            var (page, inherits) = await grains
+                .GetGrain<IAcceptorBatchGrain>(name)
+                .ReadRangeAsync(RangeCodec.Encode(request), layout.Epoch, layout.Fingerprint)
+                .ConfigureAwait(false);
+            return new(PageCodec.Decode(page), inherits);
+        }
+    }
+
+    private readonly record struct Answer(NodeRange? Range, string? Problem);
+}

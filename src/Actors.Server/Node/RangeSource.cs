@@ -1,0 +1,77 @@
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Listing;
+using Actors.Runtime;
+
+namespace Actors.Server.Node;
+
+/// <summary>Reads pages of lists from this node's store: one at a time, and at a rate that leaves the disk and the cores to the
+/// callers.</summary>
+/// <param name="bytesPerSecond">The rate.</param>
+/// <param name="time">The clock.</param>
+internal sealed class RangeSource(Func<int> bytesPerSecond, TimeProvider time)
+{
+    /// <summary>How far lists may run ahead of the rate. So a few small pages never wait for a timer.</summary>
+    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(20);
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly long _began = time.GetTimestamp();
+
+    // When all that was read so far is paid for.
+    private TimeSpan _paidAt;
+
+    private TimeSpan Now => time.GetElapsedTime(_began);
+
+    /// <summary>Reads a page.</summary>
+    /// <param name="node">Has the store.</param>
+    /// <param name="request">What to read.</param>
+    /// <param name="epoch">The epoch of the node that merges the pages.</param>
+    /// <param name="layout">The fingerprint of its layout.</param>
+    /// <exception cref="NotVotingException">What the store has does not count.</exception>
+    /// <exception cref="OtherConfigurationException">This node has another layout.</exception>
+    /// <exception cref="StoreException">The store cannot be read.</exception>
+    public async Task<NodeRange> ReadAsync(PaxosNode node, RangeRequest request, long epoch, long layout)
+    {
+        await node.Epochs.ReachAsync(epoch).ConfigureAwait(false);
+        var inherits = await RequireVotingAsync(node, epoch, layout).ConfigureAwait(false);
+        var page = await ReadInTurnAsync(node.Range(request)).ConfigureAwait(false);
+        // The votes of a later epoch must not be counted by the quorums of this one.
+        await RequireVotingAsync(node, epoch, layout).ConfigureAwait(false);
+        return new(page, inherits);
+    }
+
+    private async Task<StorePage> ReadInTurnAsync(StoreRange range)
+    {
+        await _turn.WaitAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        try
+        {
+            if (_paidAt - Now is var debt && debt > Burst)
+                await Task.Delay(debt - (Burst / 2), time).ConfigureAwait(false);
+            var from = _paidAt > Now ? _paidAt : Now;
+            var page = range.Read();
+            _paidAt = from + TimeSpan.FromSeconds((double)range.Scanned / bytesPerSecond());
+            return page;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>Returns whether the store has yet to inherit registers.</summary>
+    private static async Task<bool> RequireVotingAsync(PaxosNode node, long epoch, long layout)
+    {
+        var (own, inherits) = (0L, false);
+        await node.DoAsync(acceptors =>
+            {
+                // Reads a store back whose last write has failed, and refuses one that is behind.
+                acceptors.Process([], default);
+                (own, inherits) = (acceptors.Epoch, !acceptors.Inheritance.IsOver);
+            })
+            .ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        if (node.NotVotingReason is { } reason)
+            throw new NotVotingException(node.Name, reason);
+        return own == epoch && node.Layout.Fingerprint == layout
+            ? inherits
+            : throw new OtherConfigurationException($"Node '{node.Name}' has {node.Layout}, and the list has another configuration.");
+    }
+}

@@ -1,0 +1,82 @@
+using System.Text.Json;
+using Actors.Log.GrainStorage;
+using Actors.Operations;
+using Actors.Server.Data;
+using Actors.Server.Http;
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.Server.Operator;
+
+/// <summary>The calls of <see cref="ILiveData"/> on the operator port.</summary>
+internal static class DataEndpoints
+{
+    /// <summary>The largest state in base64, and its names.</summary>
+    private const int ChangeBytesMax = (StateLog.StateBytesMax / 3 * 4) + (1024 * 1024);
+
+    /// <summary>Answers a request. Returns false if there is no such call.</summary>
+    public static async Task<bool> TryAnswerAsync(StoredData data, HttpContext context, string[] path)
+    {
+        var (request, end) = (context.Request, context.RequestAborted);
+        var (prefix, after) = (request.Query["prefix"].ToString(), (string?)request.Query["after"]);
+        var limit = request.ReadQuery<int>("limit", "a number") ?? 100;
+        try
+        {
+            object? answer = (request.Method, path) switch
+            {
+                ("GET", ["states"]) => StateRows.Of(await data.ListStatesAsync(QueryOf(request), after, limit, Is(request, "bytes"), end)),
+                ("POST", ["states", "change"]) => await ChangeAsync(data, context, isDryRun: false),
+                ("POST", ["states", "check"]) => await ChangeAsync(data, context, isDryRun: true),
+                ("GET", ["registers"]) => RegisterRows.Of(await data.ListRegistersAsync(prefix, after, limit, end)),
+                ("GET", ["reminders"]) => await data.ListRemindersAsync(prefix, after, limit, end),
+                ("POST", ["reminders", "remove"]) => await RemoveReminderAsync(data, context),
+                ("GET", ["usage"]) => await data.GetUsageAsync(Is(request, "recount"), end),
+                _ => null,
+            };
+            if (answer is not null)
+                await context.WriteJsonAsync(answer);
+            return answer is not null;
+        }
+        catch (NotSupportedException exception)
+        {
+            throw ProblemException.NotFound(exception.Message);
+        }
+        catch (RegisterException exception)
+        {
+            throw ProblemException.Of(exception, HttpMethods.IsGet(request.Method) ? "Try again." : "The change may still take effect.")!;
+        }
+    }
+
+    private static StateQuery QueryOf(HttpRequest request) =>
+        new()
+        {
+            Prefix = request.Query["prefix"].ToString(),
+            State = request.Query["state"],
+            Storage = request.Query["storage"],
+            IsExact = Is(request, "exact"),
+        };
+
+    private static async Task<StateChangeResult> ChangeAsync(StoredData data, HttpContext context, bool isDryRun)
+    {
+        var row = JsonSerializer.Deserialize(await context.ReadBodyAsync(ChangeBytesMax), OperatorJson.Default.StateRow)
+            ?? throw ProblemException.Malformed("The body must describe a state.");
+        var change = new StateChange(row.ToId(), row.Bytes?.ToArray(), row.ETag, isDryRun);
+        var subject = $"{(change.Bytes is null ? "clear" : "set")} {change.Id}";
+        context.Features.Set(new AuditSubject(subject));
+        // A change goes on when its caller leaves, and the audit log must have its end.
+        var result = await data.ChangeStateAsync(change, CancellationToken.None);
+        context.Features.Set(new AuditSubject($"{subject}: {result.Outcome.ToString().ToLowerInvariant()}"));
+        return result;
+    }
+
+    private static Task<bool> RemoveReminderAsync(StoredData data, HttpContext context)
+    {
+        var (grain, name) = (context.Request.Query["grain"].ToString(), context.Request.Query["name"].ToString());
+        context.Features.Set(new AuditSubject($"remove reminder '{name}' of {grain}"));
+        return data.RemoveReminderAsync(grain, name, context.RequestAborted);
+    }
+
+    private static bool Is(HttpRequest request, string name) => request.ReadQuery<bool>(name, "true or false") ?? false;
+}
+
+/// <summary>What a request changes, if its path does not tell: see <see cref="AuditLine.Subject"/>.</summary>
+internal sealed record AuditSubject(string Text);
