@@ -29,6 +29,10 @@ internal sealed class JoinTurns(ISiloMembership membership, TimeProvider time)
         {
             // Without a majority there are no turns. Orleans finds that out by itself, and waits for one.
         }
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
+        {
+            // A silo in a hurry waits for no turn. Orleans sees the same token.
+        }
     }
 
     /// <summary>Waits until a version is written.</summary>
