@@ -21,18 +21,17 @@ public sealed class JournalTests
     [Fact(Timeout = 600_000)]
     public async Task Durable_state_and_durable_jobs_outlive_all_silos()
     {
-        await using var nodes = new NodeSet();
-        await StartAsync(nodes);
+        await using var cluster = await TestClusters.DeployAsync(AddJournals);
         Assert.Equal(1, await Tally("n1").AddAsync(1));
         await Tally("n2").ScheduleAsync(10);
-        await Task.WhenAll(nodes.Nodes.Keys.Select(nodes.KillAsync));
+        await cluster.KillAllAsync();
         TallyGrain.JobsMayEnd("tally").SetResult();
-        await StartAsync(nodes);
+        await cluster.StartSilosAsync(3);
         await Eventually.IsAsync("the job has run", async () => await Tally("n3").AddAsync(0) >= 11);
         // A job may run again after its silo died.
         Assert.Equal(1, await Tally("n3").AddAsync(0) % 10);
 
-        ITallyGrain Tally(string node) => nodes.Services(node).GetRequiredService<IGrainFactory>().GetGrain<ITallyGrain>("tally");
+        ITallyGrain Tally(string node) => cluster.Grains(node).GetGrain<ITallyGrain>("tally");
     }
 
     [Fact(Timeout = 600_000)]
@@ -41,7 +40,7 @@ public sealed class JournalTests
         using var backup = new MemoryStream();
         await using (var old = new NodeSet())
         {
-            await StartAsync(old);
+            await old.StartAsync(node => Build(old, node));
             // As after some restarts: the membership has a later version than a new cluster reaches.
             var versions = old.Services("n1").GetRequiredService<ISiloMembership>().Versions;
             while (await versions.LatestAsync(Token) is { Version: < 30 } table)
@@ -200,22 +199,16 @@ public sealed class JournalTests
         );
     }
 
-    private static Task StartAsync(NodeSet nodes) => nodes.StartAsync(node => Build(nodes, node));
-
     private static IHost Build(NodeSet nodes, string name, bool restore = false) =>
         NodeSet.Build(builder =>
-            builder.UseOrleans(silo =>
-                silo.UseWriteOnce(o =>
-                    {
-                        nodes.Fill(o, name);
-                        o.Restore = restore;
-                    })
-                    .AddWriteOnceJournalStorage()
-                    .UseJournaledDurableJobs(o =>
-                        (o.ShardActivationBufferPeriod, o.ShardCheckInterval) = (TimeSpan.FromHours(1), TimeSpan.FromSeconds(1))
-                    )
-            )
+            builder.UseOrleans(silo => AddJournals(silo.UseWriteOnce(o => nodes.Fill(o, name)).UseWriteOnce(o => o.Restore = restore)))
         );
+
+    private static void AddJournals(ISiloBuilder silo) =>
+        silo.AddWriteOnceJournalStorage()
+            .UseJournaledDurableJobs(o =>
+                (o.ShardActivationBufferPeriod, o.ShardCheckInterval) = (TimeSpan.FromHours(1), TimeSpan.FromSeconds(1))
+            );
 
     private static JournalCatalog Catalog(MemoryRegisters registers, CancellationToken stopping = default) =>
         new(registers, new KeyValueMap(registers), TimeProvider.System, stopping);

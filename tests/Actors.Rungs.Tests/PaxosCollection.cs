@@ -1,5 +1,6 @@
 using Actors.Demo.Tests;
 using Actors.Protocol.Register;
+using Orleans.TestingHost;
 
 namespace Actors.Rungs.Tests;
 
@@ -15,9 +16,9 @@ public sealed class PaxosFixture : IAsyncLifetime
 {
     public Database Database { get; } = new();
 
-    public SiloCluster Cluster { get; private set; } = null!;
+    public InProcessTestCluster Cluster { get; private set; } = null!;
 
-    public SiloCluster Elsewhere { get; private set; } = null!;
+    public InProcessTestCluster Elsewhere { get; private set; } = null!;
 
     public IGrainFactory Here => Cluster.Grains("n1");
 
@@ -25,9 +26,8 @@ public sealed class PaxosFixture : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Cluster = await SiloCluster.StartAsync(silo: Database.AddTo);
-        Elsewhere = SiloCluster.Prepare(silo: Database.AddTo);
-        await Elsewhere.StartAsync("n1");
+        Cluster = await TestClusters.DeployAsync(Database.AddTo);
+        Elsewhere = await TestClusters.DeployAsync(Database.AddTo, silos: 1);
     }
 
     public async ValueTask DisposeAsync()

@@ -1,5 +1,4 @@
 using Actors.Protocol.Register;
-using Microsoft.Extensions.DependencyInjection;
 using Orleans.Core.Internal;
 using Orleans.Runtime.Placement;
 
@@ -40,7 +39,7 @@ public sealed class PaxosFailureTests(PaxosFixture fixture) : IDisposable
 
         var silos = fixture.Here.GetGrain<IManagementGrain>(0);
         var old = await silos.GetActivationAddress(acceptor);
-        var other = fixture.Cluster.Nodes.Select(AddressOf).First(silo => !silo.Equals(old));
+        var other = fixture.Cluster.Silos.Select(silo => silo.SiloAddress).First(silo => !silo.Equals(old));
         RequestContext.Set(IPlacementDirector.PlacementHintKey, other);
         await acceptor.AsReference<IGrainManagementExtension>().MigrateOnIdle();
         await Eventually.IsAsync("the acceptor has moved", async () => other.Equals(await silos.GetActivationAddress(acceptor)));
@@ -141,8 +140,6 @@ public sealed class PaxosFailureTests(PaxosFixture fixture) : IDisposable
         });
         return outcome!;
     }
-
-    private SiloAddress AddressOf(string node) => fixture.Cluster.Services(node).GetRequiredService<ILocalSiloDetails>().SiloAddress;
 
     private static Ballot At(long round) => new(round, new ProposerId("test", 1, 1));
 

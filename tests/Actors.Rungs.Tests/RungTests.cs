@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Rungs.Tests;
 
@@ -35,12 +36,14 @@ public sealed class WriteOnceGrainTests(SilosFixture fixture) : WriteOnceContrac
 [Collection<Silos>]
 public sealed class RegistersTests(SilosFixture fixture) : WriteOnceContract
 {
-    protected override IWriteOnce<T> Variable<T>(string key) => fixture.Cluster.Registers("n1").WriteOnce<T>(key);
+    protected override IWriteOnce<T> Variable<T>(string key) =>
+        fixture.Cluster.Services("n1").GetRequiredService<IRegisters>().WriteOnce<T>(key);
 }
 
 /// <summary>The product, as a client of the cluster sees it.</summary>
 [Collection<Silos>]
 public sealed class ClientRegistersTests(SilosFixture fixture) : WriteOnceContract
 {
-    protected override IWriteOnce<T> Variable<T>(string key) => fixture.Client.WriteOnce<T>(key);
+    protected override IWriteOnce<T> Variable<T>(string key) =>
+        fixture.Cluster.Client.ServiceProvider.GetRequiredService<IRegisters>().WriteOnce<T>(key);
 }

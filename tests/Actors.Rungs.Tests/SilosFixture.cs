@@ -1,5 +1,4 @@
-using Actors.ClusterClient;
-using Actors.Protocol.Register;
+using Orleans.TestingHost;
 
 namespace Actors.Rungs.Tests;
 
@@ -10,16 +9,12 @@ public sealed class Silos : ICollectionFixture<SilosFixture>;
 /// <summary>Three healthy nodes, and a client that has found them.</summary>
 public sealed class SilosFixture : IAsyncLifetime
 {
-    public SiloCluster Cluster { get; private set; } = null!;
-
-    public IRegisters Client { get; private set; } = null!;
+    public InProcessTestCluster Cluster { get; private set; } = null!;
 
     public async ValueTask InitializeAsync()
     {
-        Cluster = await SiloCluster.StartAsync(silo: silo => silo.AddCoordinator());
-        Client = new ClientRegisters(Cluster.Grains("n2"));
-        while ((await Client.ReadAsync(new RegisterKey("contract"))).Kind != OutcomeKind.Undecided)
-            await Task.Yield();
+        Cluster = await TestClusters.DeployAsync(silo => silo.AddCoordinator());
+        await Cluster.InitializeClientAsync();
     }
 
     public ValueTask DisposeAsync() => Cluster.DisposeAsync();

@@ -3,6 +3,8 @@ namespace Actors.Rungs.Tests;
 /// <summary>Each of the first three rungs, and exactly what breaks it.</summary>
 public sealed class WhatBreaksTheRungsTests
 {
+    private static readonly string Coordinator = BullyRule.Coordinator(["n1", "n2", "n3"])!;
+
     [Fact]
     public void Local_two_threads_both_win() =>
         Assert.True(
@@ -27,12 +29,11 @@ public sealed class WhatBreaksTheRungsTests
     [Fact]
     public async Task Coordinator_its_crash_takes_the_decision_with_it()
     {
-        await using var cluster = await SiloCluster.StartAsync(silo: silo => silo.AddCoordinator());
-        var coordinator = BullyRule.Coordinator(cluster.Nodes)!;
+        await using var cluster = await TestClusters.DeployAsync(silo => silo.AddCoordinator());
         var variable = cluster.Grains("n1").GetGrain<ICoordinatorGrain>("orders/17/outcome").AsWriteOnce<string>();
         Assert.Equal("ship", (await variable.TryInitializeAsync("ship")).Value);
 
-        await cluster.StopAsync(coordinator);
+        await cluster.StopSiloAsync(cluster.Silo(Coordinator));
 
         // The next greatest node takes over and knows nothing: a second value is decided.
         Assert.Equal("cancel", (await Eventually(() => variable.TryInitializeAsync("cancel"))).Value);
@@ -41,7 +42,7 @@ public sealed class WhatBreaksTheRungsTests
     [Fact]
     public async Task Paxos_the_same_crash_changes_nothing()
     {
-        await using var cluster = await SiloCluster.StartAsync(silo: new Database().AddTo);
+        await using var cluster = await TestClusters.DeployAsync(new Database().AddTo);
         var grains = cluster.Grains("n1");
         // The product, and enough variables of the rung that some have a majority of their acceptors on the node that crashes.
         IWriteOnce<string>[] variables =
@@ -52,7 +53,7 @@ public sealed class WhatBreaksTheRungsTests
         foreach (var variable in variables)
             Assert.Equal("ship", (await variable.TryInitializeAsync("ship")).Value);
 
-        await cluster.StopAsync(BullyRule.Coordinator(cluster.Nodes)!, abruptly: true);
+        await cluster.KillSiloAsync(cluster.Silo(Coordinator));
 
         foreach (var variable in variables)
             Assert.Equal("ship", (await Eventually(() => variable.TryInitializeAsync("cancel"))).Value);

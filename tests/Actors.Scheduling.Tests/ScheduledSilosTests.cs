@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Protocol.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.TestingHost;
 
 namespace Actors.Scheduling.Tests;
 
@@ -12,18 +11,14 @@ public sealed class ScheduledSilosTests
     public async Task Silos_run_each_occurrence_once()
     {
         var begun = new ConcurrentQueue<ScheduledAttempt>();
-        await using var cluster = new InProcessTestClusterBuilder(3)
-            .UseWriteOnceInMemory()
-            .ConfigureSilo(
-                (_, silo) => silo.Services.AddSingleton(begun).AddSchedule<Job>("often", "* * * * * *", o => o.Missed = Missed.RunAll)
-            )
-            .Build();
-        await cluster.DeployAsync(TestContext.Current.CancellationToken);
+        await using var cluster = await TestClusters.DeployAsync(silo =>
+            silo.Services.AddSingleton(begun).AddSchedule<Job>("often", "* * * * * *", o => o.Missed = Missed.RunAll)
+        );
         await Eventually.IsAsync("several have run", () => Task.FromResult(begun.Count >= 5));
         var planned = begun.Select(attempt => attempt.Planned).ToList();
         Assert.Equal(Enumerable.Range(0, planned.Count).Select(second => planned[0].AddSeconds(second)), planned);
         var schedule = Assert.Single(
-            await cluster.Silos[2].ServiceProvider.GetRequiredService<ISchedules>().ListAsync(TestContext.Current.CancellationToken)
+            await cluster.Services("n3").GetRequiredService<ISchedules>().ListAsync(TestContext.Current.CancellationToken)
         );
         Assert.Contains(schedule.Occurrences, occurrence => occurrence is { State: OccurrenceState.Done, Attempts: 1 });
     }

@@ -78,15 +78,13 @@ public sealed class RestoredApplicationTests
         // An empty disk does not know when its node last started. If that was in the same second, the node is refused once.
         async Task StartAgainAsync(string node)
         {
-            var host = Build(node, restore: true);
             try
             {
-                await nodes.StartAsync(node, host);
+                await nodes.StartAsync(node, Build(node, restore: true));
             }
             catch (ClusteringException refusal)
             {
                 Assert.EndsWith("Start the process again.", refusal.Message, StringComparison.Ordinal);
-                await ((IAsyncDisposable)host).DisposeAsync();
                 await nodes.StartAsync(node, Build(node, restore: true));
             }
         }

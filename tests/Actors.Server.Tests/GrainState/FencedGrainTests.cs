@@ -10,7 +10,7 @@ public sealed class FencedGrainTests
     [InlineData("old")]
     public async Task The_older_activation_cannot_write_and_has_the_smaller_token(string? movesFrom)
     {
-        await using var cluster = await SiloCluster.StartAsync(silo: silo =>
+        await using var cluster = await TestClusters.DeployAsync(silo =>
             silo.AddMemoryGrainStorage("old").AddWriteOnceGrainStorage("registers", o => o.MoveFrom = movesFrom)
         );
         var (older, newer) = (GrainOn("n1"), GrainOn("n2"));

@@ -10,12 +10,13 @@ public sealed class MemoryStreamsTests
     public async Task Subscriptions_survive_the_death_of_all_silos()
     {
         var listener = $"listener-{Guid.NewGuid():N}";
-        await using var nodes = new NodeSet();
-        await StartAsync(nodes);
-        await nodes.Services("n1").GetRequiredService<IGrainFactory>().GetGrain<IListenerGrain>(listener).SubscribeAsync();
+        await using var cluster = await TestClusters.DeployAsync(silo =>
+            silo.AddWriteOnceGrainStorage("PubSubStore").AddMemoryStreams(ListenerGrain.Provider)
+        );
+        await cluster.Grains("n1").GetGrain<IListenerGrain>(listener).SubscribeAsync();
         await HearsAsync(1);
-        await Task.WhenAll(nodes.Nodes.Keys.Select(nodes.KillAsync));
-        await StartAsync(nodes);
+        await cluster.KillAllAsync();
+        await cluster.StartSilosAsync(3);
         await HearsAsync(2);
 
         // What is sent while the silos find each other may be lost: the events are in memory.
@@ -23,17 +24,11 @@ public sealed class MemoryStreamsTests
             {
                 try
                 {
-                    var streams = nodes.Services("n2").GetRequiredKeyedService<IStreamProvider>(ListenerGrain.Provider);
+                    var streams = cluster.Services("n2").GetRequiredKeyedService<IStreamProvider>(ListenerGrain.Provider);
                     await streams.GetStream<int>(StreamId.Create(ListenerGrain.Namespace, listener)).OnNextAsync(number);
                 }
                 catch (Exception exception) when (exception is OrleansException or TimeoutException) { }
                 return ListenerGrain.HasHeard(listener, number);
             });
     }
-
-    private static Task StartAsync(NodeSet nodes) =>
-        nodes.StartAsync(
-            (silo, name) =>
-                silo.UseWriteOnce(o => nodes.Fill(o, name)).AddWriteOnceGrainStorage("PubSubStore").AddMemoryStreams(ListenerGrain.Provider)
-        );
 }

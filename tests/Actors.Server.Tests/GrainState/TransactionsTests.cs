@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
@@ -11,25 +10,22 @@ public sealed class TransactionsTests
     [Fact(Timeout = 600_000)]
     public async Task Transfers_keep_the_sum_although_a_silo_dies()
     {
-        await using var nodes = new NodeSet();
-        await nodes.StartAsync(
-            (silo, name) =>
-                silo.UseWriteOnce(o => nodes.Fill(o, name))
-                    .UseTransactions()
-                    // A transaction whose silo died holds its accounts for as long.
-                    .Configure<TransactionalStateOptions>(o =>
-                        (o.PrepareTimeout, o.RemoteTransactionPingFrequency, o.ConfirmationRetryDelay) = (
-                            TimeSpan.FromSeconds(5),
-                            TimeSpan.FromSeconds(2),
-                            TimeSpan.FromSeconds(2)
-                        )
+        await using var cluster = await TestClusters.DeployAsync(silo =>
+            silo.UseTransactions()
+                // A transaction whose silo died holds its accounts for as long.
+                .Configure<TransactionalStateOptions>(o =>
+                    (o.PrepareTimeout, o.RemoteTransactionPingFrequency, o.ConfirmationRetryDelay) = (
+                        TimeSpan.FromSeconds(5),
+                        TimeSpan.FromSeconds(2),
+                        TimeSpan.FromSeconds(2)
                     )
+                )
         );
-        var teller = nodes.Services("n2").GetRequiredService<IGrainFactory>().GetGrain<ITellerGrain>(0);
+        var teller = cluster.Grains("n2").GetGrain<ITellerGrain>(0);
         var (done, stops) = (0, false);
         var callers = Enumerable.Range(0, Accounts).Select(TransferAsync).ToArray();
         await Eventually.IsAsync("transfers are made", () => Task.FromResult(Volatile.Read(ref done) >= 20));
-        await nodes.KillAsync("n1");
+        await cluster.KillSiloAsync(cluster.Silo("n1"));
         var before = Volatile.Read(ref done);
         await Eventually.IsAsync("transfers go on", () => Task.FromResult(Volatile.Read(ref done) >= before + 20));
         Volatile.Write(ref stops, true);

@@ -9,11 +9,10 @@ using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Real silos and a client in this process, which find each other through the nodes alone.</summary>
-internal sealed class SiloSet : IAsyncDisposable
+/// <summary>Silos and a client with <c>UseWriteOnceClustering</c> alone.</summary>
+internal sealed class SiloSet : SiloHosts
 {
     private readonly string _root = Directory.CreateTempSubdirectory("silos-").FullName;
-    private readonly Dictionary<string, IHost> _running = [];
     private readonly Dictionary<string, int[]> _ports;
 
     public SiloSet(int silos = 3)
@@ -59,8 +58,6 @@ internal sealed class SiloSet : IAsyncDisposable
 
     public SiloAddress AddressOf(string name) => Services(name).GetRequiredService<ILocalSiloDetails>().SiloAddress;
 
-    public IServiceProvider Services(string name) => _running[name].Services;
-
     public Task StartAsync(string name) => StartAsync(name, nodeFirst: false);
 
     /// <param name="name">The silo.</param>
@@ -88,27 +85,15 @@ internal sealed class SiloSet : IAsyncDisposable
                     options.StartTimeout = TimeSpan.Zero;
                 });
                 After(silo, name);
-                silo.Services.AddSmallCaches().AddSingleton<IFatalErrorHandler>(new FatalErrors(Log));
+                silo.Services.AddSingleton<ILoggerProvider>(Log).AddSingleton<IFatalErrorHandler>(new FatalErrors(Log));
             })
         );
-        lock (_running)
-            _running.Add(name, host);
         if (nodeFirst)
             await host
                 .Services.GetRequiredService<SiloStart>()
                 .StartMembershipAsync(CancellationToken.None)
                 .WaitAsync(TimeSpan.FromMinutes(5));
-        try
-        {
-            await host.StartAsync().WaitAsync(TimeSpan.FromMinutes(5));
-        }
-        catch
-        {
-            lock (_running)
-                _running.Remove(name);
-            await ((IAsyncDisposable)host).DisposeAsync();
-            throw;
-        }
+        await StartAsync(name, host);
     }
 
     public async Task<IHost> StartClientAsync()
@@ -129,48 +114,16 @@ internal sealed class SiloSet : IAsyncDisposable
         return host;
     }
 
-    public async Task StopAsync(string name)
+    public override Task KillAsync(string silo)
     {
-        IHost? host;
-        lock (_running)
-            _running.Remove(name, out host);
-        if (host is null)
-            return;
-        await host.StopAsync();
-        await ((IAsyncDisposable)host).DisposeAsync();
+        Services(silo).GetRequiredService<MembershipHost>().Abandon();
+        return base.KillAsync(silo);
     }
 
-    /// <summary>Stops a silo without goodbye, as if its machine had lost power.</summary>
-    public async Task KillAsync(string name)
+    public override async ValueTask DisposeAsync()
     {
-        IHost? host;
-        lock (_running)
-            _running.Remove(name, out host);
-        host!.Services.GetRequiredService<MembershipHost>().Abandon();
-        try
-        {
-            await host.StopAsync(new CancellationToken(canceled: true));
-        }
-        catch (OperationCanceledException)
-        {
-            // In a hurry.
-        }
-        await ((IAsyncDisposable)host).DisposeAsync();
-    }
-
-    /// <summary>Without goodbye, which takes seconds.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        await Task.WhenAll(_running.Keys.ToList().Select(KillAsync));
+        await base.DisposeAsync();
         Directory.Delete(_root, recursive: true);
-    }
-
-    private IHost Build(Action<IHostApplicationBuilder> configure)
-    {
-        var builder = Host.CreateApplicationBuilder();
-        builder.Logging.ClearProviders().AddProvider(Log);
-        configure(builder);
-        return builder.Build();
     }
 
     private sealed class FatalErrors(LogLines log) : IFatalErrorHandler

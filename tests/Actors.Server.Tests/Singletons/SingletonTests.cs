@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.TestingHost;
 
 namespace Actors.Server.Tests;
 
@@ -11,10 +12,10 @@ public sealed class SingletonTests
     [Fact(Timeout = 600_000)]
     public async Task Another_node_leads_with_a_greater_token_after_the_leader_died()
     {
-        await using var nodes = new NodeSet();
         var board = new Board();
-        var first = await StartAsync(nodes, board, TimeSpan.FromSeconds(2), isBeforeTheSilo: false);
-        await nodes.KillAsync(first.Node);
+        await using var cluster = await DeployAsync(board, TimeSpan.FromSeconds(2), isBeforeTheSilo: false);
+        var first = await LeaderAsync(board);
+        await cluster.KillSiloAsync(cluster.Silo(first.Node));
         // On a busy machine, any term may end with its short lease.
         await Eventually.IsAsync("another leads", () => Task.FromResult(board.Terms.Last().Node != first.Node));
         var second = board.Terms.Last();
@@ -32,17 +33,17 @@ public sealed class SingletonTests
     [Fact(Timeout = 600_000)]
     public async Task A_leader_that_stops_is_replaced_at_once_and_all_nodes_see_it()
     {
-        await using var nodes = new NodeSet();
         var board = new Board();
-        var first = await StartAsync(nodes, board, TimeSpan.FromDays(1), isBeforeTheSilo: true);
-        var other = nodes.Nodes.Keys.First(node => node != first.Node);
-        await using var seen = nodes
+        await using var cluster = await DeployAsync(board, TimeSpan.FromDays(1), isBeforeTheSilo: true);
+        var first = await LeaderAsync(board);
+        var other = first.Node == "n1" ? "n2" : "n1";
+        await using var seen = cluster
             .Services(other)
             .GetRequiredService<ILeaderElection>()
             .WatchAsync("jobs", TestContext.Current.CancellationToken)
             .GetAsyncEnumerator();
         Assert.Equal(new Leader(first.Node, first.Token), await NextAsync());
-        await nodes.StopAsync(first.Node);
+        await cluster.StopSiloAsync(cluster.Silo(first.Node));
         var second = await NextAsync();
         Assert.True(second.Token > first.Token, $"{second} follows {first}.");
         await Eventually.IsAsync("its work begins", () => Task.FromResult(board.Terms.Last() == (second.Node, second.Token)));
@@ -60,7 +61,7 @@ public sealed class SingletonTests
     public async Task A_node_that_cannot_ask_for_the_leadership_logs_why_and_asks_again()
     {
         var (board, lines, failures) = (new Board(), new LogLines(), 2);
-        using var host = NodeSet.Build(builder =>
+        using var host = SiloHosts.Build(builder =>
         {
             builder.Logging.AddProvider(lines);
             builder.Services.AddSingleton(board).AddSingleton(new Place("n1"));
@@ -77,22 +78,26 @@ public sealed class SingletonTests
         Assert.DoesNotContain("Canceled", Assert.Single(lines.All, line => line.Text.Contains("is over for this node")).ToString());
     }
 
-    private static async Task<(string Node, long Token)> StartAsync(NodeSet nodes, Board board, TimeSpan lease, bool isBeforeTheSilo)
+    private static Task<InProcessTestCluster> DeployAsync(Board board, TimeSpan lease, bool isBeforeTheSilo)
     {
-        await nodes.StartAsync(node =>
-            NodeSet.Build(builder =>
-            {
-                builder.Services.Configure<HostOptions>(o => o.ServicesStartConcurrently = o.ServicesStopConcurrently = !isBeforeTheSilo);
-                if (!isBeforeTheSilo)
-                    AddSilo();
-                builder.Services.AddSingleton(board).AddSingleton(new Place(node));
-                builder.Services.AddClusterSingleton<Job>("jobs", o => o.Lease = lease);
-                if (isBeforeTheSilo)
-                    AddSilo();
-
-                void AddSilo() => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, node)));
-            })
+        var builder = new InProcessTestClusterBuilder(3);
+        if (!isBeforeTheSilo)
+            builder.UseWriteOnceInMemory();
+        builder.ConfigureSiloHost(
+            (_, host) =>
+                host
+                    .Services.Configure<HostOptions>(o => o.ServicesStartConcurrently = o.ServicesStopConcurrently = !isBeforeTheSilo)
+                    .AddSingleton(board)
+                    .AddSingleton(services => new Place(services.GetRequiredService<ILocalSiloDetails>().Name))
+                    .AddClusterSingleton<Job>("jobs", o => o.Lease = lease)
         );
+        if (isBeforeTheSilo)
+            builder.UseWriteOnceInMemory();
+        return builder.DeployAsync();
+    }
+
+    private static async Task<(string Node, long Token)> LeaderAsync(Board board)
+    {
         await Eventually.IsAsync("one leads", () => Task.FromResult(!board.Terms.IsEmpty));
         return board.Terms.Last();
     }

@@ -1,22 +1,17 @@
-using System.Collections.Concurrent;
 using System.Net;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Node;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 
 namespace Actors.Testing;
 
-/// <summary>An application of three processes, each a silo and a node, as its own code sets them up; here they are hosts of one
-/// process.</summary>
-internal sealed class NodeSet : IAsyncDisposable
+/// <summary>Three nodes with <c>UseWriteOnce</c>, as in production: on real directories.</summary>
+internal sealed class NodeSet : SiloHosts
 {
     private readonly TempDirectory _data = new();
-    private readonly ConcurrentDictionary<string, IHost> _running = [];
 
     public NodeSet() =>
         Nodes = FreePorts.Cluster(nodes: 3).Split(',').Select(node => node.Split('=')).ToDictionary(node => node[0], node => node[1]);
@@ -35,8 +30,6 @@ internal sealed class NodeSet : IAsyncDisposable
         options.DataDirectory = DataOf(node);
     }
 
-    public IServiceProvider Services(string node) => _running[node].Services;
-
     public Task StartAsync(Action<ISiloBuilder, string> configure) =>
         StartAsync(node => Build(builder => builder.UseOrleans(silo => configure(silo, node))));
 
@@ -53,28 +46,8 @@ internal sealed class NodeSet : IAsyncDisposable
         bool HasFormat(MembershipHost node) => node.Configuration.Format >= nodes.Min(each => each.Formats.Max);
     }
 
-    /// <summary>Starts one node.</summary>
-    public async Task StartAsync(string node, IHost host)
-    {
-        await host.StartAsync(TestContext.Current.CancellationToken);
-        _running[node] = host;
-    }
-
     /// <summary>Starts a silo beside the nodes.</summary>
-    public async Task StartGuestAsync(string guest, Action<ISiloBuilder>? configure = null)
-    {
-        var host = BuildGuest(guest, configure);
-        try
-        {
-            await host.StartAsync(TestContext.Current.CancellationToken);
-        }
-        catch
-        {
-            await ((IAsyncDisposable)host).DisposeAsync();
-            throw;
-        }
-        _running[guest] = host;
-    }
+    public Task StartGuestAsync(string guest, Action<ISiloBuilder>? configure = null) => StartAsync(guest, BuildGuest(guest, configure));
 
     public IHost BuildGuest(string guest, Action<ISiloBuilder>? configure = null) =>
         Build(builder =>
@@ -92,27 +65,14 @@ internal sealed class NodeSet : IAsyncDisposable
             })
         );
 
-    /// <summary>Stops a silo as for maintenance.</summary>
-    public async Task StopAsync(string silo)
+    public override Task KillAsync(string silo)
     {
-        Assert.True(_running.TryRemove(silo, out var host));
-        await StopAsync(host, CancellationToken.None);
-    }
-
-    /// <summary>Stops a silo without goodbye, as if its machine had lost power.</summary>
-    public async Task KillAsync(string silo)
-    {
-        Assert.True(_running.TryRemove(silo, out var host));
-        host.Services.GetRequiredService<ISiloMembership>().Abandon();
-        await StopAsync(host, new CancellationToken(canceled: true));
+        Services(silo).GetRequiredService<ISiloMembership>().Abandon();
+        return base.KillAsync(silo);
     }
 
     /// <summary>Stops all nodes, as for maintenance. What they have stored stays.</summary>
-    public async Task StopAsync()
-    {
-        await Task.WhenAll(_running.Values.Select(host => StopAsync(host, CancellationToken.None)));
-        _running.Clear();
-    }
+    public Task StopAsync() => Task.WhenAll(Running.Select(StopAsync));
 
     /// <summary>Deletes what all nodes have stored: the next start sets up another cluster under the same names.</summary>
     public void Forget()
@@ -121,33 +81,9 @@ internal sealed class NodeSet : IAsyncDisposable
             Directory.Delete(DataOf(node), recursive: true);
     }
 
-    public static IHost Build(Action<IHostApplicationBuilder> configure, IEnumerable<KeyValuePair<string, string?>>? settings = null)
+    public override async ValueTask DisposeAsync()
     {
-        var builder = Host.CreateApplicationBuilder();
-        builder.Configuration.AddInMemoryCollection(settings);
-        builder.Logging.ClearProviders();
-        builder.Services.AddSmallCaches().AddSingleton<IFatalErrorHandler, SurvivedErrors>();
-        configure(builder);
-        return builder.Build();
-    }
-
-    /// <summary>Without goodbye, which takes seconds.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        await Task.WhenAll(_running.Keys.Select(KillAsync));
+        await base.DisposeAsync();
         _data.Dispose();
-    }
-
-    private static async Task StopAsync(IHost host, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await host.StopAsync(cancellationToken);
-        }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-            // In a hurry.
-        }
-        await ((IAsyncDisposable)host).DisposeAsync();
     }
 }

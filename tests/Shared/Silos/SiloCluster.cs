@@ -1,23 +1,21 @@
-using System.Collections.Concurrent;
 using System.Net;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
+using Orleans.TestingHost;
 
 namespace Actors.Testing;
 
-/// <summary>
-/// Real silos on real sockets in this process, each with a disk that outlives it. Not Orleans' in-process test cluster: that one brings its
-/// own directory and hides what happens when a grain has two activations.
-/// </summary>
-public sealed class SiloCluster : IAsyncDisposable
+/// <summary>Silos with <c>AddWriteOnce</c> alone, on a membership that is not ours, each with a disk that outlives it.</summary>
+public sealed class SiloCluster : SiloHosts
 {
-    private readonly SharedMembershipTable _membership = new();
-    private readonly ConcurrentDictionary<string, IHost> _running = new();
-    private readonly ConcurrentDictionary<string, int> _gateways = new();
+    /// <summary>That of Orleans' test clusters, with which any silo can be stopped, the first included.</summary>
+    private readonly object _membership = Activator.CreateInstance(
+        typeof(TestCluster).Assembly.GetType("Orleans.TestingHost.InProcess.InProcessMembershipTable", throwOnError: true)!,
+        ""
+    )!;
     private readonly Action<WriteOnceOptions> _configure;
     private readonly Action<ISiloBuilder> _silo;
     private readonly string _clusterId = $"test-{Guid.NewGuid():N}";
@@ -58,67 +56,20 @@ public sealed class SiloCluster : IAsyncDisposable
         return cluster;
     }
 
-    public IRegisters Registers(string node) => _running[node].Services.GetRequiredService<IRegisters>();
+    public IRegisters Registers(string node) => Services(node).GetRequiredService<IRegisters>();
 
-    public IClusterInspector Inspector(string node) => _running[node].Services.GetRequiredService<IClusterInspector>();
+    public IClusterInspector Inspector(string node) => Services(node).GetRequiredService<IClusterInspector>();
 
-    public IServiceProvider Services(string node) => _running[node].Services;
+    public HealthCheckService Health(string node) => Services(node).GetRequiredService<HealthCheckService>();
 
-    public HealthCheckService Health(string node) => _running[node].Services.GetRequiredService<HealthCheckService>();
+    public IGrainFactory Grains(string node) => Services(node).GetRequiredService<IGrainFactory>();
 
-    public IGrainFactory Grains(string node) => _running[node].Services.GetRequiredService<IGrainFactory>();
-
-    public async Task StartAsync(string node)
-    {
-        var (silo, gateway) = (FreePorts.One(), FreePorts.One());
-        var builder = Host.CreateApplicationBuilder();
-        builder.Logging.ClearProviders();
-        builder.UseOrleans(orleans =>
-        {
-            orleans.Configure<SiloOptions>(options => options.SiloName = node);
-            orleans.Configure<ClusterOptions>(options => options.ClusterId = options.ServiceId = _clusterId);
-            orleans.ConfigureEndpoints(IPAddress.Loopback, silo, gateway);
-            orleans.Configure<ClusterMembershipOptions>(options =>
-            {
-                // Three of them in a row, so a dead silo is known after 6 s, and one of a busy machine may be silent that long.
-                options.ProbeTimeout = TimeSpan.FromSeconds(2);
-                options.TableRefreshTimeout = TimeSpan.FromSeconds(1);
-            });
-            orleans.Services.AddSingleton<IMembershipTable>(_membership);
-            orleans.Services.AddSmallCaches().AddSingleton<IFatalErrorHandler, SurvivedErrors>();
-            orleans.AddWriteOnce(
-                name => Disks[name].Open(),
-                options =>
-                {
-                    foreach (var name in Nodes)
-                        options.Nodes.Add(name);
-                    options.Acceptors = _acceptors;
-                    options.StartTimeout = TimeSpan.Zero;
-                    // On a busy machine, healthy nodes may be silent for seconds.
-                    options.OperationTimeout = options.Proposer.NoQuorumAfter = TimeSpan.FromSeconds(25);
-                    _configure(options);
-                }
-            );
-            _silo(orleans);
-        });
-        var host = builder.Build();
-        try
-        {
-            await host.StartAsync();
-        }
-        catch
-        {
-            await ((IAsyncDisposable)host).DisposeAsync();
-            throw;
-        }
-        _running[node] = host;
-        _gateways[node] = gateway;
-    }
+    public Task StartAsync(string node) => StartAsync(node, Build(builder => builder.UseOrleans(silo => Configure(silo, node))));
 
     /// <summary>An Orleans client of the nodes that run now.</summary>
     public async Task<IHost> ConnectAsync(Action<IClientBuilder>? configure = null)
     {
-        var gateways = _running.Keys.Select(node => new IPEndPoint(IPAddress.Loopback, _gateways[node])).ToArray();
+        var gateways = Running.Select(node => Services(node).GetRequiredService<ILocalSiloDetails>().GatewayAddress.Endpoint).ToArray();
         var host = new HostBuilder()
             .UseOrleansClient(client =>
             {
@@ -132,22 +83,31 @@ public sealed class SiloCluster : IAsyncDisposable
         return host;
     }
 
-    /// <summary>Stops a node; with <paramref name="abruptly"/> it says no goodbye to the others.</summary>
-    public async Task StopAsync(string node, bool abruptly = false)
+    private void Configure(ISiloBuilder silo, string node)
     {
-        if (!_running.TryRemove(node, out var host))
-            return;
-        using var patience = new CancellationTokenSource();
-        if (abruptly)
-            await patience.CancelAsync();
-        try
+        silo.Configure<SiloOptions>(options => options.SiloName = node);
+        silo.Configure<ClusterOptions>(options => options.ClusterId = options.ServiceId = _clusterId);
+        silo.ConfigureEndpoints(IPAddress.Loopback, FreePorts.One(), FreePorts.One());
+        silo.Configure<ClusterMembershipOptions>(options =>
         {
-            await host.StopAsync(patience.Token);
-        }
-        catch (OperationCanceledException) when (abruptly) { }
-        if (host is IAsyncDisposable disposable)
-            await disposable.DisposeAsync();
+            // Three of them in a row, so a dead silo is known after 6 s, and one of a busy machine may be silent that long.
+            options.ProbeTimeout = TimeSpan.FromSeconds(2);
+            options.TableRefreshTimeout = TimeSpan.FromSeconds(1);
+        });
+        silo.Services.AddSingleton(typeof(IMembershipTable), _membership);
+        silo.AddWriteOnce(
+            name => Disks[name].Open(),
+            options =>
+            {
+                foreach (var name in Nodes)
+                    options.Nodes.Add(name);
+                options.Acceptors = _acceptors;
+                options.StartTimeout = TimeSpan.Zero;
+                // On a busy machine, healthy nodes may be silent for seconds.
+                options.OperationTimeout = options.Proposer.NoQuorumAfter = TimeSpan.FromSeconds(25);
+                _configure(options);
+            }
+        );
+        _silo(silo);
     }
-
-    public async ValueTask DisposeAsync() => await Task.WhenAll(Nodes.Select(node => StopAsync(node, abruptly: true)));
 }
