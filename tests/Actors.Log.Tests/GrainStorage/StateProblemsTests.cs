@@ -108,7 +108,7 @@ public sealed class StateProblemsTests
     public async Task Any_number_of_states_takes_bounded_memory()
     {
         for (var i = 0; i < 2 * StateProblems.KeptMax; i++)
-            _problems.Note(new("registers", $"{i}", CartStorage.Grain), StateProblem.Damaged);
+            _problems.Note(new(CartStorage.Grain, $"{i}", "registers"), StateProblem.Damaged);
         Assert.InRange((await FindAsync()).Count, StateProblems.KeptMax / 2, StateProblems.KeptMax);
     }
 
