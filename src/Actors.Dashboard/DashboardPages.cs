@@ -93,7 +93,7 @@ internal sealed class DashboardPages
                     ended => _services.GetRequiredService<IClusterInspector>().GetAcceptorsAsync(new RegisterKey(key), ended),
                     context.RequestAborted
                 );
-            return await page.RenderAsync<RegisterPage>(
+            return await page.RenderAsync<Pages.RegisterPage>(
                 new()
                 {
                     [nameof(RegisterPage.Key)] = string.IsNullOrEmpty(key) ? null : key,
