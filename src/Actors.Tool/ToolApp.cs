@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -9,6 +10,9 @@ namespace Actors.Tool;
 internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string, string?> environment)
 {
     private const string Name = "actors";
+
+    /// <summary>For tests: what answers about stored data in place of the nodes.</summary>
+    public IReadOnlyList<ILiveData>? Nodes { get; init; }
 
     public Task<int> RunAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken = default)
     {
@@ -35,24 +39,31 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
     {
         var runner = new ToolRunner(options, terminal, time);
         var program = new OperatorProgram(Name, "", "--node 10.0.0.1:7100", [], runner.Open);
+        var data = new DataAccess(runner, program, options.Timeout, Nodes);
+        var register = RegisterCommand.Create(
+            runner,
+            RegisterSetCommand.Create(runner, "of the system", _ => null),
+            async (parsed, key, cancellationToken) =>
+            {
+                using var cluster = runner.Open(parsed);
+                return await cluster.AskAsync(node => node.GetAcceptorsAsync(key.Value, cancellationToken), cancellationToken);
+            }
+        );
+        register.Add(RegisterListCommand.Create(data));
         return new ToolCommand(
             Name,
             "Operates the cluster of any application with UseWriteOnce.",
             "status --node 10.0.0.1:7100",
             "replace n2 --node 10.0.0.1:7100",
-            "backup /backups/monday"
+            "backup /backups/monday",
+            "state get cart/ada"
         )
         {
             OperatorCommands(runner, program),
-            RegisterCommand.Create(
-                runner,
-                RegisterSetCommand.Create(runner, "of the system", _ => null),
-                async (parsed, key, cancellationToken) =>
-                {
-                    using var cluster = runner.Open(parsed);
-                    return await cluster.AskAsync(node => node.GetAcceptorsAsync(key.Value, cancellationToken), cancellationToken);
-                }
-            ),
+            StateCommand(data),
+            UsageCommands.Usage(data),
+            ReminderCommands.Create(data),
+            register,
             MapCommand.Create(runner, (command, body) =>
                 runner.Handle(command, (parsed, cancellationToken) =>
                     body(parsed, () => Task.FromResult<IMapAccess>(new NodeMap(runner.Open(parsed))), cancellationToken)
@@ -76,4 +87,23 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             Invocation.Help(),
         };
     }
+
+    private static ToolCommand StateCommand(DataAccess data) =>
+        new(
+            "state",
+            "List, show, correct, export and import the state of grains.",
+            "state types",
+            "state list cart",
+            "state get cart/ada",
+            "state get cart/ada --backup /backups/monday | actors state set cart/ada"
+        )
+        {
+            UsageCommands.Types(data),
+            StateListCommand.Create(data),
+            StateGetCommand.Create(data),
+            StateChangeCommands.Set(data),
+            StateChangeCommands.Clear(data),
+            StateExportCommand.Create(data),
+            StateImportCommand.Create(data),
+        };
 }

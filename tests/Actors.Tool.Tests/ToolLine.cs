@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.Json;
+using Actors.Operations;
 
 namespace Actors.Tool.Tests;
 
@@ -13,6 +15,11 @@ internal sealed class ToolLine
     public byte[] Input { get; set; } = [];
 
     public MemoryStream RawOutput { get; } = new();
+
+    public string RawText => Encoding.UTF8.GetString(RawOutput.ToArray());
+
+    /// <inheritdoc cref="ToolApp.Nodes"/>
+    public IReadOnlyList<ILiveData>? Nodes { get; set; }
 
     /// <summary>Whether a person sees what the commands print, and types their input.</summary>
     public bool IsTerminal { get; set; }
@@ -33,13 +40,25 @@ internal sealed class ToolLine
             },
             TimeProvider.System,
             name => Environment.GetValueOrDefault(name)
-        );
+        )
+        {
+            Nodes = Nodes,
+        };
 
     public async Task<int> RunAsync(params string[] arguments)
     {
         _output.GetStringBuilder().Clear();
         _error.GetStringBuilder().Clear();
+        RawOutput.SetLength(0);
         return await App.RunAsync(arguments, TestContext.Current.CancellationToken);
+    }
+
+    /// <summary>Runs two commands as in a pipe. The first one must succeed.</summary>
+    public async Task<int> PipeAsync(string[] first, params string[] second)
+    {
+        Assert.Equal(0, await RunAsync(first));
+        Input = RawOutput.ToArray();
+        return await RunAsync(second);
     }
 
     /// <summary>Runs a command with <c>--json</c>.</summary>

@@ -23,6 +23,14 @@ internal static class FileArguments
         }
     }
 
+    /// <summary>Opens a file; without one, the standard input if it is redirected.</summary>
+    /// <exception cref="UsageException">That is not possible.</exception>
+    public static Stream OpenOrPiped(Terminal terminal, string? path, string missing) =>
+        path is null && terminal.IsInputTerminal ? throw new UsageException(missing) : Open(terminal, path ?? Standard);
+
+    /// <summary>For the begin of a message.</summary>
+    public static string NameOf(string? path) => path is null or Standard ? "The standard input" : $"'{path}'";
+
     /// <summary>Writes a new file as a <see cref="WholeFile"/>, or the standard output.</summary>
     /// <exception cref="UsageException">The file exists.</exception>
     /// <exception cref="BackupException">It cannot be written.</exception>

@@ -17,15 +17,16 @@ internal sealed class ToolCommand(string name, string description, params string
     /// <summary>What to type after the name of the program.</summary>
     public IReadOnlyList<string> Examples { get; } = examples;
 
+    /// <summary>The option that names a file for the output.</summary>
+    public static Option<string> NewOutput() =>
+        new("--output")
+        {
+            Description = "Write to this new file, which only you can read. Unlike '>' in PowerShell, this keeps the encoding.",
+            HelpName = "FILE",
+        };
+
     /// <summary>Gives it <see cref="Output"/>.</summary>
-    public void AddOutput() =>
-        Add(
-            Output = new("--output")
-            {
-                Description = "Write to this new file, which only you can read. Unlike '>' in PowerShell, this keeps the encoding.",
-                HelpName = "FILE",
-            }
-        );
+    public void AddOutput() => Add(Output = NewOutput());
 
     public void Add(IEnumerable<Command> commands)
     {

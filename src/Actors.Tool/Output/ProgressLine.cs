@@ -18,14 +18,20 @@ internal static class ProgressLine
             return run(_ => { });
         if (console.Profile.Capabilities.Interactive && console.Profile.Out.IsTerminal)
             return console.Status().StartAsync(Markup.Escape(begin), status => run(line => status.Status(Markup.Escape(line))));
+        return run(NowAndThen(console, visible));
+    }
+
+    /// <summary>Shows only a line now and then. That also fits a command in a pipe, whose neighbours print to the same terminal.</summary>
+    public static Action<string> NowAndThen(IAnsiConsole console, bool visible)
+    {
         var last = Stopwatch.GetTimestamp();
-        return run(line =>
+        return line =>
         {
-            if (Stopwatch.GetElapsedTime(last) < LogInterval)
+            if (!visible || Stopwatch.GetElapsedTime(last) < LogInterval)
                 return;
             last = Stopwatch.GetTimestamp();
             console.WriteLine(line);
-        });
+        };
     }
 }
 

@@ -11,6 +11,9 @@ internal static class VisibleText
 {
     public static string Of(string text) => text.Any(IsHidden) ? Escaped(text) : text;
 
+    /// <summary>The same for a name, which must not begin a line or a column of its own.</summary>
+    public static string InLine(string text) => Of(text).Replace("\n", @"\u000a").Replace("\t", @"\u0009");
+
     /// <summary>Control characters except tab and line feed, and marks of writing direction.</summary>
     public static bool IsHidden(char c) =>
         (char.IsControl(c) && c is not ('\n' or '\t'))

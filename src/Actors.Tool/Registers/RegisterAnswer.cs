@@ -37,7 +37,7 @@ internal static class RegisterAnswer
             : Answer.Failure(ExitCode.Unknown, "unknown-outcome", $"Register '{key}': no decision before the deadline. {next}", own?.Value);
     }
 
-    private static object Json(RegisterKey key, Proposal winner, bool? won = null, int? rounds = null)
+    public static object Json(RegisterKey key, Proposal winner, bool? won = null, int? rounds = null)
     {
         var text = ValueText.TryDecode(winner.Value.Bytes.Span);
         return new

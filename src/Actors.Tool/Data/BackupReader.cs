@@ -1,0 +1,54 @@
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>Answers from a backup, which it reads from its begin for each question.</summary>
+internal sealed class BackupReader : IStoredData, IAsyncDisposable
+{
+    private static readonly TimeSpan TellInterval = TimeSpan.FromSeconds(1);
+
+    private readonly Stream _stream;
+    private readonly ITimer _timer;
+    private BackupFile? _file;
+    private BackupData? _data;
+
+    /// <param name="stream">The backup. It is not disposed of.</param>
+    /// <param name="tell">Gets how far the backup is read.</param>
+    /// <param name="time">The clock.</param>
+    public BackupReader(Stream stream, Action<string> tell, TimeProvider time)
+    {
+        _stream = stream;
+        var total = stream.CanSeek ? $" of {Amounts.OfBytes(stream.Length)}" : "";
+        _timer = time.CreateTimer(
+            _ => tell($"The backup is read: {Amounts.OfBytes(_file?.Bytes ?? 0)}{total}."),
+            null,
+            TellInterval,
+            TellInterval
+        );
+    }
+
+    /// <summary>Whether it answers only one question.</summary>
+    public bool IsPipe => !_stream.CanSeek;
+
+    public async Task<StatePage> ListStatesAsync(StateQuery query, string? after, int limit, bool withBytes, CancellationToken token) =>
+        await (after is not null && _data is not null ? _data : await BeginAsync(token)).ListStatesAsync(
+            query,
+            after,
+            limit,
+            withBytes,
+            token
+        );
+
+    public async Task<Usage> GetUsageAsync(bool recount, CancellationToken token) =>
+        await (await BeginAsync(token)).GetUsageAsync(recount, token);
+
+    public ValueTask DisposeAsync() => _timer.DisposeAsync();
+
+    private async Task<BackupData> BeginAsync(CancellationToken cancellationToken)
+    {
+        if (_file is not null)
+            _stream.Position = 0;
+        _file = await BackupFile.OpenAsync(_stream, cancellationToken);
+        return _data = new BackupData(_file);
+    }
+}

@@ -1,0 +1,93 @@
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>The data of a cluster through any of its nodes. Calls stay with one node until it fails, and then go on at the next.</summary>
+/// <param name="nodes">Finds the nodes.</param>
+/// <param name="timeout">How long a call is repeated after its first failure.</param>
+/// <param name="time">The clock.</param>
+internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, TimeSpan timeout, TimeProvider time) : ILiveData
+{
+    private static readonly TimeSpan RoundDelay = TimeSpan.FromMilliseconds(200);
+
+    private int _turn;
+
+    public Task<StatePage> ListStatesAsync(StateQuery query, string? after, int limit, bool withBytes, CancellationToken token) =>
+        AskAsync((node, _) => node.ListStatesAsync(query, after, limit, withBytes, token), token);
+
+    public Task<Usage> GetUsageAsync(bool recount, CancellationToken token) =>
+        AskAsync((node, _) => node.GetUsageAsync(recount, token), token);
+
+    public Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken token) =>
+        AskAsync((node, _) => node.ListRegistersAsync(prefix, after, limit, token), token);
+
+    public Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken token) =>
+        AskAsync((node, _) => node.ListRemindersAsync(prefix, after, limit, token), token);
+
+    /// <summary>If the reminder is gone after an attempt without an answer, that attempt may have removed it.</summary>
+    public Task<bool> RemoveReminderAsync(string grain, string name, CancellationToken token) =>
+        ChangeAsync(async (node, isRepeated) => await node.RemoveReminderAsync(grain, name, token) || isRepeated, token);
+
+    public async Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken token)
+    {
+        if (change.IsDryRun)
+            return await AskAsync((node, _) => node.ChangeStateAsync(change, token), token);
+        var (result, isRepeated) = await ChangeAsync(async (node, again) => (await node.ChangeStateAsync(change, token), again), token);
+        return (result.Outcome, isRepeated) switch
+        {
+            (StateChangeOutcome.Conflict or StateChangeOutcome.Refused, true) => throw new UnknownOutcomeException(
+                $"A change of the {change.Id} got no answer, and may have been made. Its repetition was not: {result.Refusal}"
+            ),
+            (StateChangeOutcome.Unchanged, true) when result.ETag != change.ETag => result with
+            {
+                Outcome =
+                    change.Bytes is null ? StateChangeOutcome.Cleared
+                    : change.ETag is null ? StateChangeOutcome.Created
+                    : StateChangeOutcome.Replaced,
+            },
+            _ => result,
+        };
+    }
+
+    private async Task<T> ChangeAsync<T>(Func<ILiveData, bool, Task<T>> call, CancellationToken cancellationToken)
+    {
+        // If no node is found, nothing was sent.
+        await nodes.Value;
+        try
+        {
+            return await AskAsync(call, cancellationToken);
+        }
+        catch (UnreachableException exception)
+        {
+            throw new UnknownOutcomeException(exception.Message, "The change may have been made.", exception);
+        }
+    }
+
+    /// <param name="call">Gets a node, and whether an earlier attempt has failed.</param>
+    /// <param name="cancellationToken">Ends the attempts.</param>
+    private async Task<T> AskAsync<T>(Func<ILiveData, bool, Task<T>> call, CancellationToken cancellationToken)
+    {
+        var all = await nodes.Value;
+        var (turn, firstFailure, told) = (Volatile.Read(ref _turn), (long?)null, (RegisterException?)null);
+        for (var asked = 1; ; asked++, turn = (turn + 1) % all.Count)
+        {
+            try
+            {
+                var answer = await call(all[turn], asked > 1);
+                if (asked > 1)
+                    Volatile.Write(ref _turn, turn);
+                return answer;
+            }
+            catch (Exception exception) when (exception is UnreachableException or RegisterException)
+            {
+                // A node that misses its quorum tells more than one that is down.
+                told = exception as RegisterException ?? told;
+                firstFailure ??= time.GetTimestamp();
+                if (asked >= all.Count && time.GetElapsedTime(firstFailure.Value) >= timeout)
+                    throw told ?? exception;
+            }
+            if (asked % all.Count == 0)
+                await Task.Delay(RoundDelay, time, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using System.CommandLine;
+using System.Globalization;
+
+namespace Actors.Tool;
+
+/// <summary>The ids of grains as people type them, and as Orleans writes them.</summary>
+internal static class GrainNames
+{
+    /// <summary>Explains why another id is offered.</summary>
+    public const string Rules =
+        "Orleans writes a grain type in lower case without 'Grain', a number in hexadecimal, and a GUID without hyphens.";
+
+    /// <summary>The argument that names one grain.</summary>
+    public static Argument<string> Grain() =>
+        new("GRAIN")
+        {
+            Description = $"The id of the grain: TYPE/KEY. {Rules}",
+            CustomParser = result =>
+            {
+                var text = result.Tokens[0].Value;
+                if (text.IndexOf('/') <= 0)
+                    result.AddError($"'{text}' is no id of a grain: write TYPE/KEY, as in cart/ada. 'actors state list' shows ids.");
+                return text;
+            },
+        };
+
+    /// <summary>The argument that selects grains. Read it with <see cref="PrefixOf"/>.</summary>
+    public static Argument<string> Grains() =>
+        new("GRAINS")
+        {
+            Description = "A grain type, such as cart, or what the ids begin with, such as cart/eu-. Default: all grains.",
+            DefaultValueFactory = _ => "",
+        };
+
+    public static string PrefixOf(string grains) => ((StateQuery)grains).Prefix;
+
+    public static string TypeOf(string grain) => grain[..grain.IndexOf('/')];
+
+    /// <summary>What else a person may mean by an id or a prefix.</summary>
+    public static IEnumerable<string> Spellings(string typed) =>
+        typed.Split('/', 2) is [var type, var key]
+            ? TypesLike(type).SelectMany(_ => KeysLike(key), (left, right) => $"{left}/{right}").Distinct().Where(id => id != typed)
+            : [];
+
+    /// <summary>The id that Orleans gives a grain whose key is this decimal number; null if the key is none, or reads the same.</summary>
+    public static string? AsNumber(string grain) =>
+        grain.Split('/', 2) is [var type, var key] && Hexadecimal(key) is { } other && other != key ? $"{type}/{other}" : null;
+
+    private static IEnumerable<string> TypesLike(string type)
+    {
+        var name = type[(type.LastIndexOf('.') + 1)..];
+        var lower = name.ToLowerInvariant();
+        var plain = lower.Length > "grain".Length && lower.EndsWith("grain", StringComparison.Ordinal) ? lower[..^"grain".Length] : lower;
+        return name is ['I', >= 'A' and <= 'Z', ..] && plain.Length > 1 ? [type, plain[1..], plain] : [type, plain];
+    }
+
+    private static IEnumerable<string> KeysLike(string key)
+    {
+        var (first, extension) = Split(key);
+        yield return key;
+        if (Guid.TryParse(first, out var guid))
+            yield return $"{guid:N}{extension}";
+        else if (Hexadecimal(key) is { } number)
+            yield return number;
+        else if (first.All(char.IsAsciiHexDigit))
+            yield return $"{first.ToUpperInvariant()}{extension}";
+    }
+
+    private static string? Hexadecimal(string key) =>
+        Split(key) is var (first, extension)
+        && long.TryParse(first, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            ? $"{number:X}{extension}"
+            : null;
+
+    /// <summary>A compound key has its text after a plus.</summary>
+    private static (string First, string Extension) Split(string key) =>
+        key.IndexOf('+') is >= 0 and var at ? (key[..at], key[at..]) : (key, "");
+}

@@ -1,0 +1,127 @@
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>An import at the cluster: first a dry run of all states, then their changes, each on condition of the version that its dry
+/// run has seen.</summary>
+/// <param name="data">The cluster.</param>
+/// <param name="overwrites">Whether to replace another version than the one that was exported.</param>
+internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
+{
+    private const int AtOnce = 64,
+        BatchMax = 1024,
+        BatchBytesMax = 8 * 1024 * 1024;
+
+    private readonly Spool<ImportedState> _plan = new(ImportedState.Write, ImportedState.Read);
+    private readonly long[] _steps = new long[Enum.GetValues<ImportStep>().Length];
+
+    /// <summary>The states that differ from the stored ones, in the order of the file.</summary>
+    public IEnumerable<ImportedState> Plan => _plan.Read();
+
+    /// <summary>The states that a node refuses in the dry run.</summary>
+    public ImportProblems Refused { get; } = new();
+
+    /// <summary>The states that are left, because they were written since the export.</summary>
+    public ImportProblems Newer { get; } = new();
+
+    /// <summary>The changes that were not made, although their dry run has passed.</summary>
+    public ImportProblems Failed { get; } = new();
+
+    /// <summary>The states that have these bytes already.</summary>
+    public long Unchanged { get; private set; }
+
+    /// <summary>The changes whose class no silo knows.</summary>
+    public long Unchecked { get; private set; }
+
+    /// <summary>The changes whose grain was active.</summary>
+    public long Active { get; private set; }
+
+    /// <summary>How many states get a step, or have got it.</summary>
+    public long CountOf(ImportStep step) => _steps[(int)step];
+
+    public async Task CheckAsync(Spool<ImportedState> states, Action<string> tell, CancellationToken cancellationToken)
+    {
+        var done = 0L;
+        foreach (var batch in Batches(states.Read()))
+        {
+            foreach (var (state, result) in batch.Zip(await SendAsync(batch, isDryRun: true, cancellationToken)))
+                Note(state, result);
+            tell($"Checked {done += batch.Count:N0} of {Amounts.Of(states.Count, "state")}.");
+        }
+    }
+
+    public async Task WriteAsync(Action<string> tell, CancellationToken cancellationToken)
+    {
+        var (done, total) = (0L, _plan.Count - CountOf(ImportStep.Leave));
+        foreach (var batch in Batches(Plan.Where(state => state.Step != ImportStep.Leave)))
+        {
+            foreach (var (state, result) in batch.Zip(await SendAsync(batch, isDryRun: false, cancellationToken)))
+            {
+                Active += result.WasActive ? 1 : 0;
+                if (result.Outcome is StateChangeOutcome.Created or StateChangeOutcome.Replaced)
+                    continue;
+                _steps[(int)state.Step]--;
+                if (result.Outcome == StateChangeOutcome.Unchanged)
+                    Unchanged++;
+                else
+                    Failed.Add(state.Line, result.Refusal!);
+            }
+            tell($"Wrote {done += batch.Count:N0} of {Amounts.Of(total, "state")}.");
+        }
+    }
+
+    public void Dispose() => _plan.Dispose();
+
+    private static IEnumerable<List<ImportedState>> Batches(IEnumerable<ImportedState> states)
+    {
+        var (batch, bytes) = (new List<ImportedState>(), 0L);
+        foreach (var state in states)
+        {
+            batch.Add(state);
+            if ((bytes += state.Bytes.Length) < BatchBytesMax && batch.Count < BatchMax)
+                continue;
+            yield return batch;
+            (batch, bytes) = ([], 0);
+        }
+        if (batch.Count > 0)
+            yield return batch;
+    }
+
+    private void Note(ImportedState state, StateChangeResult result)
+    {
+        if (result.Outcome == StateChangeOutcome.Unchanged)
+        {
+            Unchanged++;
+            return;
+        }
+        if (result.Outcome is StateChangeOutcome.Refused or StateChangeOutcome.Conflict)
+        {
+            Refused.Add(state.Line, result.Refusal!);
+            return;
+        }
+        var step =
+            result.Outcome == StateChangeOutcome.Created ? ImportStep.Create
+            : result.ETag == state.ETag ? ImportStep.Replace
+            : overwrites ? ImportStep.Overwrite
+            : ImportStep.Leave;
+        _steps[(int)step]++;
+        _plan.Add(state with { ETag = result.ETag, Step = step });
+        if (step == ImportStep.Leave)
+            Newer.Add(state.Line, $"The {state.Id} has ETag {result.ETag}; the file has {state.ETag ?? "none"}.");
+        else if (result.CheckedAs is null)
+            Unchecked++;
+    }
+
+    private async Task<StateChangeResult[]> SendAsync(List<ImportedState> batch, bool isDryRun, CancellationToken cancellationToken)
+    {
+        var results = new StateChangeResult[batch.Count];
+        await Parallel.ForAsync(
+            0,
+            batch.Count,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
+            async (at, token) =>
+                results[at] = await data.ChangeStateAsync(new(batch[at].Id, batch[at].Bytes, batch[at].ETag, isDryRun), token)
+        );
+        return results;
+    }
+}

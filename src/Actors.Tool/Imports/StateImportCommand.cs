@@ -1,0 +1,140 @@
+using System.CommandLine;
+
+namespace Actors.Tool;
+
+internal static class StateImportCommand
+{
+    public static Command Create(DataAccess access)
+    {
+        var file = new Argument<string?>("FILE")
+        {
+            Description = "From 'state export'; also indented, or as a JSON array. Default, or '-': the standard input.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be created, replaced and left, and change nothing." };
+        var overwrite = new Option<bool>("--overwrite") { Description = "Also replace states that were written since the export." };
+        var keepNewer = new Option<bool>("--keep-newer") { Description = "Leave such states, and import the others." };
+        var command = new ToolCommand(
+            "import",
+            "Create and replace the states of a file, and leave all others. All lines are checked first. Nothing is changed if one is "
+                + "bad, if its class cannot read it, or if its state has another version than its 'etag'.",
+            "state import states.jsonl --dry-run",
+            "state import states.jsonl --keep-newer",
+            "state import --overwrite < yesterday.jsonl"
+        )
+        {
+            file,
+            dryRun,
+            overwrite,
+            keepNewer,
+        };
+        command.Advice = "Some states may be written. Import the file again: it leaves those that it has written.";
+        return access.Live(command, async (parsed, data, cancellationToken) =>
+        {
+            if (parsed.GetValue(overwrite) && parsed.GetValue(keepNewer))
+                throw new UsageException("Use either --overwrite or --keep-newer.");
+            var (terminal, isShown, path) = (access.Runner.Terminal, !access.Runner.AsJson(parsed), parsed.GetValue(file));
+            using var import = new Import(data, parsed.GetValue(overwrite));
+            using (var states = new Spool<ImportedState>(ImportedState.Write, ImportedState.Read))
+            {
+                await using var input = FileArguments.OpenOrPiped(terminal, path, "Give a file from 'state export', or a pipe.");
+                var reading = ProgressLine.NowAndThen(terminal.ErrorConsole, isShown);
+                await ImportFile.ReadAsync(input, FileArguments.NameOf(path), states, reading, cancellationToken);
+                await ProgressLine.ShowAsync(terminal.ErrorConsole, isShown, "Checking.", tell =>
+                    import.CheckAsync(states, tell, cancellationToken)
+                );
+            }
+            var refusal = RefusalOf(import, parsed.GetValue(keepNewer));
+            if (parsed.GetValue(dryRun))
+            {
+                if (isShown)
+                    PrintPlan(import, terminal.Output);
+                return DryRunOf(import, refusal);
+            }
+            if (refusal is not null)
+                return Answer.Failure(ExitCode.Lost, "refused", refusal);
+            await ProgressLine.ShowAsync(terminal.ErrorConsole, isShown, "Writing.", tell => import.WriteAsync(tell, cancellationToken));
+            return ResultOf(import);
+        });
+    }
+
+    private static string? RefusalOf(Import import, bool keepsNewer) =>
+        import.Refused.Count > 0 ? $"The cluster refuses {Amounts.Of(import.Refused.Count, "state")}. Nothing was changed.{import.Refused}"
+        : import.Newer.Count > 0 && !keepsNewer
+            ? $"The cluster has another version of {Amounts.Of(import.Newer.Count, "state")} than the one that was exported. Nothing was "
+                + $"changed. --overwrite replaces such versions, and --keep-newer leaves them.{import.Newer}"
+        : null;
+
+    private static void PrintPlan(Import import, TextWriter output)
+    {
+        var columns = new Columns("would", "grain", "state", "storage", ">bytes");
+        foreach (var part in import.Plan.Select(RowOf).Chunk(1000))
+            columns.Write(output, part);
+
+        static string[] RowOf(ImportedState state) =>
+            [$"{state.Step}".ToLowerInvariant(), $"{state.Id.Grain}", state.Id.State, state.Id.Storage, $"{state.Bytes.Length}"];
+    }
+
+    private static Answer DryRunOf(Import import, string? refusal)
+    {
+        var answer = Answer.Line(
+            refusal is null ? ExitCode.Done : ExitCode.Lost,
+            JsonOf(import, isDryRun: true, refusal),
+            $"dry run: {CountsOf(import, "to create", "to replace", "to overwrite", "to leave")}"
+        );
+        return Remarked(refusal is null ? answer : answer.Noting($"refused: {refusal}"), import);
+    }
+
+    private static Answer ResultOf(Import import)
+    {
+        var failure =
+            import.Failed.Count == 0
+                ? null
+                : $"{Amounts.Of(import.Failed.Count, "state")} changed during the import, and got no new version. "
+                    + $"The others are imported.{import.Failed}";
+        var answer = Answer.Line(
+            failure is null ? ExitCode.Done : ExitCode.Lost,
+            JsonOf(import, isDryRun: false, failure),
+            $"imported: {CountsOf(import, "created", "replaced", "overwritten", "left")}"
+        );
+        return Remarked(failure is null ? answer : answer.Noting($"conflict: {failure}"), import);
+    }
+
+    private static string CountsOf(Import import, string created, string replaced, string overwritten, string left) =>
+        $"{import.CountOf(ImportStep.Create):N0} {created}, {import.CountOf(ImportStep.Replace):N0} {replaced}, "
+        + (import.CountOf(ImportStep.Overwrite) is > 0 and var lost ? $"{lost:N0} newer {overwritten}, " : "")
+        + (import.CountOf(ImportStep.Leave) is > 0 and var kept ? $"{kept:N0} newer {left}, " : "")
+        + $"{import.Unchanged:N0} unchanged";
+
+    private static Answer Remarked(Answer answer, Import import)
+    {
+        if (import.Active > 0)
+            answer = answer.Noting(
+                $"active: The grain of {Amounts.Of(import.Active, "state")} is asked to deactivate, and its next write is refused. Until "
+                    + "then it may answer with the old state."
+            );
+        return import.Unchecked == 0
+            ? answer
+            : answer.Noting(
+                $"unchecked: No silo knows the class of {Amounts.Of(import.Unchecked, "state")}, so nothing has checked that "
+                    + "the grains can read the new versions."
+            );
+    }
+
+    private static object JsonOf(Import import, bool isDryRun, string? problem) =>
+        new
+        {
+            Error = problem is null ? null
+            : isDryRun ? "refused"
+            : "conflict",
+            Message = problem,
+            DryRun = isDryRun,
+            Created = import.CountOf(ImportStep.Create),
+            Replaced = import.CountOf(ImportStep.Replace),
+            Overwritten = import.CountOf(ImportStep.Overwrite),
+            Left = import.CountOf(ImportStep.Leave),
+            import.Unchanged,
+            import.Unchecked,
+            import.Active,
+        };
+}

@@ -1,0 +1,17 @@
+namespace Actors.Tool;
+
+/// <summary>Numbers for people.</summary>
+internal static class Amounts
+{
+    /// <summary>As in <c>1 state</c> and <c>1,000 states</c>.</summary>
+    public static string Of(long count, string noun) => $"{count:N0} {noun}{(count == 1 ? "" : "s")}";
+
+    public static string OfBytes(long bytes) =>
+        bytes switch
+        {
+            < 1000 => $"{bytes} B",
+            < 1_000_000 => $"{bytes / 1e3:N1} kB",
+            < 1_000_000_000 => $"{bytes / 1e6:N1} MB",
+            _ => $"{bytes / 1e9:N1} GB",
+        };
+}

@@ -1,0 +1,159 @@
+using System.CommandLine;
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>Write a new version of one state.</summary>
+internal static class StateChangeCommands
+{
+    private const string Advice = "The change may still take effect: check with 'state get' before you retry.",
+        Active = "An active grain is asked to deactivate, and its next write is refused; until then it may answer with the old state.";
+
+    public static Command Set(DataAccess access)
+    {
+        var command = new ToolCommand(
+            "set",
+            $"Write a new version of a state, if the class of the grain can read it. {Active} Exit code 1 if the state is refused, or "
+                + "was written meanwhile.",
+            "state set cart/ada cart.json --if-etag 3-9f0c51d27b6e4a18",
+            "state set visits/home 17",
+            "state set cart/ada < cart.json"
+        )
+        {
+            Advice = Advice,
+        };
+        var selection = StateSelection.OfOneGrain(command);
+        var value = new Argument<string?>("VALUE")
+        {
+            Description = "JSON, or a file with the state, at most 16 MiB. Default, or '-': the standard input.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var ifETag = IfETag();
+        var ifAbsent = new Option<bool>("--if-absent") { Description = "Only if the state does not exist." };
+        var raw = new Option<bool>("--raw")
+        {
+            Description = "Store exactly these bytes. Default: JSON is stored as compact UTF-8, and only JSON replaces JSON.",
+        };
+        command.Add(value);
+        foreach (var option in (Option[])[ifETag, ifAbsent, raw])
+            command.Add(option);
+        return access.Live(command, async (parsed, data, cancellationToken) =>
+        {
+            var (query, search, etag) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken), parsed.GetValue(ifETag));
+            if (etag is not null && parsed.GetValue(ifAbsent))
+                throw new UsageException("No state has an ETag and is absent: use --if-etag or --if-absent.");
+            // Before the input: what the grain writes while a pipe works on its state must be a conflict.
+            var present = await FindOneAsync(search, query, withBytes: true);
+            var input = await StateInput.ReadAsync(parsed.GetValue(value), access.Runner.Terminal, cancellationToken);
+            var bytes = input.ToStored(present?.Bytes, parsed.GetValue(raw));
+            if (present is null && !parsed.GetValue(ifAbsent) && await FindMeantAsync(search, query) is { } meant)
+                return Answer.Failure(
+                    ExitCode.Lost,
+                    "missing",
+                    $"{query.Prefix} has no state. Do you mean {meant}? {GrainNames.Rules} To create {query.Prefix}, add --if-absent."
+                );
+            var id = present?.Id ?? await NewIdAsync(search, query);
+            return await ChangeAsync(
+                data,
+                search,
+                new(id, bytes, parsed.GetValue(ifAbsent) ? null : etag ?? present?.ETag),
+                cancellationToken
+            );
+        });
+    }
+
+    public static Command Clear(DataAccess access)
+    {
+        var command = new ToolCommand(
+            "clear",
+            $"Clear a state, as ClearStateAsync does. {Active} Exit code 1 if there is none, or it was written meanwhile.",
+            "state clear cart/ada",
+            "state clear cart/ada --if-etag 3-9f0c51d27b6e4a18"
+        )
+        {
+            Advice = Advice,
+        };
+        var selection = StateSelection.OfOneGrain(command);
+        var ifETag = IfETag();
+        command.Add(ifETag);
+        return access.Live(command, async (parsed, data, cancellationToken) =>
+        {
+            var (query, search) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
+            return await FindOneAsync(search, query, withBytes: false) is { } present
+                ? await ChangeAsync(data, search, new(present.Id, null, parsed.GetValue(ifETag) ?? present.ETag), cancellationToken)
+                : await search.MissingAsync(query);
+        });
+    }
+
+    /// <summary>An empty ETag comes from a variable that was not set, and must not stand for any version.</summary>
+    private static Option<string?> IfETag() =>
+        new("--if-etag")
+        {
+            Description =
+                "Only if the state has this version, from 'state get' or 'state list'. Default: the version at the command's start.",
+            HelpName = "ETAG",
+            CustomParser = result => Parsers.Name(result, lengthMax: 64),
+        };
+
+    private static async Task<StoredState?> FindOneAsync(StateSearch search, StateQuery query, bool withBytes) =>
+        await search.FindAsync(query, withBytes) switch
+        {
+            [] => null,
+            [var one] => one,
+            var several => throw StateSearch.Several(query.Prefix, StateSearch.NamesOf(several)),
+        };
+
+    /// <summary>The grain that a person probably means by an id without any state.</summary>
+    private static async Task<string?> FindMeantAsync(StateSearch search, StateQuery query) =>
+        await search.FindSpellingAsync(query) is { } other
+        && (other != GrainNames.AsNumber(query.Prefix) || await search.HasNumberKeysAsync(other))
+            ? other
+            : null;
+
+    /// <summary>A new state has the name and storage that the other grains of its type use.</summary>
+    private static async Task<GrainStateId> NewIdAsync(StateSearch search, StateQuery query)
+    {
+        var (grain, type) = (GrainId.Parse(query.Prefix), GrainNames.TypeOf(query.Prefix));
+        var names = (await search.FindNamesAsync(type)).Where(name => query.Selects(new(grain, name.State, name.Storage))).ToList();
+        return (names, query.State, query.Storage) switch
+        {
+            ([var name], _, _) => new(grain, name.State, name.Storage),
+            ([_, _, ..], _, _) => throw StateSearch.Several($"The grain type '{type}'", names),
+            (_, { } state, null) => new(grain, state),
+            (_, { } state, { } storage) => new(grain, state, storage),
+            _ => throw new UsageException(
+                $"No grain of the type '{type}' has such a state: see 'actors state types'. To create the first one, name it with --state."
+            ),
+        };
+    }
+
+    private static async Task<Answer> ChangeAsync(ILiveData data, StateSearch search, StateChange change, CancellationToken token)
+    {
+        var warning = await search.FindNumberWarningAsync($"{change.Id.Grain}");
+        var result = await data.ChangeStateAsync(change, token);
+        var outcome = $"{result.Outcome}".ToLowerInvariant();
+        if (result.Outcome is StateChangeOutcome.Conflict or StateChangeOutcome.Refused)
+            return Answer.Failure(ExitCode.Lost, outcome, result.Refusal!);
+        var answer = Answer.Line(
+            ExitCode.Done,
+            new
+            {
+                Grain = $"{change.Id.Grain}",
+                change.Id.State,
+                change.Id.Storage,
+                Outcome = outcome,
+                Etag = result.ETag,
+                result.CheckedAs,
+                result.WasActive,
+            },
+            VisibleText.InLine($"{outcome}: {change.Id}{(result.ETag is null ? "" : $", ETag {result.ETag}")}")
+        );
+        if (result.WasActive)
+            answer = answer.Noting(
+                "active: The grain is asked to deactivate, and its next write is refused. Until then it may answer with the old state."
+            );
+        if (result is { Outcome: StateChangeOutcome.Created or StateChangeOutcome.Replaced, CheckedAs: null })
+            answer = answer.Noting("unchecked: No silo knows the class of this state, so nothing has checked that the grain can read it.");
+        return warning is null ? answer : answer.Noting(warning);
+    }
+}

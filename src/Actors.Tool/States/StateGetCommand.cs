@@ -1,0 +1,66 @@
+using System.Buffers;
+using System.CommandLine;
+using System.Text;
+
+namespace Actors.Tool;
+
+internal static class StateGetCommand
+{
+    private const int BytesInLine = 16;
+
+    public static Command Create(DataAccess access)
+    {
+        var command = new ToolCommand(
+            "get",
+            "Show the state of a grain, without activating it. A redirected output gets exactly the stored bytes of one state; --json "
+                + "prints each state with its ETag, as 'state export' does. Exit code 1 if there is none.",
+            "state get cart/ada",
+            "state get cart/ada --state items --output cart.json",
+            "state get cart/ada --backup /backups/monday"
+        );
+        var selection = StateSelection.OfOneGrain(command);
+        command.AddOutput();
+        return access.Stored(command, async (parsed, data, cancellationToken) =>
+        {
+            var (terminal, query, search) = (access.Runner.Terminal, selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
+            var (states, asJson) = (await search.FindAsync(query, withBytes: true), access.Runner.AsJson(parsed));
+            if (states.Count == 0)
+                return await search.MissingAsync(query);
+            if (states.Count > 1 && !asJson && !terminal.IsOutputTerminal)
+                throw StateSearch.Several(query.Prefix, StateSearch.NamesOf(states));
+            if (!asJson && await search.FindNumberWarningAsync(query.Prefix) is { } warning)
+                terminal.Error.WriteLine(warning);
+            if (asJson)
+                new StateLines(StateLines.OutputOf(terminal)).Write(states);
+            else
+                foreach (var state in states)
+                    Print(state, terminal, isNamed: terminal.IsOutputTerminal || parsed.GetValue(command.Output!) is not null);
+            return states.FirstOrDefault(state => state.Bytes is null) is { } damaged
+                ? Answer.Failure(ExitCode.Lost, "damaged", StateLines.DamageOf(damaged))
+                : Answer.Printed;
+        });
+    }
+
+    private static void Print(StoredState state, Terminal terminal, bool isNamed)
+    {
+        if (state.Bytes is not { } bytes)
+            return;
+        if (isNamed)
+            terminal.Error.WriteLine(VisibleText.InLine($"{state.Id}: {Amounts.Of(state.Size, "byte")}, ETag {state.ETag}"));
+        if (!terminal.IsOutputTerminal)
+            terminal.OpenRawOutput().Write(bytes.Span);
+        else if (JsonBytes.IsJson(bytes.Span))
+        {
+            var indented = new ArrayBufferWriter<byte>();
+            JsonBytes.Write(bytes.Span, indented, indents: true);
+            terminal.Output.WriteLine(Encoding.UTF8.GetString(indented.WrittenSpan));
+        }
+        else
+            foreach (var (line, part) in bytes.ToArray().Chunk(BytesInLine).Index())
+            {
+                var letters = string.Concat(part.Select(each => each is >= 0x20 and < 0x7F ? (char)each : '.'));
+                var digits = BitConverter.ToString(part).Replace('-', ' ').ToLowerInvariant();
+                terminal.Output.WriteLine($"{line * BytesInLine:x8}  {digits, -3 * BytesInLine} {letters}");
+            }
+    }
+}

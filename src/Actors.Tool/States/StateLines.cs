@@ -1,0 +1,73 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Encodings.Web;
+using System.Text.Json;
+
+namespace Actors.Tool;
+
+/// <summary>
+/// Writes states as JSON Lines. JSON is in <c>value</c>, without white space. The stored bytes are in <c>valueBase64</c> if they are
+/// anything else than that.
+/// </summary>
+/// <param name="write">Gets whole lines.</param>
+internal sealed class StateLines(Action<ReadOnlySpan<byte>> write)
+{
+    private const int PartBytes = 64 * 1024;
+
+    private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    private readonly ArrayBufferWriter<byte> _lines = new(),
+        _value = new();
+
+    /// <summary>Writes to the standard output: the bytes if it is redirected, and else text that cannot control the terminal.</summary>
+    public static Action<ReadOnlySpan<byte>> OutputOf(Terminal terminal) =>
+        terminal.IsOutputTerminal ? bytes => terminal.Output.Write(Encoding.UTF8.GetString(bytes)) : terminal.OpenRawOutput().Write;
+
+    /// <summary>What to say of a state whose bytes are missing.</summary>
+    public static string DamageOf(StoredState state) =>
+        $"The {state.Id} is damaged: its bytes cannot be read. 'actors state set' replaces it, for example from a backup.";
+
+    /// <summary>Writes the states that are not damaged.</summary>
+    public void Write(IEnumerable<StoredState> states)
+    {
+        using var json = new Utf8JsonWriter(_lines, Options);
+        foreach (var state in states)
+        {
+            if (state.Bytes is not { } bytes)
+                continue;
+            Write(json, state, bytes.Span);
+            json.Flush();
+            json.Reset();
+            _lines.Write("\n"u8);
+            if (_lines.WrittenCount >= PartBytes)
+                Flush();
+        }
+        Flush();
+    }
+
+    private void Write(Utf8JsonWriter json, StoredState state, ReadOnlySpan<byte> bytes)
+    {
+        json.WriteStartObject();
+        json.WriteString("grain"u8, state.Id.Grain.ToString());
+        json.WriteString("state"u8, state.Id.State);
+        json.WriteString("storage"u8, state.Id.Storage);
+        json.WriteString("etag"u8, state.ETag);
+        json.WriteNumber("size"u8, state.Size);
+        _value.ResetWrittenCount();
+        if (JsonBytes.IsPortable(bytes))
+        {
+            JsonBytes.Write(bytes, _value, indents: false);
+            json.WritePropertyName("value"u8);
+            json.WriteRawValue(_value.WrittenSpan, skipInputValidation: true);
+        }
+        if (bytes.IsEmpty || _value.WrittenCount != bytes.Length)
+            json.WriteBase64String("valueBase64"u8, bytes);
+        json.WriteEndObject();
+    }
+
+    private void Flush()
+    {
+        write(_lines.WrittenSpan);
+        _lines.ResetWrittenCount();
+    }
+}

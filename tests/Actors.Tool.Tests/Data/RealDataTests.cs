@@ -1,0 +1,139 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Actors.Tool.Tests;
+
+/// <summary>The commands against an application with grains, and against its backup.</summary>
+public sealed class RealDataTests(RealDataTests.Application application) : DataTests, IClassFixture<RealDataTests.Application>
+{
+    [Fact]
+    public async Task A_state_is_corrected_and_comes_back_from_a_backup()
+    {
+        var (cart, backup) = (Connect().GetGrain<ICartGrain>(42), PathOf("backup"));
+        await cart.AddAsync("tea");
+        await ExpectAsync(1, "state get cart/42", "Do you mean cart/2A?");
+        await ExpectAsync(0, $"backup {backup}");
+        await ExpectAsync(1, "state set cart/2A {\"Items\":7}", "refused");
+        await ExpectAsync(0, "state set cart/2A {\"Items\":[\"coffee\"]}", "active:");
+        await HasAsync("coffee");
+
+        Assert.Equal(0, await Tool.PipeAsync(["state", "get", "cart/2A", "--backup", backup], "state", "set", "cart/2A"));
+        await HasAsync("tea");
+        await ExpectAsync(0, "state clear cart/2A");
+        await HasAsync("");
+        Assert.Equal(0, await Tool.PipeAsync(["state", "export", "cart/2A", "--exact", "--backup", backup], "state", "import"));
+        await HasAsync("tea");
+
+        Task HasAsync(string items) => Eventually.IsAsync($"the cart has '{items}'", async () => await cart.ListAsync() == items);
+    }
+
+    [Fact]
+    public async Task A_backup_answers_as_its_cluster_does_and_a_cut_one_does_not()
+    {
+        var (grains, backup) = (Connect(), PathOf("backup"));
+        foreach (var number in (int[])[0xA1, 0xA2, 0xA3])
+            await grains.GetGrain<ICartGrain>(number).AddAsync(new string('x', number == 0xA2 ? 200_000 : 1));
+        await ExpectAsync(0, $"backup {backup}");
+        string[] questions = ["state list cart/A", "state get cart/A2", "state export cart/A"];
+        var answers = new List<string>();
+        foreach (var question in questions)
+        {
+            await ExpectAsync(0, question);
+            answers.Add(Tool.Output + Tool.RawText);
+        }
+        await ExpectAsync(0, "usage --count");
+        Assert.Contains("cart/A2", Tool.Output, StringComparison.Ordinal);
+
+        Tool.Nodes = [];
+        foreach (var (question, answer) in questions.Zip(answers))
+        {
+            await ExpectAsync(0, $"{question} --backup {backup}");
+            Assert.Equal(answer, Tool.Output + Tool.RawText);
+        }
+        var next = (await Tool.RunJsonAsync("state", "list", "cart/A", "--limit", "2", "--backup", backup)).Json.GetProperty("next");
+        var rest = (await Tool.RunJsonAsync("state", "list", "cart/A", "--after", $"{next}", "--backup", backup)).Json.GetProperty(
+            "states"
+        );
+        Assert.Equal("cart/A3", Assert.Single(rest.EnumerateArray()).GetProperty("grain").GetString());
+        await ExpectAsync(1, $"state get CartGrain/161 --backup {backup}", "in the backup. Do you mean cart/A1?");
+        await ExpectAsync(0, $"state types --backup {backup}");
+        Assert.Matches(@"^A count of the backup of [^\n]+\n\ntype .*\ncart +items +Default ", Tool.Output);
+        Tool.Input = (await File.ReadAllBytesAsync(backup))[..^1];
+        await ExpectAsync(1, "usage --backup -", "not whole");
+    }
+
+    [Fact]
+    public async Task Reminders_and_registers_are_listed()
+    {
+        var grains = Connect();
+        await grains.GetGrain<ICartGrain>(7).RemindAsync("expire");
+        await ExpectAsync(0, "reminder list cart");
+        Assert.Matches("cart/7 +expire .* 1d", Tool.Output);
+        await ExpectAsync(0, "reminder remove cart/7 expire");
+        await ExpectAsync(1, "reminder remove cart/7 expire", "missing");
+        await ExpectAsync(0, "register set orders/17 shipped");
+        await ExpectAsync(0, "register list orders/");
+        Assert.Equal("key        value\norders/17  shipped\n", Tool.Output);
+    }
+
+    private IGrainFactory Connect()
+    {
+        (Tool.Nodes, Tool.Environment["ACTORS_NODE"]) = (null, $"127.0.0.1:{application.Port}");
+        return application.Grains;
+    }
+
+    public sealed class Application : IAsyncLifetime
+    {
+        private readonly TempDirectory _directory = new();
+        private readonly IHost _host;
+
+        public Application()
+        {
+            var builder = Host.CreateEmptyApplicationBuilder(null);
+            builder.UseOrleans(silo => silo.UseWriteOnceLocalhost(Port, _directory.Path).UseWriteOnceReminders());
+            _host = builder.Build();
+        }
+
+        public int Port { get; } = FreePorts.Consecutive(3);
+
+        public IGrainFactory Grains => _host.Services.GetRequiredService<IGrainFactory>();
+
+        public async ValueTask InitializeAsync() => await _host.StartAsync();
+
+        public async ValueTask DisposeAsync()
+        {
+            await _host.StopAsync();
+            _host.Dispose();
+            _directory.Dispose();
+        }
+    }
+}
+
+public interface ICartGrain : IGrainWithIntegerKey
+{
+    Task AddAsync(string item);
+
+    Task<string> ListAsync();
+
+    Task RemindAsync(string name);
+}
+
+public sealed class CartGrain([PersistentState("items")] IPersistentState<CartGrain.Cart> cart) : Grain, ICartGrain, IRemindable
+{
+    public Task AddAsync(string item)
+    {
+        cart.State.Items.Add(item);
+        return cart.WriteStateAsync();
+    }
+
+    public Task<string> ListAsync() => Task.FromResult(string.Join(' ', cart.State.Items));
+
+    public Task RemindAsync(string name) => this.RegisterOrUpdateReminder(name, TimeSpan.FromDays(1), TimeSpan.FromDays(1));
+
+    public Task ReceiveReminder(string reminderName, TickStatus status) => Task.CompletedTask;
+
+    public sealed class Cart
+    {
+        public List<string> Items { get; set; } = [];
+    }
+}
