@@ -96,9 +96,9 @@ internal sealed class DashboardPages
             return await page.RenderAsync<Pages.RegisterPage>(
                 new()
                 {
-                    [nameof(RegisterPage.Key)] = string.IsNullOrEmpty(key) ? null : key,
-                    [nameof(RegisterPage.Views)] = views,
-                    [nameof(RegisterPage.Problem)] = problem,
+                    [nameof(Pages.RegisterPage.Key)] = string.IsNullOrEmpty(key) ? null : key,
+                    [nameof(Pages.RegisterPage.Views)] = views,
+                    [nameof(Pages.RegisterPage.Problem)] = problem,
                 }
             );
         });
