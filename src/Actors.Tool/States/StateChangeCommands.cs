@@ -52,7 +52,7 @@ internal static class StateChangeCommands
                     "missing",
                     $"{query.Prefix} has no state. Do you mean {meant}? {GrainNames.Rules} To create {query.Prefix}, add --if-absent."
                 );
-            var id = present?.Id ?? await NewIdAsync(search, query);
+            var id = present?.Id ?? await NewIdAsync(search, query, mayBeFirst: parsed.GetValue(ifAbsent));
             return await ChangeAsync(
                 data,
                 search,
@@ -110,21 +110,22 @@ internal static class StateChangeCommands
             ? other
             : null;
 
-    /// <summary>A new state has the name and storage that the other grains of its type use.</summary>
-    private static async Task<GrainStateId> NewIdAsync(StateSearch search, StateQuery query)
+    /// <summary>A new state is named as those of other grains of its type. No grain would read one with a mistyped name.</summary>
+    private static async Task<GrainStateId> NewIdAsync(StateSearch search, StateQuery query, bool mayBeFirst)
     {
         var (grain, type) = (GrainId.Parse(query.Prefix), GrainNames.TypeOf(query.Prefix));
-        var names = (await search.FindNamesAsync(type)).Where(name => query.Selects(new(grain, name.State, name.Storage))).ToList();
-        return (names, query.State, query.Storage) switch
-        {
-            ([var name], _, _) => new(grain, name.State, name.Storage),
-            ([_, _, ..], _, _) => throw StateSearch.Several($"The grain type '{type}'", names),
-            (_, { } state, null) => new(grain, state),
-            (_, { } state, { } storage) => new(grain, state, storage),
-            _ => throw new UsageException(
-                $"No grain of the type '{type}' has such a state: see 'actors state types'. To create the first one, name it with --state."
-            ),
-        };
+        var used = await search.FindNamesAsync(type);
+        var names = used.Where(name => query.Selects(new(grain, name.State, name.Storage))).ToList();
+        if (names.Count > 0)
+            return names is [var one] ? new(grain, one.State, one.Storage) : throw StateSearch.Several($"The grain type '{type}'", names);
+        if (query.State is not { } state || (used.Count > 0 && !mayBeFirst))
+            throw new UsageException(
+                used.Count == 0
+                    ? $"No grain of the type '{type}' has a state: see 'actors state types'. To create the first one, name it with --state."
+                    : $"Grains of the type '{type}' have only {StateSearch.TextOf(used)}. "
+                        + "To create another state, give --state and --if-absent."
+            );
+        return query.Storage is { } storage ? new(grain, state, storage) : new(grain, state);
     }
 
     private static async Task<Answer> ChangeAsync(ILiveData data, StateSearch search, StateChange change, CancellationToken token)

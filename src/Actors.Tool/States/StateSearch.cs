@@ -18,6 +18,9 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
     public static IEnumerable<(string State, string Storage)> NamesOf(IEnumerable<StoredState> states) =>
         states.Select(state => (state.Id.State, state.Id.Storage)).Distinct();
 
+    public static string TextOf(IEnumerable<(string State, string Storage)> names) =>
+        string.Join(", ", names.Select(name => $"'{name.State}' in '{name.Storage}'"));
+
     public async Task<Answer> MissingAsync(StateQuery query) => Answer.Failure(ExitCode.Lost, "missing", await WhyEmptyAsync(query));
 
     /// <summary>Says that a query selects nothing, and what exists instead.</summary>
@@ -78,7 +81,7 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
         {
             var any = await data.Of(query with { State = null, Storage = null }, withBytes: false).TakeAsync(NamedMax, cancellationToken);
             if (any.Items.Count > 0)
-                return $"There is {string.Join(", ", NamesOf(any.Items).Select(name => $"'{name.State}' in '{name.Storage}'"))}.";
+                return $"There is {TextOf(NamesOf(any.Items))}.";
         }
         if (query.Prefix.Length == 0)
             return "";
