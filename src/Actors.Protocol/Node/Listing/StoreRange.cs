@@ -127,7 +127,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
         {
             after = first;
             if (store.Read(first) is var state && state != AcceptorState.Initial)
-                yield return new(first, state);
+                yield return Count(new(first, state));
         }
         var step = StepBytesMin;
         do
@@ -143,10 +143,15 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
                     (after, step) = (PastSystem(row.Key), StepBytesMin);
                     break;
                 }
-                Scanned += row.Key.Value.Length + row.Value.ValueBytes;
-                yield return row;
+                yield return Count(row);
             }
         } while (after is not null);
+    }
+
+    private Row Count(Row row)
+    {
+        Scanned += row.Key.Value.Length + row.Value.ValueBytes;
+        return row;
     }
 
     private static RegisterKey PastSystem(RegisterKey key) =>
