@@ -41,6 +41,9 @@ public sealed record Order(string Id, string Customer, IReadOnlyList<OrderItem> 
         ?? PlainText.Problem("The customer of an order", Customer, CustomerMax)
         ?? (Items is { Count: >= 1 and <= ItemsMax } ? ProblemOfItems(Items) : $"An order has 1 to {ItemsMax} items.");
 
+    /// <summary>Whether the register of an id may hold this order.</summary>
+    internal bool IsValidAs(string id) => Id == id && Problem() is null;
+
     /// <summary>The same content: the same items in the same order.</summary>
     public bool Equals(Order? other) =>
         other is not null && Id == other.Id && Customer == other.Customer && Items.SequenceEqual(other.Items);

@@ -145,10 +145,10 @@ public sealed class OrderDesk(
     }
 
     private static Order Placed(DemoRegister<Order> register, string id, Order order) =>
-        order.Id == id && order.Problem() is null ? order : throw register.Foreign();
+        order.IsValidAs(id) ? order : throw register.Foreign();
 
     private static OrderOutcome Settled(DemoRegister<OrderOutcome> register, OrderOutcome outcome) =>
-        outcome.State is OrderState.Shipped or OrderState.Cancelled ? outcome : throw register.Foreign();
+        outcome.IsValid ? outcome : throw register.Foreign();
 
     private DemoRegister<Order> ContentOf(string id) => new(contentOf(ContentKey(id)), ContentKey(id));
 

@@ -17,7 +17,10 @@ public sealed record PlacedOrder(Order Order, OrderOutcome? Outcome)
 /// <summary>The outcome of an order. It never changes.</summary>
 /// <param name="State">Shipped or cancelled.</param>
 /// <param name="DecidedAt">The time of the winning call, by its caller's clock.</param>
-public sealed record OrderOutcome(OrderState State, DateTimeOffset DecidedAt);
+public sealed record OrderOutcome(OrderState State, DateTimeOffset DecidedAt)
+{
+    internal bool IsValid => State is OrderState.Shipped or OrderState.Cancelled;
+}
 
 /// <summary>Where an order stands. Written as its name in JSON.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<OrderState>))]

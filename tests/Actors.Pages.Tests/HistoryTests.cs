@@ -62,6 +62,11 @@ public sealed class HistoryTests(Browser browser, SharedSilo silo)
             await Expect(page.Page.Locator("[data-event]").Nth(1)).ToHaveAttributeAsync("data-event", "Placed");
             page.AssertQuiet();
         }
+        await onlooker.Page.Locator("[data-find=Pending]").ClickAsync();
+        await Expect(onlooker.Page.Locator("[data-no-orders]")).ToBeVisibleAsync();
+        await onlooker.Page.Locator("[data-find=Shipped]").ClickAsync();
+        await onlooker.Page.Locator("[data-found] a").ClickAsync();
+        await Expect(onlooker.State).ToHaveAttributeAsync("data-state", "Shipped");
     }
 
     [Fact]

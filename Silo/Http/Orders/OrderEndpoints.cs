@@ -42,6 +42,7 @@ internal static class OrderEndpoints
                     return Task.CompletedTask;
                 }
             );
+        orders.MapOrderList();
         orders
             .MapGet("/{id}", FindAsync)
             .For(CallerRole.Reader)

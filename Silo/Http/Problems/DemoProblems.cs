@@ -38,5 +38,6 @@ internal static class DemoProblems
         Starting = "starting",
         NotReady = "not-ready",
         NoQuorum = "no-quorum",
+        VersionPending = "version-pending",
         DiskAlmostFull = "disk-almost-full";
 }

@@ -161,6 +161,39 @@ public sealed class OrderEndpointTests(SharedSilo silo)
         Assert.Equal("Shipped", (await outcome.JsonAsync()).GetProperty("state").GetString());
     }
 
+    [Fact]
+    public async Task Orders_are_listed_by_state_page_by_page()
+    {
+        var id = Answers.NewKey();
+        foreach (var (suffix, call) in new[] { ("a", "cancel"), ("b", "ship"), ("c", "cancel") })
+        {
+            (await PlaceAsync(id + suffix)).Dispose();
+            (await Client.PostAsync($"/orders/{id}{suffix}/{call}", null)).Dispose();
+        }
+        var (found, next) = (new List<string?>(), (string?)$"/orders?state=cancelled&limit=1&after={id}");
+        while (found.Count < 2)
+        {
+            using var answer = await Client.GetAsync(next ?? throw new InvalidOperationException("The list has ended."));
+            var page = await answer.JsonAsync();
+            Assert.InRange(page.GetProperty("orders").GetArrayLength(), 0, 1);
+            found.AddRange(page.GetProperty("orders").EnumerateArray().Select(order => order.GetProperty("id").GetString()));
+            next = page.TryGetProperty("next", out var address) ? address.GetString() : null;
+        }
+        Assert.Equal([$"{id}a", $"{id}c"], found);
+    }
+
+    [Theory]
+    [InlineData("state=lost")]
+    [InlineData("state=1")]
+    [InlineData("limit=0")]
+    [InlineData("limit=1001")]
+    [InlineData("limit=many")]
+    public async Task A_list_with_a_wrong_query_is_refused(string query)
+    {
+        using var answer = await Client.GetAsync($"/orders?{query}");
+        await answer.RequireProblemAsync(HttpStatusCode.BadRequest, "malformed-request");
+    }
+
     private Task<HttpResponseMessage> PlaceAsync(string id, string customer = "Ada") =>
         Client.PostAsync("/orders", Answers.Json($$"""{"id":"{{id}}","customer":"{{customer}}","items":[{"sku":"A-100","quantity":2}]}"""));
 }

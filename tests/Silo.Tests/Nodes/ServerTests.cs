@@ -149,7 +149,7 @@ public sealed partial class ServerTests(SharedSilo silo)
     [InlineData("DELETE", "/registers/key", HttpStatusCode.MethodNotAllowed, "method-not-allowed")]
     [InlineData("OPTIONS", "/registers/key", HttpStatusCode.MethodNotAllowed, "method-not-allowed")]
     [InlineData("POST", "/cluster", HttpStatusCode.MethodNotAllowed, "method-not-allowed")]
-    [InlineData("GET", "/orders", HttpStatusCode.MethodNotAllowed, "method-not-allowed")]
+    [InlineData("DELETE", "/orders", HttpStatusCode.MethodNotAllowed, "method-not-allowed")]
     [InlineData("POST", "/nodes/n9/stop", HttpStatusCode.NotFound, "node-not-found")]
     [InlineData("POST", "/nodes/n1/explode", HttpStatusCode.NotFound, "not-found")]
     [InlineData("GET", "/nodes/n1/stop", HttpStatusCode.MethodNotAllowed, "method-not-allowed")]

@@ -1,0 +1,76 @@
+using System.ComponentModel;
+using System.Text.Json.Serialization;
+using Actors.Demo;
+using Actors.Server.Http;
+using Actors.Silo.Http.Login;
+using Actors.Silo.Http.Problems;
+
+namespace Actors.Silo.Http.Orders;
+
+/// <summary>The list of all orders.</summary>
+internal static class OrderListEndpoints
+{
+    private const int LimitMax = 1_000;
+
+    public static void MapOrderList(this RouteGroupBuilder orders) =>
+        orders
+            .MapGet("", ListAsync)
+            .For(CallerRole.Reader)
+            .WithSummary("Lists orders")
+            .WithDescription("In the order of their ids. A page may be short or empty although more follow: go on until next is absent.")
+            .Produces<OrderListModel>()
+            .ProducesProblem(StatusCodes.Status400BadRequest);
+
+    private static async Task<OrderListModel> ListAsync(
+        [Description("pending, shipped or cancelled; all if absent.")] string? state,
+        [Description("Only orders after this id; from the first if absent.")] string? after,
+        [Description("The most orders, 1 to 1000; 100 if absent.")] int? limit,
+        IRegisters registers,
+        CancellationToken cancellationToken
+    )
+    {
+        var most = limit ?? 100;
+        if (most is < 1 or > LimitMax)
+            throw Malformed($"limit is 1 to {LimitMax}, not {limit}.");
+        try
+        {
+            var page = await new OrderList(registers).ListAsync(StateOf(state), after, most, cancellationToken);
+            var next = $"/orders?{(state is null ? "" : $"state={state}&")}limit={most}&after={Uri.EscapeDataString(page.Next ?? "")}";
+            return new([.. page.Orders.Select(OrderModel.Of)], page.Next is null ? null : next);
+        }
+        catch (ArgumentException) when (after is not null)
+        {
+            throw Malformed("after is the id of an order, or what next has.");
+        }
+        catch (NotSupportedException exception)
+        {
+            throw new ProblemException(
+                StatusCodes.Status503ServiceUnavailable,
+                DemoProblems.VersionPending,
+                "An earlier version still runs",
+                exception.Message
+            );
+        }
+    }
+
+    private static OrderState? StateOf(string? state) =>
+        state?.ToLowerInvariant() switch
+        {
+            null => null,
+            "pending" => OrderState.Pending,
+            "shipped" => OrderState.Shipped,
+            "cancelled" => OrderState.Cancelled,
+            _ => throw Malformed("state is pending, shipped or cancelled."),
+        };
+
+    private static ProblemException Malformed(string detail) =>
+        new(StatusCodes.Status400BadRequest, DemoProblems.MalformedRequest, "The request is malformed", detail);
+}
+
+/// <summary>A part of the list of orders.</summary>
+/// <param name="Orders">The orders.</param>
+/// <param name="Next">The address of the next page; absent on the last one.</param>
+internal sealed record OrderListModel(
+    IReadOnlyList<OrderModel> Orders,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Next
+);
