@@ -1,5 +1,6 @@
+using System.Diagnostics.CodeAnalysis;
 using Actors.Dashboard;
-using Actors.Dashboard.Pages;
+using Actors.Dashboard.Visits;
 using Actors.Server.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -12,39 +13,45 @@ public static class DashboardEndpointRouteBuilderExtensions
 {
     /// <summary>
     /// Shows the cluster of this silo in a browser: nodes and their figures, leaders, locks, schedules, streams, registers and logs. Its
-    /// buttons steer schedules, and send events again that a subscription did not take, or remove them. It changes nothing else, and
-    /// loads nothing from another host.
+    /// buttons steer schedules, and send events again that a subscription did not take, or remove them. Operators also see the states of
+    /// grains, reminders, the map, and what fills the disk. It loads nothing from another host.
     /// <code>
-    /// app.MapWriteOnceDashboard("/cluster").RequireAuthorization("operators");
+    /// app.MapWriteOnceDashboard("/cluster", o => o.OperatorPolicy = "operators").RequireAuthorization("staff");
     /// </code>
     /// </summary>
     /// <remarks>It shows keys and values. Without <c>RequireAuthorization</c> or <c>AllowAnonymous</c>, it opens only at
-    /// <c>http://localhost</c> on the machine of the application. <c>AllowAnonymous</c> shows
-    /// everything to every caller, and the buttons only there.</remarks>
+    /// <c>http://localhost</c> on the machine of the application. With one of them, the pages for operators need
+    /// <see cref="WriteOnceDashboardOptions.OperatorPolicy"/>. <c>AllowAnonymous</c> shows the others to every caller, and their buttons
+    /// only on that machine.</remarks>
     /// <param name="endpoints">The endpoints of a web application whose host is a silo with <c>UseWriteOnce</c>, a node or a guest.</param>
     /// <param name="pattern">The route of the first page. The others are below it. Default: <c>/cluster</c>.</param>
     /// <returns>All endpoints of the page, for conventions such as <c>RequireAuthorization</c>.</returns>
     /// <exception cref="InvalidOperationException">The host is no silo with <c>UseWriteOnce</c>.</exception>
-    public static IEndpointConventionBuilder MapWriteOnceDashboard(this IEndpointRouteBuilder endpoints, string pattern = "/cluster")
+    [SuppressMessage("ApiDesign", "RS0027", Justification = "Compiled programs call this signature.")]
+    public static IEndpointConventionBuilder MapWriteOnceDashboard(this IEndpointRouteBuilder endpoints, string pattern = "/cluster") =>
+        endpoints.MapWriteOnceDashboard(pattern, _ => { });
+
+    /// <inheritdoc cref="MapWriteOnceDashboard(IEndpointRouteBuilder, string)"/>
+    /// <param name="endpoints">The endpoints of a web application whose host is a silo with <c>UseWriteOnce</c>, a node or a guest.</param>
+    /// <param name="pattern">The route of the first page. The others are below it.</param>
+    /// <param name="configure">Names the operators, and lets them edit.</param>
+    public static IEndpointConventionBuilder MapWriteOnceDashboard(
+        this IEndpointRouteBuilder endpoints,
+        string pattern,
+        Action<WriteOnceDashboardOptions> configure
+    )
     {
+        ArgumentNullException.ThrowIfNull(configure);
         var services = endpoints.ServiceProvider;
         // The services of a silo can be asked for only after its start.
         if (services.GetService<IServiceProviderIsService>()?.IsService(typeof(IClusterFigures)) == false)
             throw new InvalidOperationException(
                 $"{nameof(MapWriteOnceDashboard)} needs a silo in the same host: call builder.UseOrleans(silo => silo.UseWriteOnce(...))."
             );
-        var pages = new DashboardPages(services);
+        var options = new WriteOnceDashboardOptions();
+        configure(options);
         var group = endpoints.MapGroup(pattern).ExcludeFromDescription();
-        group.AddEndpointFilter(LocalOnly.FilterAsync);
-        group.MapGet("", pages.ClusterAsync);
-        group.MapGet(PageAddresses.LocksPart, pages.LocksAsync);
-        group.MapGet(PageAddresses.SchedulesPart, pages.SchedulesAsync);
-        group.MapPost(PageAddresses.SchedulesPart, pages.SteerScheduleAsync);
-        group.MapGet(PageAddresses.StreamsPart, pages.StreamsAsync);
-        group.MapPost(PageAddresses.StreamsPart, pages.SteerFailureAsync);
-        group.MapGet(PageAddresses.RegistersPart, pages.RegisterAsync);
-        group.MapGet(PageAddresses.LogsPart, pages.LogAsync);
-        group.MapGet(PageAddresses.FilesPart + "{file}", DashboardFiles.Find);
+        new DashboardRoutes(group, new Sources(services), options).Map();
         return group;
     }
 }

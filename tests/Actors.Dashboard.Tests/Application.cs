@@ -1,10 +1,14 @@
+using System.Security.Claims;
 using Actors.Server.Clustering;
+using Actors.Server.Data;
 using Actors.Server.Diagnostics;
+using Actors.Server.Maps;
 using Actors.Server.Singletons;
 using Actors.Server.Streaming;
 using Microsoft.AspNetCore.Authentication.BearerToken;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -14,7 +18,7 @@ using Orleans.Configuration;
 
 namespace Actors.Dashboard.Tests;
 
-/// <summary>A web application that maps the page three times, with registers in memory and a cluster that is made up.</summary>
+/// <summary>A web application that maps the page in several ways, with registers in memory and a cluster that is made up.</summary>
 public sealed class Application : IAsyncLifetime
 {
     private WebApplication? _application;
@@ -29,6 +33,10 @@ public sealed class Application : IAsyncLifetime
 
     internal MadeUpFailures Failures { get; } = new();
 
+    internal MadeUpData Data { get; } = new();
+
+    internal LogLines Log { get; } = new();
+
     public HttpClient Http { get; private set; } = null!;
 
     /// <summary>The page as it was before the application had started.</summary>
@@ -40,7 +48,7 @@ public sealed class Application : IAsyncLifetime
     {
         Http = new HttpClient { BaseAddress = new Uri(Url) };
         var builder = WebApplication.CreateBuilder();
-        builder.Logging.ClearProviders();
+        builder.Logging.ClearProviders().AddProvider(Log).AddFilter("Microsoft", LogLevel.Warning);
         builder.WebHost.UseUrls(Url);
         builder.Services.AddSingleton<IClusterFigures>(Cluster);
         builder.Services.AddSingleton<IClusterInspector>(Cluster);
@@ -48,10 +56,13 @@ public sealed class Application : IAsyncLifetime
         builder.Services.AddSingleton<IRegisters>(Registers);
         builder.Services.AddSingleton<ISchedules>(Schedules);
         builder.Services.AddSingleton<IFailedDeliveries>(Failures);
+        builder.Services.AddSingleton<ISiloData>(Data);
+        builder.Services.AddSingleton(TimeProvider.System);
+        ApplicationMap.Add(builder.Services);
         builder.Services.Configure<SiloOptions>(options => options.SiloName = "n2");
         LeaderElection.Add(builder.Services);
         builder.Services.AddAuthentication(BearerTokenDefaults.AuthenticationScheme).AddBearerToken();
-        builder.Services.AddAuthorization();
+        builder.Services.AddAuthorizationBuilder().AddPolicy("operators", policy => policy.RequireUserName("ada"));
         builder.Services.AddSingleton<IHostedService>(new EarlyVisitor(async () => Early = await Http.GetStringAsync("/cluster")));
         _application = builder.Build();
         _application.UsePathBase("/app");
@@ -61,6 +72,12 @@ public sealed class Application : IAsyncLifetime
         _application.MapWriteOnceDashboard();
         _application.MapWriteOnceDashboard("/guarded").RequireAuthorization();
         _application.MapWriteOnceDashboard("/open").AllowAnonymous();
+        _application.MapWriteOnceDashboard("/editable", o => o.AllowEditing = true);
+        _application.MapWriteOnceDashboard("/named", o => (o.OperatorPolicy, o.AllowEditing) = ("operators", true)).AllowAnonymous();
+        _application.MapWriteOnceDashboard("/misspelled", o => o.OperatorPolicy = "operator").AllowAnonymous();
+        _application.MapGet("/login/{name}", (string name) =>
+            Results.SignIn(new(new ClaimsIdentity([new(ClaimTypes.Name, name)], "test")))
+        );
         await _application.StartAsync();
     }
 

@@ -78,6 +78,19 @@ public sealed partial class DashboardTests(Application application)
         Assert.Contains("data-register=\"unknown\"", await _http.GetStringAsync("/cluster/registers?key=unsure"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_register_is_decided_although_its_acceptors_have_forgotten_that()
+    {
+        var won = new Proposal(ProposalId.New(), new RegisterValue("{\"to\":\"Bern\"}"u8.ToArray(), ""));
+        var accepted = AcceptorState.Initial with { Accepted = new AcceptedPair(Ballot.Fast, won) };
+        application.Registers.TryDecide(new("restarted"), won);
+        application.Cluster.Acceptors["restarted"] = [new("n1", accepted), new("n2", accepted), new("n3", accepted)];
+        Assert.Matches(
+            "(?s)data-register=\"decided\".*data-value=\"json\"",
+            await _http.GetStringAsync("/cluster/registers?key=restarted")
+        );
+    }
+
     [Theory]
     [InlineData("registers?key=", "at most 512 bytes")]
     [InlineData("logs?name=", "at most 491 bytes")]
@@ -93,6 +106,25 @@ public sealed partial class DashboardTests(Application application)
         await using var log = application.Registers.Log<string>(name);
         await log.AppendAsync(Attack);
         Assert.DoesNotContain("<script>alert", await UntilAsync(address, "data-slot=\"0\""), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Earlier_slots_of_a_log_are_browsed_page_by_page()
+    {
+        await using var log = application.Registers.Log<string>("long");
+        for (var i = 0; i < 45; i++)
+            await log.AppendAsync($"entry {i}");
+        var page = await UntilAsync("/cluster/logs?name=long", "data-slot=\"44\"");
+        page = (await _http.GetStringAsync(page.Link("Earlier slots"))).Says("\"entry 24\"", "\"entry 5\"");
+        (await _http.GetStringAsync(page.Link("Earlier slots"))).Says("\"entry 4\"", "\"entry 0\"").Lacks("Earlier slots");
+    }
+
+    /// <summary>Queues and snapshots are such logs.</summary>
+    [Fact]
+    public async Task A_log_without_json_entries_shows_its_slots()
+    {
+        application.Registers.TryDecide(new SlotKey("raw", 0).Key, new(ProposalId.New(), new RegisterValue(new byte[] { 1, 255 }, "")));
+        await UntilAsync("/cluster/logs?name=raw", "2 bytes: 0x01FF");
     }
 
     [Fact]

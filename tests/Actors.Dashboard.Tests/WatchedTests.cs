@@ -1,3 +1,4 @@
+using Actors.Dashboard.Visits;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Dashboard.Tests;

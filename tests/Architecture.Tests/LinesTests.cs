@@ -9,7 +9,7 @@ public sealed class LinesTests
     public void No_line_of_code_is_longer_than_the_formatter_makes_them()
     {
         var tooLong =
-            from file in Repository.Files("*.cs")
+            from file in Repository.Files("*.cs").Concat(Repository.Files("*.razor"))
             from line in File.ReadLines(file).Index()
             where line.Item.Length > Width
             select $"{Path.GetRelativePath(Repository.Root, file)}:{line.Index + 1}";

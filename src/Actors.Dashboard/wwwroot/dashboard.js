@@ -1,7 +1,8 @@
-// Shows what has changed, once a second while the page is in view. What has not changed stays, with focus, selection and typed text.
+// Shows what has changed, once a second while the page is in view. What has not changed stays, with focus, selection, folds and typed text.
 const follow = (shown, latest) => {
   if (shown.nodeName !== latest.nodeName) return shown.replaceWith(latest);
   if (shown.nodeValue !== latest.nodeValue) shown.nodeValue = latest.nodeValue;
+  if (shown.nodeName === "DETAILS") latest.open = shown.open;
   for (const { name } of [...shown.attributes ?? []]) if (!latest.hasAttribute(name)) shown.removeAttribute(name);
   for (const { name, value } of latest.attributes ?? []) if (shown.getAttribute(name) !== value) shown.setAttribute(name, value);
   const [parts, next] = [[...shown.childNodes], [...latest.childNodes]];
@@ -10,6 +11,8 @@ const follow = (shown, latest) => {
 };
 
 const look = async () => {
+  // Lists of stored data stay as they were read.
+  if (!document.querySelector("main[data-live]")) return;
   let silent = false;
   try {
     const answer = document.hidden ? null : await fetch(location.href, { redirect: "manual" });
@@ -23,7 +26,10 @@ const look = async () => {
 };
 setTimeout(look, 1000);
 
-// A row may move just before a click, so a button that removes something names it and asks.
+// If this page is the answer to a change, a reload reads it and does not repeat the change.
+history.replaceState(null, "", location.href);
+
+// A row may move just before a click, so a button that writes or removes something names it and asks.
 document.addEventListener("submit", event => {
   const question = event.submitter?.dataset.confirm;
   if (question && !confirm(question)) event.preventDefault();

@@ -24,7 +24,7 @@ internal sealed class StoredData(
     IClusterManifestProvider manifests,
     IGrainFactory grains,
     ILocalSiloDetails local
-) : ILiveData
+) : ISiloData
 {
     /// <summary>A list of logs goes on after this slot of each. Further on, it would skip logs such as <c>queue/0</c> after
     /// <c>queue</c>.</summary>
@@ -42,6 +42,7 @@ internal sealed class StoredData(
         services.AddSingleton<StateClasses>();
         services.AddSingleton<StateEditor>();
         services.AddSingleton<StoredData>();
+        services.AddSingleton<ISiloData>(static services => services.GetRequiredService<StoredData>());
         services.TryAddSingleton<IGrainStates, GrainStates>();
     }
 
@@ -61,11 +62,7 @@ internal sealed class StoredData(
     public Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken) =>
         silo.Registers.ListPageAsync(prefix, after, limit, cancellationToken);
 
-    /// <summary>Lists the names of logs, without those that belong to one grain or journal.</summary>
-    /// <param name="prefix">What the names begin with.</param>
-    /// <param name="after">The token of the page before; null for the first page.</param>
-    /// <param name="limit">The most names, 1 to 10,000.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
+    /// <inheritdoc/>
     public async Task<LogPage> ListLogsAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
     {
         Paging.Require(limit);
@@ -151,8 +148,3 @@ internal sealed class StoredData(
         }
     }
 }
-
-/// <summary>A part of a list of logs.</summary>
-/// <param name="Names">Their names.</param>
-/// <param name="Next">The token for the next page; null if this is the last one.</param>
-internal sealed record LogPage(IReadOnlyList<string> Names, string? Next);

@@ -2,7 +2,7 @@ using Actors.Server.Operator;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
 
-namespace Actors.Dashboard;
+namespace Actors.Dashboard.Visits;
 
 /// <summary>Until the application says which callers may see the page, only callers on its own machine may. The page shows keys and
 /// values.</summary>
@@ -14,7 +14,7 @@ internal static class LocalOnly
 
     /// <summary>Refuses a caller from elsewhere.</summary>
     public static ValueTask<object?> FilterAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
-        IsDecided(context.HttpContext.GetEndpoint()?.Metadata) || context.HttpContext.IsLocal()
+        IsDecided(context.HttpContext) || context.HttpContext.IsLocal()
             ? next(context)
             : ValueTask.FromResult<object?>(TypedResults.Text(Refusal, statusCode: StatusCodes.Status403Forbidden));
 
@@ -25,15 +25,15 @@ internal static class LocalOnly
             && metadata.GetMetadata<IAllowAnonymous>() is null
         || context.IsLocal();
 
-    /// <summary>Why a request may not change anything; null if it may. Besides the caller, it depends on the page that sends it.</summary>
+    /// <summary>Why a caller may not steer schedules and streams; null if it may.</summary>
     public static string? WhyNotSteer(HttpContext context) =>
-        context.Request.IsOfForeignPage()
-            ? $"Only this page may do this, and the browser says that another one asks '{context.Request.Host}'. A proxy in front of the "
-                + "page must pass the header Host on."
-        : MaySteer(context) ? null
-        : "Only authorized callers may do this. Add RequireAuthorization(...) to MapWriteOnceDashboard, or open the page at "
-            + "http://localhost on the machine of the application.";
+        MaySteer(context)
+            ? null
+            : "Only authorized callers may do this. Add RequireAuthorization(...) to MapWriteOnceDashboard, or open the page at "
+                + "http://localhost on the machine of the application.";
 
-    private static bool IsDecided(EndpointMetadataCollection? metadata) =>
-        metadata?.GetMetadata<IAuthorizeData>() is not null || metadata?.GetMetadata<IAllowAnonymous>() is not null;
+    /// <summary>Whether the application has said which callers may see the page.</summary>
+    public static bool IsDecided(HttpContext context) =>
+        context.GetEndpoint()?.Metadata is { } metadata
+        && (metadata.GetMetadata<IAuthorizeData>() is not null || metadata.GetMetadata<IAllowAnonymous>() is not null);
 }

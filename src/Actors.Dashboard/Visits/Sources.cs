@@ -1,0 +1,86 @@
+using Actors.Dashboard.Cluster;
+using Actors.Dashboard.Logs;
+using Actors.Log.Locks;
+using Actors.Server.Clustering;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Actors.Dashboard.Visits;
+
+/// <summary>What all visitors share. It asks the services of the application only when a visitor comes.</summary>
+internal sealed class Sources
+{
+    /// <summary>How long a page that refreshes itself waits for the cluster.</summary>
+    public static readonly TimeSpan ShortPatience = TimeSpan.FromSeconds(3);
+
+    /// <summary>How long a list, a read or a write of stored data may take.</summary>
+    public static readonly TimeSpan LongPatience = TimeSpan.FromSeconds(10);
+
+    private const string Advice = "This silo may have no quorum: see the cluster page.";
+
+    private readonly IHostApplicationLifetime _application;
+
+    /// <param name="services">Those of a silo.</param>
+    public Sources(IServiceProvider services)
+    {
+        (Services, _application) = (services, services.GetRequiredService<IHostApplicationLifetime>());
+        Time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        History = new SharedHistory(Time);
+        Status = new SharedStatus(
+            () => AskAsync(ended => services.GetRequiredService<IClusterOperator>().GetStatusAsync(ended), ShortPatience, default),
+            Time
+        );
+        Logs = new(name => new LogWatch(services.GetRequiredService<IRegisters>(), name, Time), Time);
+        Locks = new(name => new LockService(services.GetRequiredService<IRegisters>(), name, LockOptions.OnlyShown, Time), Time);
+        _application.ApplicationStopping.Register(() =>
+        {
+            Logs.CloseAfter(TimeSpan.Zero);
+            Locks.CloseAfter(TimeSpan.Zero);
+        });
+    }
+
+    public IServiceProvider Services { get; }
+
+    /// <summary>Before the start, the services of the silo are not ready.</summary>
+    public bool HasStarted => _application.ApplicationStarted.IsCancellationRequested;
+
+    public TimeProvider Time { get; }
+
+    public SharedHistory History { get; }
+
+    public SharedStatus Status { get; }
+
+    public Watched<LogWatch> Logs { get; }
+
+    public Watched<LockService> Locks { get; }
+
+    /// <summary>Asks the cluster for something. If there is no answer, says why.</summary>
+    public async Task<(T? Answer, string? Problem)> AskAsync<T>(
+        Func<CancellationToken, Task<T>> ask,
+        TimeSpan patience,
+        CancellationToken aborted
+    )
+    {
+        using var late = new CancellationTokenSource(patience, Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, aborted);
+        try
+        {
+            // Logs and maps that this opens outlive the page, and must not run in the context of its renderer.
+            var ended = either.Token;
+            return (await Task.Run(() => ask(ended), ended).WaitAsync(ended), null);
+        }
+        catch (Exception exception) when (!aborted.IsCancellationRequested)
+        {
+            return (
+                default,
+                exception switch
+                {
+                    _ when late.IsCancellationRequested => $"No answer came within {patience.TotalSeconds:0} s. {Advice}",
+                    RegisterException unsure => unsure.Advising(Advice),
+                    ArgumentException { ParamName: { } name } => exception.Message.Replace($" (Parameter '{name}')", ""),
+                    _ => exception.Message,
+                }
+            );
+        }
+    }
+}
