@@ -3,6 +3,7 @@ using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Orleans.TestingHost;
 
 namespace Actors.Testing.Tests;
@@ -14,12 +15,16 @@ public sealed class InProcessTestClusterTests
     [Fact(Timeout = 600_000)]
     public async Task One_silo_keeps_what_it_wrote_before_a_kill_and_what_it_writes_while_it_stops()
     {
-        await using var cluster = await DeployAsync(new MemoryCluster(1), services => services.AddHostedService<LastWords>());
+        var log = new LogLines();
+        await using var cluster = await DeployAsync(new MemoryCluster(1), services =>
+            services.AddHostedService<LastWords>().AddSingleton<ILoggerProvider>(log)
+        );
         var tally = cluster.Client.GetGrain<ITally>("tally");
         await tally.AddAsync(1);
         await tally.AddLaterAsync(10);
 
         await cluster.KillSiloAsync(cluster.Silos[0], Token);
+        Assert.DoesNotContain(log.All, line => line.Level == LogLevel.Error && line.Text.Contains("SiloStart"));
         await cluster.StartAdditionalSiloAsync();
         await cluster.WaitForLivenessToStabilizeAsync(didKill: true);
         Assert.Equal(1, await tally.AddAsync(0));
