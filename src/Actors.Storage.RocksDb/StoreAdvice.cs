@@ -4,9 +4,9 @@ namespace Actors.Storage.RocksDb;
 internal static class StoreAdvice
 {
     internal const string Damaged =
-        "Neither repair nor empty it: it may have forgotten promises, and the other nodes refuse an empty store. The other nodes go on. "
-        + "Replace this node, or put back an undamaged copy of this very store, made after its node last stopped. An older one is refused. "
-        + "A cluster of one node has no other nodes: give it an empty data directory, and restore a backup.";
+        "Do not repair it: it may have forgotten promises. In a cluster of one node, restore a backup into an empty data directory. "
+        + "In a larger cluster, the other nodes go on, and refuse an empty or older store: replace this node, or put back an undamaged "
+        + "copy of this very store, made after its node last stopped.";
 
     internal const string Missing =
         "Put back the files that are missing, as they were when the node stopped. If they are lost, the store is damaged. " + Damaged;

@@ -41,13 +41,13 @@ internal static class NodeDirectory
                     $"'{path}' is itself a store. With UseWriteOnce, a node keeps its stores in directories below it. "
                         + $"If AddWriteOnce used this store, move its parts ({StoreIn(path)}) to '{RegistersOf(path)}'. "
                         + $"If UseWriteOnceClustering used it, move them to '{ClusterOf(path)}'. "
-                        + "Do not delete the store: the other nodes refuse an empty one."
+                        + "Do not delete the store: it has what this node has promised."
                 );
             if (Directory.Exists(ClusterOf(path)))
                 throw new StoreException(
                     $"'{path}' holds a node's 'cluster' but not its 'registers': the store of its "
-                        + "registers is missing. Put it back as it was when the node stopped; the "
-                        + "other nodes refuse an empty one. To reset a cluster of one node, delete the whole directory."
+                        + "registers is missing. Put it back as it was when the node stopped: it has "
+                        + "what the node has promised. To reset a cluster of one node, delete the whole directory."
                 );
             FileSystemInfo[] others = [.. Leftovers.AllBut(path, Registers, Cluster)];
             if (others.Length > 0)

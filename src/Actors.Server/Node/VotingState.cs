@@ -20,7 +20,7 @@ internal sealed class VotingState
         RegistersGate.Close(
             settings.Options.Join
                 ? $"Node '{settings.Node}' does not belong to the cluster yet."
-                : $"Node '{settings.Node}' is starting, and the other nodes have not confirmed its stores yet."
+                : $"Node '{settings.Node}' is starting, and its stores are not confirmed yet."
         );
     }
 

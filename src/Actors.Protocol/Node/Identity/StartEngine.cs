@@ -194,7 +194,7 @@ internal sealed class StartEngine
             );
             return DecideLayout();
         }
-        _gate.Close("It is starting, and the other nodes have not confirmed its stores yet.", NodeKeys.AreOfIdentity);
+        _gate.Close("It is starting, and its stores are not confirmed yet.", NodeKeys.AreOfIdentity);
         return IsFresh ? Remember(NodeKeys.Founder(_node), Of(NodeKeys.Founder(_node), _stores.Encode()), DecideLayout) : DecideLayout();
     }
 
