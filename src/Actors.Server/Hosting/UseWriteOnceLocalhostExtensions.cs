@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace Orleans.Hosting;
 
@@ -10,7 +11,7 @@ namespace Orleans.Hosting;
 public static class UseWriteOnceLocalhostExtensions
 {
     private const int Port = 7100;
-    private const string Node = "localhost",
+    private const string Node = LocalhostValidator.Node,
         DataDirectory = $"data/{Node}";
 
     /// <summary>
@@ -22,6 +23,9 @@ public static class UseWriteOnceLocalhostExtensions
     /// If the section <c>Orleans:Clustering</c> or a call of <c>UseWriteOnce</c> names this node or a list of nodes, that configuration
     /// counts, and the arguments do not. So the same program runs as a node of a larger cluster.
     /// </summary>
+    /// <remarks>Without such a configuration, each process is a cluster of its own. So outside the environment Development, the start fails
+    /// in a container, under an orchestrator and as a service of systemd, unless <see cref="WriteOnceNodeOptions.Acceptors"/> is set to
+    /// 1.</remarks>
     /// <param name="builder">The silo.</param>
     /// <param name="port">The node uses this port and the two above it. 1 to 65,533.</param>
     /// <param name="dataDirectory">The directory of the stores, unless <see cref="WriteOnceNodeOptions.DataDirectory"/> is set. A relative
@@ -39,10 +43,11 @@ public static class UseWriteOnceLocalhostExtensions
             options.Nodes[Node] = address;
             if (!options.Votes)
                 return;
-            (options.Node, options.Acceptors) = (Node, 1);
+            (options.Node, options.IsImplied, options.Acceptors) = (Node, options.Acceptors != 1, 1);
             if (options.DataDirectory.Length == 0)
                 options.DataDirectory = dataDirectory;
         });
+        builder.Services.AddSingleton<IValidateOptions<WriteOnceNodeOptions>, LocalhostValidator>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<SingleNodeStart>(RepeatedLines.LeaveOutAdvice);
         return builder.UseWriteOnce(static (WriteOnceNodeOptions _) => { });
     }

@@ -74,4 +74,7 @@ public sealed class WriteOnceNodeOptions
     /// <remarks>A guest uses the registers of the nodes and runs grains. Any number may come and go, up to 500 silos in all. Its ports are
     /// those of Orleans' <c>EndpointOptions</c>.</remarks>
     public bool Votes { get; set; } = true;
+
+    /// <summary>Whether this is a cluster of one only because <c>UseWriteOnceLocalhost</c> has found no configuration.</summary>
+    internal bool IsImplied { get; set; }
 }

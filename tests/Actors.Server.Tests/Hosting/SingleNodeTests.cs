@@ -160,7 +160,12 @@ public sealed class SingleNodeTests : IAsyncDisposable
                 .Append((Key: "ProviderType", Value: "WriteOnce"))
                 .ToDictionary(setting => $"Orleans:Clustering:{setting.Key}", string? (setting) => setting.Value);
 
-    private ISiloBuilder Localhost(ISiloBuilder silo) => silo.UseWriteOnceLocalhost(_port, _nodes.DataOf(Node));
+    private ISiloBuilder Localhost(ISiloBuilder silo)
+    {
+        // The tests may run in a pod.
+        silo.Services.AddSingleton<EnvironmentVariables>(_ => (string?)null);
+        return silo.UseWriteOnceLocalhost(_port, _nodes.DataOf(Node));
+    }
 
     /// <summary>The one program, with the keys of its section <c>Orleans:Clustering</c>.</summary>
     private IHost Build(params (string Key, string Value)[] clustering) =>
