@@ -40,6 +40,12 @@ internal sealed record MemberTable(VersionedTable<SiloAddress, MemberRow> Table)
     public MemberTable? Replace(MembershipEntry entry, string etag) =>
         Of(Table.Replace(entry.SiloAddress, etag, version => MemberRow.Of(entry, version)));
 
+    /// <summary>The next version in which one more silo of a name is dead; null if all are.</summary>
+    public MemberTable? DeclareDead(string name) =>
+        Rows.FirstOrDefault(row => row.Name == name && row.Status != SiloStatus.Dead) is { } row
+            ? Of(Table.Replace(row.Silo, ETagOf(row), version => row with { Status = SiloStatus.Dead, ChangedAt = version }))
+            : null;
+
     /// <summary>The next version without the rows that meet a condition; null if there are none.</summary>
     public MemberTable? Remove(Func<MemberRow, bool> condition) => Of(Table.Remove(condition));
 
@@ -49,16 +55,15 @@ internal sealed record MemberTable(VersionedTable<SiloAddress, MemberRow> Table)
 
     /// <summary>The table in Orleans' form, with times by this node's clock.</summary>
     public MembershipTableData ToData(Heartbeats heartbeats) =>
-        new(
-            [.. Rows.Select(row => Tuple.Create(heartbeats.Translate(row), VersionedTable<SiloAddress, MemberRow>.ETagOf(row.ChangedAt)))],
-            OrleansVersion
-        );
+        new([.. Rows.Select(row => Tuple.Create(heartbeats.Translate(row), ETagOf(row)))], OrleansVersion);
 
     private MemberTable WithoutOldDead()
     {
         var old = Rows.Where(row => row.Status == SiloStatus.Dead).OrderByDescending(row => row.ChangedAt).Skip(DeadMax).ToHashSet();
         return old.Count == 0 ? this : new(Version, [.. Rows.Where(row => !old.Contains(row))]);
     }
+
+    private static string ETagOf(MemberRow row) => VersionedTable<SiloAddress, MemberRow>.ETagOf(row.ChangedAt);
 
     private static MemberTable? Of(VersionedTable<SiloAddress, MemberRow>? table) => table is null ? null : new(table);
 }

@@ -144,6 +144,9 @@ internal sealed class MembershipHost : ISiloMembership
         try
         {
             Heartbeats.Meet(await Versions.LatestAsync(cancellationToken));
+            // The only node holds its store, so its earlier silos have ended. Orleans would wait for one that had another port.
+            while (Settings.Options.IsSingleNode && Versions.Known.DeclareDead(Name) is { } next)
+                await Versions.TryAppendAsync(next, cancellationToken);
         }
         catch (ClusteringException) { }
         await _exchange.RunAsync(cancellationToken);

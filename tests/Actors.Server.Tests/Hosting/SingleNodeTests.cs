@@ -16,7 +16,7 @@ public sealed class SingleNodeTests : IAsyncDisposable
 
     private readonly NodeSet _nodes = new();
     private readonly LogLines _log = new();
-    private readonly int _port = FreePorts.Consecutive(WriteOnceNodeOptions.PortsPerNode);
+    private int _port = FreePorts.Consecutive(WriteOnceNodeOptions.PortsPerNode);
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -53,6 +53,17 @@ public sealed class SingleNodeTests : IAsyncDisposable
         await _nodes.KillAsync(Node);
         await _nodes.StartAsync(Node, Build());
         Assert.Equal(("shipped", 2), await UseAsync(Silo, "cancelled"));
+
+        // On another port, Orleans would take the killed silo for another one, and wait for it.
+        var killed = Silo.GetRequiredService<ILocalSiloDetails>().SiloAddress;
+        await _nodes.KillAsync(Node);
+        _port = FreePorts.Consecutive(WriteOnceNodeOptions.PortsPerNode);
+        var moved = Build();
+        await moved.Services.GetRequiredService<SiloStart>().StartMembershipAsync(Token);
+        var table = await moved.Services.GetRequiredService<IMembershipTable>().ReadRowAsync(killed, Token);
+        await _nodes.StartAsync(Node, moved);
+        Assert.Equal(SiloStatus.Dead, Assert.Single(table.Members).Item1.Status);
+        Assert.Equal(("shipped", 3), await UseAsync(Silo, "cancelled"));
 
         await _nodes.KillAsync(Node);
         Directory.Delete(_nodes.DataOf(Node), recursive: true);
