@@ -17,6 +17,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
     private readonly string _path;
     private readonly NodeClient _client;
     private int _next = Random.Shared.Next(1 << 20);
+    private string[] _known = [];
 
     public WriteOnceGatewayListProvider(
         IOptions<WriteOnceGatewayOptions> options,
@@ -53,7 +54,9 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
                 using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
                 deadline.CancelAfter(_timeout);
                 var gateways = await _client.GetAsync(node, null, _path, WireJson.Default.StringArray, deadline.Token);
-                return [.. gateways.Select(gateway => new Uri(gateway))];
+                // While the only silo restarts, none is active. Without a gateway, the client's next call would fail although it is back.
+                _known = gateways.Length > 0 ? gateways : _known;
+                return [.. _known.Select(gateway => new Uri(gateway))];
             }
             catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
             {

@@ -2,8 +2,11 @@ using System.Diagnostics;
 using Actors.ClusterClient.Direct;
 using Actors.Runtime.Tracing;
 using Actors.Server.Clustering;
+using Actors.Server.Clustering.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
 
@@ -22,6 +25,23 @@ public sealed class GatewaysTests
         Assert.Contains("It is starting.", failure.Message, StringComparison.Ordinal);
         await MembershipTableTests.InsertAsync(nodes.Table("n1"), Member.New(SiloStatus.Active));
         Assert.Single(await gateways.FindAsync(default));
+    }
+
+    [Fact]
+    public async Task A_client_keeps_its_gateways_while_no_silo_is_active()
+    {
+        await using var nodes = await BareNodes.StartAsync();
+        using var client = new WriteOnceGatewayListProvider(
+            Options.Create(new WriteOnceGatewayOptions { Nodes = { $"{nodes.AddressOf("n1")}" }, Timeout = TimeSpan.FromMinutes(1) }),
+            Options.Create(new GatewayOptions()),
+            Options.Create(new ClusterOptions { ClusterId = "test" }),
+            certificates: null
+        );
+        Assert.Empty(await client.GetGateways());
+        await MembershipTableTests.InsertAsync(nodes.Table("n1"), Member.New(SiloStatus.Active));
+        var gateway = Assert.Single(await client.GetGateways());
+        await nodes.Table("n1").DeleteMembershipTableEntries("test");
+        Assert.Equal([gateway], await client.GetGateways());
     }
 
     [Fact]
