@@ -12,6 +12,9 @@ internal sealed class ToolLine
 
     public Dictionary<string, string> Environment { get; } = [];
 
+    /// <summary>Options that every command gets.</summary>
+    public string[] Options { get; set; } = [];
+
     public byte[] Input { get; set; } = [];
 
     public MemoryStream RawOutput { get; } = new();
@@ -50,7 +53,7 @@ internal sealed class ToolLine
         _output.GetStringBuilder().Clear();
         _error.GetStringBuilder().Clear();
         RawOutput.SetLength(0);
-        return await App.RunAsync(arguments, TestContext.Current.CancellationToken);
+        return await App.RunAsync([.. arguments, .. Options], TestContext.Current.CancellationToken);
     }
 
     /// <summary>Runs two commands as in a pipe. The first one must succeed.</summary>

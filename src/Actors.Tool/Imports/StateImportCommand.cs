@@ -110,8 +110,8 @@ internal static class StateImportCommand
     {
         if (import.Active > 0)
             answer = answer.Noting(
-                $"active: The grain of {Amounts.Of(import.Active, "state")} is asked to deactivate, and its next write is refused. Until "
-                    + "then it may answer with the old state."
+                $"active: {Amounts.Of(import.Active, "state")} had an active grain. Each is asked to deactivate, and its next write is "
+                    + "refused. Until then it may answer with the old state."
             );
         return import.Unchecked == 0
             ? answer

@@ -78,7 +78,7 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
 
     private IGrainFactory Connect()
     {
-        (Tool.Nodes, Tool.Environment["ACTORS_NODE"]) = (null, $"127.0.0.1:{application.Port}");
+        (Tool.Nodes, Tool.Options) = (null, ["--connect-timeout", "60", "--timeout", "60", "--node", $"127.0.0.1:{application.Port}"]);
         return application.Grains;
     }
 
