@@ -86,7 +86,7 @@ public sealed partial class DashboardTests(Application application)
         application.Registers.TryDecide(new("restarted"), won);
         application.Cluster.Acceptors["restarted"] = [new("n1", accepted), new("n2", accepted), new("n3", accepted)];
         Assert.Matches(
-            "(?s)data-register=\"decided\".*data-value=\"json\"",
+            "(?s)data-register=\"decided\".*data-value=\"json\".*A quorum has accepted",
             await _http.GetStringAsync("/cluster/registers?key=restarted")
         );
     }

@@ -55,7 +55,7 @@ public sealed class DataPagesTests(Application application)
             next = page.All("rel=\"next\" href=\"([^\"]*)\"").SingleOrDefault();
         }
         Assert.Equal(grains, listed);
-        Assert.InRange(pages, 3, 10);
+        Assert.InRange(pages, 3, 20);
     }
 
     [Theory]

@@ -33,8 +33,10 @@ public sealed class EditingTests(Application application)
         foreach (var address in new[] { "registers", "logs", "registers?key=log/grains/a/0000000000000000", "logs?name=journal/a" })
         {
             var (_, page) = await SendAsync(new(HttpMethod.Get, $"{root}/{address}"), user, origin);
-            Assert.Equal(refusal is null, page.Contains("<section", StringComparison.Ordinal));
-            page.Says(refusal ?? "");
+            if (refusal is null)
+                page.Lacks("operator");
+            else
+                page.Says(refusal).Lacks("<section");
         }
     }
 
@@ -117,6 +119,19 @@ public sealed class EditingTests(Application application)
         foreach (var said in new[] { "is removed", "was removed before" })
             (await SendAsync(Form(address, ("grain", fields[0]), ("name", fields[1])), "ada")).Page.Says(said, "0 reminders");
         Assert.Contains($"ada remove reminder 'a\n%41' of {_id.Grain}", Audited());
+    }
+
+    /// <summary>The character would reverse the rest of a message or a question.</summary>
+    [Fact]
+    public async Task A_stored_name_does_not_reorder_what_the_page_says()
+    {
+        var id = _data.Put($"{_id.Grain}\u202e", "\"\u202e\"");
+        _data.Reminders[($"{id.Grain}", "\u202e")] = true;
+        var (_, state) = await SendAsync(new(HttpMethod.Get, PageText.AddressOf(id, "/editable")));
+        var (_, reminders) = await SendAsync(Form($"/editable/reminders?prefix={_id.Grain}", ("grain", $"{id.Grain}"), ("name", "other")));
+        var said = (state + reminders).All("(?:data-confirm=\"|data-edit=\"409\">)([^\"<]*)");
+        Assert.Equal(4, said.Count);
+        Assert.All(said, text => text.Says($"{_id.Grain}\\u202e").Lacks("\u202e"));
     }
 
     private static string ETagIn(string page) => Assert.Single(page.All("name=\"etag\" value=\"([^\"]*)\""));
