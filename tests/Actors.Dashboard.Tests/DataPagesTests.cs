@@ -69,6 +69,12 @@ public sealed class DataPagesTests(Application application)
         (await GetAsync($"/cluster/grains?prefix={Uri.EscapeDataString(typed)}")).Says($"?prefix={Uri.EscapeDataString(id)}\"");
 
     [Theory]
+    [InlineData("cart/7")]
+    [InlineData("cart/0042")]
+    public async Task A_key_that_needs_no_conversion_gets_no_hint(string typed) =>
+        (await GetAsync($"/cluster/grains?prefix={typed}")).Lacks("data-hint");
+
+    [Theory]
     [InlineData("grains?prefix=")]
     [InlineData("reminders?prefix=")]
     [InlineData("registers?prefix=")]

@@ -11,7 +11,7 @@ internal static class KeyHints
         var (start, end) = (typed.IndexOf('/') + 1, typed.LastIndexOf('+'));
         var key = typed[start..(end > start ? end : typed.Length)];
         var (written, why) =
-            long.TryParse(key, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            long.TryParse(key, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) && key[0] != '0'
                 ? ($"{GrainIdKeyExtensions.CreateIntegerKey(number)}", "Orleans writes a key that is a number in hexadecimal")
             : Guid.TryParse(key, out var guid)
                 ? ($"{GrainIdKeyExtensions.CreateGuidKey(guid)}", "Orleans writes a key that is a GUID in lower case, without hyphens")

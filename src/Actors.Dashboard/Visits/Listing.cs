@@ -9,9 +9,6 @@ internal static class Listing
 {
     public const int RowsMax = 50;
 
-    /// <summary>After this time, a visitor gets the rows that were found, and a link to go on.</summary>
-    private static readonly TimeSpan FillsFor = TimeSpan.FromSeconds(1);
-
     /// <summary>Lists from the field <c>after</c> on. The cluster's pages may be short or empty, so it joins some.</summary>
     /// <param name="visit">The request.</param>
     /// <param name="list">Gets a token and the most rows.</param>
@@ -28,8 +25,12 @@ internal static class Listing
                 var page = await list(next, RowsMax - rows.Count, ended);
                 rows.AddRange(page.Items);
                 next = page.Next;
-            } while (next is not null && rows.Count < RowsMax && visit.Sources.Time.GetElapsedTime(started) < FillsFor);
+            } while (next is not null && rows.Count < RowsMax && visit.Sources.Time.GetElapsedTime(started) < FillsFor(rows.Count));
             return new Listing<T>(rows, next);
         });
     }
+
+    /// <summary>After this time, a visitor gets the rows that were found, and a link to go on. A first row is worth a longer
+    /// wait.</summary>
+    private static TimeSpan FillsFor(int rows) => TimeSpan.FromSeconds(rows == 0 ? 5 : 1);
 }
