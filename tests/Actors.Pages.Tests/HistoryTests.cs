@@ -62,6 +62,11 @@ public sealed class HistoryTests(Browser browser, SharedSilo silo)
             await Expect(page.Page.Locator("[data-event]").Nth(1)).ToHaveAttributeAsync("data-event", "Placed");
             page.AssertQuiet();
         }
+        await Eventually.IsAsync("the cluster has the format for lists", async () =>
+        {
+            using var answer = await silo.Client.GetAsync("/orders");
+            return answer.IsSuccessStatusCode;
+        });
         await onlooker.Page.Locator("[data-find=Pending]").ClickAsync();
         await Expect(onlooker.Page.Locator("[data-no-orders]")).ToBeVisibleAsync();
         await onlooker.Page.Locator("[data-find=Shipped]").ClickAsync();

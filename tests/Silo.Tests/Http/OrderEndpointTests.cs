@@ -170,6 +170,11 @@ public sealed class OrderEndpointTests(SharedSilo silo)
             (await PlaceAsync(id + suffix)).Dispose();
             (await Client.PostAsync($"/orders/{id}{suffix}/{call}", null)).Dispose();
         }
+        await Eventually.IsAsync("the cluster has the format for lists", async () =>
+        {
+            using var answer = await Client.GetAsync("/orders?limit=1");
+            return answer.IsSuccessStatusCode;
+        });
         var (found, next) = (new List<string?>(), (string?)$"/orders?state=cancelled&limit=1&after={id}");
         while (found.Count < 2)
         {
