@@ -20,8 +20,15 @@ internal static class RawRequest
             ? []
             : [$"Host: {server.Authority}"];
         string[] lines = [.. given, .. host, "Connection: close", $"Content-Length: {Encoding.UTF8.GetByteCount(body)}", "", body];
-        await stream.WriteAsync(Encoding.Latin1.GetBytes(string.Join("\r\n", lines[..^1]) + "\r\n"));
-        await stream.WriteAsync(Encoding.UTF8.GetBytes(body));
+        try
+        {
+            await stream.WriteAsync(Encoding.Latin1.GetBytes(string.Join("\r\n", lines[..^1]) + "\r\n"));
+            await stream.WriteAsync(Encoding.UTF8.GetBytes(body));
+        }
+        catch (IOException)
+        {
+            // Refused before all of it was sent. The answer may have come.
+        }
         using var received = new MemoryStream();
         try
         {
