@@ -106,10 +106,11 @@ internal sealed class Database : IDisposable
 
     public string Property(string name) => TakeText(rocksdb_property_value(_handle, name));
 
-    /// <summary>About how many bytes the registers from one key up to another take, in files and in memory; null if unknown.</summary>
-    public unsafe long? SizeBetween(byte[] first, byte[] end)
+    /// <summary>About how many bytes the registers from one key up to another take in the files; 0 if unknown.</summary>
+    public unsafe long SizeBetween(byte[] first, byte[] end, bool withBuffers)
     {
-        const byte MemoryAndFiles = 1 | 2;
+        const byte Files = 2,
+            FilesAndBuffers = 3;
         nint error = 0;
         fixed (byte* from = first)
         fixed (byte* to = end)
@@ -124,7 +125,7 @@ internal sealed class Database : IDisposable
                 first.Length,
                 ends,
                 end.Length,
-                MemoryAndFiles,
+                withBuffers ? FilesAndBuffers : Files,
                 out var size,
                 ref error
             );
@@ -132,7 +133,7 @@ internal sealed class Database : IDisposable
                 return (long)size;
         }
         rocksdb_free(error);
-        return null;
+        return 0;
     }
 
     public void CompactRange(byte[] first, byte[] end) => rocksdb_compact_range(_handle, first, first.Length, end, end.Length);

@@ -224,10 +224,18 @@ internal sealed class RegisterDatabase : IDisposable
         );
     }
 
-    /// <inheritdoc cref="IRegisterStore.SizeBetween"/>
-    internal long? SizeBetween(string first, string end) =>
+    /// <inheritdoc cref="IRegisterStore.CompareRanges"/>
+    /// <remarks>The write buffers are not compressed, their sizes are rough, and they may repeat rows of the files. So they count only if
+    /// the files have the smaller share.</remarks>
+    internal double? CompareRanges(string first, string middle, string end)
+    {
+        var withBuffers = Size(middle, withBuffers: false) == 0 || Size(end, withBuffers: true) > 2 * Size(end, withBuffers: false);
+        return Size(middle, withBuffers) is > 0 and var part ? (double)Size(end, withBuffers) / part : null;
+
         // An empty array has no address.
-        _database.SizeBetween(Encoding.UTF8.GetBytes(first is "" ? "\0" : first), Encoding.UTF8.GetBytes(end));
+        long Size(string upto, bool withBuffers) =>
+            _database.SizeBetween(Encoding.UTF8.GetBytes(first is "" ? "\0" : first), Encoding.UTF8.GetBytes(upto), withBuffers);
+    }
 
     public void Dispose()
     {

@@ -115,8 +115,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         Read(after, (after, bytesMax), static (database, page) => database.ReadPage(page.after, page.bytesMax));
 
     /// <inheritdoc/>
-    public long? SizeBetween(string first, string end) =>
-        Read(null, (first, end), static (database, range) => database.SizeBetween(range.first, range.end));
+    public double? CompareRanges(string first, string middle, string end) =>
+        Read(null, (first, middle, end), static (database, keys) => database.CompareRanges(keys.first, keys.middle, keys.end));
 
     /// <summary>Reads a part of the database, and closes the store if that is damaged or unreadable.</summary>
     /// <param name="key">The part, as <see cref="StoreVerification.Close"/> names it.</param>

@@ -10,12 +10,17 @@ internal static class PageCodec
     private const byte Version = 1;
     private const byte End = 0,
         More = 1;
-    private const int RegisterBytesMin = 3;
+    private const int RegisterBytesMin = 3,
+        OverheadBytes = 72;
+
+    /// <summary>About how many bytes a register takes, with its ballots, id and content type.</summary>
+    public static int SizeOf(KeyValuePair<RegisterKey, AcceptorState> register) =>
+        register.Key.Value.Length + register.Value.ValueBytes + OverheadBytes;
 
     /// <summary>Writes a page.</summary>
     public static byte[] Encode(StorePage page)
     {
-        var output = new ArrayBufferWriter<byte>(128 * page.Registers.Count + 64);
+        var output = new ArrayBufferWriter<byte>(page.Registers.Sum(SizeOf) + 1024);
         output.WriteByte(Version);
         output.WriteByte(page.Upto is null ? End : More);
         if (page.Upto is { } upto)

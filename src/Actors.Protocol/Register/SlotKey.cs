@@ -70,6 +70,10 @@ public readonly record struct SlotKey
         return true;
     }
 
+    /// <summary>Whether two keys of slots name the same log.</summary>
+    internal static bool AreOfOneLog(RegisterKey one, RegisterKey other) =>
+        one.Value.AsSpan()[..^Digits].SequenceEqual(other.Value.AsSpan()[..^Digits]);
+
     /// <summary>The registers of all later slots, in order.</summary>
     internal IEnumerable<RegisterKey> Later()
     {

@@ -19,7 +19,7 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public StorePage ReadPage(RegisterKey? after, int bytesMax) => store.ReadPage(after, bytesMax);
 
-    public long? SizeBetween(string first, string end) => store.SizeBetween(first, end);
+    public double? CompareRanges(string first, string middle, string end) => store.CompareRanges(first, middle, end);
 
     public IStoreView Freeze() => store.Freeze();
 

@@ -10,8 +10,8 @@ namespace Actors.Server.Data;
 /// the background, and then gives that count for some time. No count confirms a row, so none writes.</summary>
 internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDisposable
 {
-    /// <summary>An answer counts so many pages before it takes samples, and reads at most four times as many.</summary>
-    private const int ExactPages = 16;
+    /// <summary>An answer counts so many pages before it takes samples, and reads at most twice as many.</summary>
+    private const int ExactPages = 64;
 
     /// <summary>A count is given for so many times its duration, so a page that stays open costs little.</summary>
     private const int KeptForDurations = 20;
@@ -21,24 +21,25 @@ internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDis
 
     private readonly CancellationTokenSource _disposed = new();
     private readonly Lock _lock = new();
-    private UsageCount? _running;
+    private volatile Running? _running;
     private Ended? _last;
 
     /// <inheritdoc cref="IStoredData.GetUsageAsync"/>
     public async Task<Usage> GetAsync(bool recount, CancellationToken cancellationToken)
     {
-        var usage = Last?.Usage ?? await EstimateAsync(cancellationToken);
+        var usage = Last?.Usage ?? _running?.Meanwhile ?? await EstimateAsync(cancellationToken);
         lock (_lock)
         {
             if (usage.Basis is UsageBasis.Count)
                 return usage;
             if (_running is null && (recount || Last is null))
             {
-                var count = _running = new UsageCount();
+                var count = new UsageCount();
+                _running = new(count, usage);
                 _ = Task.Run(() => CountAsync(count), CancellationToken.None);
             }
             // A count may have ended meanwhile.
-            return (Last?.Usage ?? usage) with { Counting = _running?.Rows, Failure = _running is null ? Last?.Failure : null };
+            return (Last?.Usage ?? usage) with { Counting = _running?.Count.Rows, Failure = _running is null ? Last?.Failure : null };
         }
     }
 
@@ -56,7 +57,7 @@ internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDis
             count.Add(page.Registers);
             if (page.Upto is not { } upto)
                 return count.End(isExact ? UsageBasis.Count : UsageBasis.Estimate, at);
-            if (pages >= 4 * ExactPages)
+            if (pages >= 2 * ExactPages)
             {
                 count.AddUncounted(Math.Max(0, page.Total - page.Registers.Count));
                 return count.End(UsageBasis.Estimate, at);
@@ -102,6 +103,9 @@ internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDis
 
     private Task<StorePage> ReadAsync(string prefix, RegisterKey? after, CancellationToken cancellationToken) =>
         silo.Registers.ReadRangeAsync(new(RangeKind.Rows, prefix, after, int.MaxValue), cancellationToken);
+
+    /// <summary>A count, and the answer that is given until it ends.</summary>
+    private sealed record Running(UsageCount Count, Usage Meanwhile);
 
     /// <summary>The result of a count, or why it has none; when it has ended, and for how long that holds.</summary>
     private sealed record Ended(Usage? Usage, string? Failure, long At, TimeSpan KeptFor);

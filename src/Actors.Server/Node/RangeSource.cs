@@ -6,7 +6,7 @@ namespace Actors.Server.Node;
 
 /// <summary>Reads pages of lists from this node's store: one at a time, and at a rate that leaves the disk and the cores to the
 /// callers.</summary>
-/// <param name="bytesPerSecond">The rate.</param>
+/// <param name="bytesPerSecond">How much all lists together may read.</param>
 /// <param name="time">The clock.</param>
 internal sealed class RangeSource(Func<int> bytesPerSecond, TimeProvider time)
 {

@@ -8,7 +8,7 @@ internal static class ReminderList
 {
     private const string First = "reminder/";
 
-    /// <summary>See <see cref="ILiveData.ListRemindersAsync"/>.</summary>
+    /// <summary>One page of the reminders whose grains have a prefix.</summary>
     public static async Task<ReminderPage> ReadAsync(
         WriteOnceReminderTable table,
         string prefix,

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Actors.Infrastructure;
 using Actors.Log.GrainStorage;
 using Actors.Operations;
@@ -51,6 +52,8 @@ public sealed class UsageTests
         var carts = Enumerable.Range(0, Carts).Select(number => new GrainStateId(GrainId.Create("cart", $"{number}"), "items"));
         store.Write([.. carts.Select(id => Row(new SlotKey(GrainLogNames.Of(id), 0).Key, 500)), Row(new("orders/1"), 1)], durable: false);
         store.Reopen();
+        // The sample is in the files and in the write buffer.
+        store.Write([.. store.ReadPage(null, 6_000_000).Registers.Skip(6000)], durable: false);
         using var counter = new UsageCounter(new SiloRegisters(new OneStore(store), null!), TimeProvider.System);
 
         var usage = await counter.GetAsync(recount: false, End);
@@ -62,7 +65,7 @@ public sealed class UsageTests
     }
 
     private static KeyValuePair<RegisterKey, AcceptorState> Row(RegisterKey key, int bytes) =>
-        new(key, AcceptorState.Initial with { Chosen = new(ProposalId.New(), StateRecord.Whole(new byte[bytes])!) });
+        new(key, AcceptorState.Initial with { Chosen = new(ProposalId.New(), StateRecord.Whole(RandomNumberGenerator.GetBytes(bytes))!) });
 
     private sealed class OneStore(IRegisterStore store) : ILogRegisters
     {

@@ -13,13 +13,14 @@ namespace Actors.Log.GrainStorage.Listing;
 /// <param name="time">The clock.</param>
 internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, TimeProvider time)
 {
-    /// <summary>A page ends with the state that takes it beyond this size.</summary>
-    public const int PageBytesMax = 1024 * 1024;
+    /// <summary>About how many bytes of states a page has. It ends with the rows at hand, or at twice this size.</summary>
+    public const int PageBytesMax = 256 * 1024;
 
     /// <summary>A page that has searched for so long ends, even if it has no state: cleared ones may go on for millions of rows.</summary>
     private static readonly TimeSpan PageTimeMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>See <see cref="IGrainStates.ListPageAsync"/>.</summary>
+    /// <summary>One page of states, with their bytes if these are wanted.</summary>
+    /// <inheritdoc cref="IGrainStates.ListPageAsync" path="/exception"/>
     public async Task<StatePage> ReadAsync(StateQuery query, string? after, int limit, bool withBytes, CancellationToken cancellationToken)
     {
         Paging.Require(limit);
@@ -27,6 +28,7 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
             return new(await FindAsync(new(grain, state, storage), withBytes).ConfigureAwait(false) is { } one ? [one] : [], null);
         var (cursor, started) = (new StateCursor(query, after), time.GetTimestamp());
         var (states, nameless, bytes) = (new List<StoredState>(), 0, 0L);
+        string? passed = null;
         while (cursor.Next(Math.Max(limit - states.Count, Paging.ReadsMax)) is { } request)
         {
             var page = await registers.ReadRangeAsync(request, cancellationToken).ConfigureAwait(false);
@@ -36,8 +38,11 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
                 var heads = await Task.WhenAll(rows.Select(row => ConfirmAsync(query, row.Key, row.Value.Chosen))).ConfigureAwait(false);
                 foreach (var head in heads.OfType<Head>())
                 {
-                    if (states.Count == limit || bytes >= PageBytesMax)
+                    if (passed is not null && (states.Count == limit || bytes >= 2 * PageBytesMax))
+                    {
+                        cursor.Pass(passed);
                         return new(states, cursor.Token, nameless);
+                    }
                     if (head.Id is not { } id)
                         nameless++;
                     else if (await LoadAsync(id, head.Version, withBytes).ConfigureAwait(false) is { } found)
@@ -45,11 +50,11 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
                         states.Add(found);
                         bytes += found.Bytes?.Length ?? 0;
                     }
-                    cursor.Pass(head.Log);
+                    passed = head.Log;
                 }
             }
             cursor.Pass(request, page);
-            if (time.GetElapsedTime(started) > PageTimeMax)
+            if (bytes >= PageBytesMax || time.GetElapsedTime(started) > PageTimeMax)
                 break;
         }
         return new(states, cursor.Token, nameless);

@@ -34,7 +34,7 @@ internal static class BackupPages
     private static StorePage Merge(IReadOnlyCollection<StorePage> pages, Func<RegisterKey, AcceptorState?[], Proposal?> decisionOf)
     {
         var registers = new List<KeyValuePair<RegisterKey, AcceptorState>>();
-        foreach (var (key, states) in StorePage.ByKey(pages).Where(register => KeySpace.KindOfAny(register.Key) != KeyKind.Identity))
+        foreach (var (key, states) in StorePage.ByKey([.. pages]).Where(register => KeySpace.KindOfAny(register.Key) != KeyKind.Identity))
             if (SlotKey.IsFloor(key))
                 registers.Add(new(key, states.OfType<AcceptorState>().MaxBy(TrimmedSlot.FloorOf)!));
             else if (decisionOf(key, states) is { } decision)

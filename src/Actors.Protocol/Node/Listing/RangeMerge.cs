@@ -31,17 +31,22 @@ internal static class RangeMerge
         var upto = StorePage.EndOf(pages);
         var rows = new List<KeyValuePair<RegisterKey, AcceptorState>>();
         foreach (var (key, states) in StorePage.ByKey(pages))
-        {
-            if (kind is RangeKind.Heads && rows is [.., var earlier] && AreOfOneLog(earlier.Key, key))
-                rows.RemoveAt(rows.Count - 1);
-            rows.Add(new(key, Judge(layout, key, voters, states)));
-        }
+            if (kind is RangeKind.Heads)
+                AddHead(rows, new(key, Judge(layout, key, voters, states)));
+            else
+                rows.Add(new(key, Judge(layout, key, voters, states)));
         var shortest = pages.First(page => page.Upto == upto);
         return new StorePage(rows, upto, shortest.Total * rows.Count / Math.Max(1, shortest.Registers.Count));
     }
 
-    private static bool AreOfOneLog(RegisterKey one, RegisterKey other) =>
-        SlotKey.TrySplit(one, out var log, out _) && SlotKey.TrySplit(other, out var otherLog, out _) && log.SequenceEqual(otherLog);
+    /// <summary>Adds the next slot, in the place of an earlier one of its log.</summary>
+    public static void AddHead(List<KeyValuePair<RegisterKey, AcceptorState>> heads, KeyValuePair<RegisterKey, AcceptorState> slot)
+    {
+        if (heads is [.., var earlier] && SlotKey.AreOfOneLog(earlier.Key, slot.Key))
+            heads[^1] = slot;
+        else
+            heads.Add(slot);
+    }
 
     private static AcceptorState Judge(ClusterLayout layout, RegisterKey key, int[] voters, AcceptorState?[] states)
     {

@@ -9,13 +9,13 @@ namespace Actors.Protocol.Node.Listing;
 /// <param name="request">What to read.</param>
 internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
 {
-    /// <summary>About how much one page reads: so little that calls beside it are not delayed noticeably.</summary>
-    private const int BytesMax = 256 * 1024;
+    /// <summary>About how much one page reads. So calls beside it are not delayed noticeably, and its rows and its message are collected
+    /// with the youngest generation: pages four times as large take more CPU time for each row.</summary>
+    private const int BytesMax = 64 * 1024;
 
-    private const int StepBytesMin = 2 * 1024,
-        StepBytesMax = 64 * 1024;
+    private const int StepBytesMin = 2 * 1024;
 
-    /// <summary>How many bytes of keys and values it has read.</summary>
+    /// <summary>About how many bytes it has read.</summary>
     public int Scanned { get; private set; }
 
     /// <exception cref="StoreException">The store cannot be read.</exception>
@@ -37,61 +37,57 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
     }
 
     /// <summary>How many rows there are from this page on, if the others are like its own; 0 if the store cannot tell.</summary>
-    private long Estimate(int rows, RegisterKey upto)
-    {
-        var from = request.After?.Value ?? request.Prefix;
-        return store.SizeBetween(from, upto.Value) is > 0 and { } page && store.SizeBetween(from, $"{request.Prefix}\U0010FFFF") is { } all
-            ? (long)((double)rows * all / page)
-            : 0;
-    }
+    private long Estimate(int rows, RegisterKey upto) =>
+        (long)(rows * store.CompareRanges(request.After?.Value ?? request.Prefix, upto.Value, $"{request.Prefix}\U0010FFFF") ?? 0);
 
     private StorePage ReadHeads()
     {
-        var heads = new Dictionary<string, Head>();
+        var (slots, floors) = (new List<Row>(), new List<Row>());
         // In this order. A log that is written on other nodes and trimmed here has no slot by now, but then it has a floor.
-        var upto = AddSlots(heads);
-        upto = AddFloors(heads, upto);
-        return new StorePage(
-            [.. heads.Values.Select(head => head.Row).Where(row => IsWithin(row.Key, upto)).OrderBy(row => row.Key)],
-            upto
-        );
+        var upto = AddSlots(slots);
+        upto = AddFloors(floors, upto);
+        if (floors.Count == 0)
+            return new StorePage(slots, upto);
+        var heads = new List<Row>(slots.Count);
+        // The order is stable, so a slot that is the floor keeps its value.
+        foreach (var row in floors.Concat(slots).Where(row => IsWithin(row.Key, upto)).OrderBy(row => row.Key))
+            RangeMerge.AddHead(heads, row);
+        return new StorePage(heads, upto);
     }
 
     /// <summary>Adds the last slots of whole logs, and returns the key up to which it has come; null at the end.</summary>
-    private RegisterKey? AddSlots(Dictionary<string, Head> heads)
+    private RegisterKey? AddSlots(List<Row> heads)
     {
-        string? log = null;
+        RegisterKey? last = null;
         foreach (var row in Scan(request.Prefix, request.After))
         {
-            if (!SlotKey.TrySplit(row.Key, out var name, out var slot))
+            if (!SlotKey.TrySplit(row.Key, out _, out _))
                 continue;
-            if (!name.SequenceEqual(log))
-            {
-                if (log is not null && (heads.Count >= request.RowsMax || Scanned > BytesMax))
-                    return new SlotKey(log, SlotKey.SlotMax).Key;
-                log = name.ToString();
-            }
+            var isFull = heads.Count >= request.RowsMax || Scanned > BytesMax;
+            if (isFull && last is { } before && !SlotKey.AreOfOneLog(before, row.Key) && SlotKey.TryParse(before, out var slot))
+                return new SlotKey(slot.Log, SlotKey.SlotMax).Key;
+            last = row.Key;
             if (HasValue(row.Value))
-                heads[log!] = new(slot, row);
+                RangeMerge.AddHead(heads, row);
         }
         return null;
     }
 
-    /// <summary>Adds the floors that lie beyond the slots. If they are too many, the page ends earlier.</summary>
-    private RegisterKey? AddFloors(Dictionary<string, Head> heads, RegisterKey? upto)
+    /// <summary>Adds the slot at each floor, without a value. If they are too many, the page ends earlier.</summary>
+    private RegisterKey? AddFloors(List<Row> floors, RegisterKey? upto)
     {
-        var (prefix, after) = (request.Prefix[KeySpace.Log.Length..], FloorsBegin());
+        var (prefix, after, scanned) = (request.Prefix[KeySpace.Log.Length..], FloorsBegin(), Scanned);
         foreach (var log in EarlierNames(prefix, after))
-            AddFloor(heads, log, store.Read(new SlotKey(log, 0).FloorKey));
+            AddFloor(floors, log, store.Read(new SlotKey(log, 0).FloorKey));
         foreach (var (key, floor) in Scan(KeySpace.LogFloor + prefix, after is "" ? null : new RegisterKey(KeySpace.LogFloor + after)))
         {
             // Every slot of this log and of those that follow sorts after this key.
             var before = new RegisterKey(string.Concat(KeySpace.Log, key.Value.AsSpan(KeySpace.LogFloor.Length)));
             if (upto?.CompareTo(before) <= 0)
                 break;
-            if ((heads.Count > 2L * request.RowsMax || Scanned > 2 * BytesMax) && IsWithin(before, upto))
+            if ((floors.Count > 2L * request.RowsMax || Scanned - scanned > 2 * BytesMax) && IsWithin(before, upto))
                 return before;
-            AddFloor(heads, key.Value[KeySpace.LogFloor.Length..], floor);
+            AddFloor(floors, key.Value[KeySpace.LogFloor.Length..], floor);
         }
         return upto;
     }
@@ -113,10 +109,10 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
                 yield return after[..end];
     }
 
-    private static void AddFloor(Dictionary<string, Head> heads, string log, AcceptorState record)
+    private static void AddFloor(List<Row> floors, string log, AcceptorState record)
     {
-        if (TrimmedSlot.FloorOf(record) is > 0 and var floor && !(heads.TryGetValue(log, out var head) && head.Slot >= floor))
-            heads[log] = new(floor, new(new SlotKey(log, floor).Key, AcceptorState.Initial));
+        if (TrimmedSlot.FloorOf(record) is > 0 and var floor)
+            floors.Add(new(new SlotKey(log, floor).Key, AcceptorState.Initial));
     }
 
     private bool IsWithin(RegisterKey key, RegisterKey? upto) => !(request.After?.CompareTo(key) >= 0) && !(upto?.CompareTo(key) < 0);
@@ -129,11 +125,12 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
             if (store.Read(first) is var state && state != AcceptorState.Initial)
                 yield return Count(new(first, state));
         }
-        var step = StepBytesMin;
+        var (step, end) = (StepBytesMin, Scanned + BytesMax);
         do
         {
-            var page = store.ReadPage(after, step);
-            (after, step) = (page.Upto, Math.Min(4 * step, StepBytesMax));
+            // Steps grow, and shrink towards the end of the page: what follows that is read in vain.
+            var page = store.ReadPage(after, Math.Min(step, Math.Abs(end - Scanned) + StepBytesMin));
+            (after, step) = (page.Upto, Math.Min(4 * step, BytesMax));
             foreach (var row in page.Registers)
             {
                 if (!row.Key.Value.StartsWith(prefix, StringComparison.Ordinal))
@@ -150,7 +147,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
 
     private Row Count(Row row)
     {
-        Scanned += row.Key.Value.Length + row.Value.ValueBytes;
+        Scanned += PageCodec.SizeOf(row);
         return row;
     }
 

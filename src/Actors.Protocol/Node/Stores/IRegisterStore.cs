@@ -42,12 +42,13 @@ public interface IRegisterStore : IDisposable
     /// <exception cref="NotSupportedException">The store has no order, so no node can inherit from it.</exception>
     StorePage ReadPage(RegisterKey? after, int bytesMax) => throw new NotSupportedException($"{GetType().Name} has no pages.");
 
-    /// <summary>About how many bytes the registers between two keys take, to compare ranges; null if unknown. Reads none of them. Any
-    /// thread may call this at any time.</summary>
-    /// <param name="first">The first key, or a prefix.</param>
+    /// <summary>About how many times larger a range of registers is than its first part; null if unknown. Reads none of them. Any thread
+    /// may call this at any time.</summary>
+    /// <param name="first">The key or prefix with which both begin.</param>
+    /// <param name="middle">The key before which the first part ends.</param>
     /// <param name="end">The key before which the range ends.</param>
     /// <exception cref="StoreException">The store is closed.</exception>
-    long? SizeBetween(string first, string end) => null;
+    double? CompareRanges(string first, string middle, string end) => null;
 
     /// <summary>Freezes the present registers, unaffected by later writes. Only the writer may call this.</summary>
     /// <exception cref="StoreException">The store is closed.</exception>

@@ -20,16 +20,28 @@ public sealed record StorePage(IReadOnlyList<KeyValuePair<RegisterKey, AcceptorS
 
     /// <summary>The registers that pages after one key have up to their common end, in order. Each has the state in each page; null if
     /// that lacks it.</summary>
-    internal static SortedDictionary<RegisterKey, AcceptorState?[]> ByKey(IReadOnlyCollection<StorePage> pages)
+    internal static IEnumerable<(RegisterKey Key, AcceptorState?[] States)> ByKey(IReadOnlyList<StorePage> pages)
     {
-        var (upto, found, source) = (EndOf(pages), new SortedDictionary<RegisterKey, AcceptorState?[]>(), 0);
-        foreach (var page in pages)
+        var (upto, next) = (EndOf(pages), new int[pages.Count]);
+        while (Least() is { } key && !(upto?.CompareTo(key) < 0))
         {
-            foreach (var (key, state) in page.Until(upto))
-                (found.TryGetValue(key, out var states) ? states : found[key] = new AcceptorState?[pages.Count])[source] = state;
-            source++;
+            var states = new AcceptorState?[pages.Count];
+            for (var i = 0; i < pages.Count; i++)
+                if (KeyAt(i) == key)
+                    states[i] = pages[i].Registers[next[i]++].Value;
+            yield return (key, states);
         }
-        return found;
+
+        RegisterKey? KeyAt(int page) => next[page] < pages[page].Registers.Count ? pages[page].Registers[next[page]].Key : null;
+
+        RegisterKey? Least()
+        {
+            RegisterKey? least = null;
+            for (var i = 0; i < pages.Count; i++)
+                if (KeyAt(i) is { } key && !(least?.CompareTo(key) <= 0))
+                    least = key;
+            return least;
+        }
     }
 
     /// <summary>The registers up to a key.</summary>
