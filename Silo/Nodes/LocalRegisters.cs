@@ -36,7 +36,7 @@ internal sealed class LocalRegisters(LocalNodes nodes, NodeCuts cuts, SiloSettin
         }
     }
 
-    public async Task<RegisterPage> ListPageAsync(
+    public async Task<RegisterListPage> ListPageAsync(
         string prefix,
         string? after = null,
         int limit = 100,

@@ -80,7 +80,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     }
 
     /// <inheritdoc/>
-    public Task<RegisterPage> ListPageAsync(
+    public Task<RegisterListPage> ListPageAsync(
         string prefix,
         string? after = null,
         int limit = 100,

@@ -89,7 +89,7 @@ public sealed class MemoryRegisters : ILogRegisters
     }
 
     /// <inheritdoc/>
-    public Task<RegisterPage> ListPageAsync(
+    public Task<RegisterListPage> ListPageAsync(
         string prefix,
         string? after = null,
         int limit = 100,

@@ -42,7 +42,7 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
             cancellationToken
         );
 
-    public Task<RegisterPage> ListPageAsync(
+    public Task<RegisterListPage> ListPageAsync(
         string prefix,
         string? after = null,
         int limit = 100,

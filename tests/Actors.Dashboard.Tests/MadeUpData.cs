@@ -80,7 +80,7 @@ internal sealed class MadeUpData : ISiloData
     public Task<Usage> GetUsageAsync(bool recount, CancellationToken cancellationToken) =>
         Task.FromResult(recount ? Usage = Usage with { Counting = 17 } : Usage);
 
-    public Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
+    public Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
     {
         Fail(prefix);
         return Registers.ListPageAsync(prefix, after, limit, cancellationToken);

@@ -28,13 +28,13 @@ public interface IRegisters
     /// </summary>
     /// <param name="prefix">What the keys begin with; empty for all. The keys of the system are left out: see
     /// <see cref="KeySpace"/>.</param>
-    /// <param name="after">The <see cref="RegisterPage.Next"/> of the page before, or any key; null for the first page.</param>
+    /// <param name="after">The <see cref="RegisterListPage.Next"/> of the page before, or any key; null for the first page.</param>
     /// <param name="limit">The most registers, 1 to 10,000.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="ArgumentException">The limit is out of its range, or the prefix is one of the system.</exception>
     /// <exception cref="RegisterException">No quorum answers.</exception>
     /// <exception cref="NotSupportedException">A node of an earlier release runs, or these registers do not implement the method. A wrapper
     /// passes the call on.</exception>
-    Task<RegisterPage> ListPageAsync(string prefix, string? after = null, int limit = 100, CancellationToken cancellationToken = default) =>
+    Task<RegisterListPage> ListPageAsync(string prefix, string? after = null, int limit = 100, CancellationToken cancellationToken = default) =>
         throw RegisterListing.NotImplementedBy(this);
 }

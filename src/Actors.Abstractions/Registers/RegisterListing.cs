@@ -12,8 +12,8 @@ internal static class RegisterListing
     public static NotSupportedException NotImplementedBy(IRegisters registers) =>
         new($"{registers.GetType().Name} cannot list registers. Implement {nameof(IRegisters.ListPageAsync)} in it.");
 
-    /// <summary>See <see cref="IRegisters.ListPageAsync"/>.</summary>
-    public static async Task<RegisterPage> ReadAsync(
+    /// <summary>Implements <see cref="IRegisters.ListPageAsync"/>.</summary>
+    public static async Task<RegisterListPage> ReadAsync(
         ILogRegisters registers,
         string prefix,
         string? after,

@@ -17,6 +17,11 @@ internal sealed record StateChange(
     /// succeed.</summary>
     [Id(4)]
     public bool IsStrict { get; init; }
+
+    /// <summary>Whether the new version may have members that its class lacks, as one of an earlier class has. In a typed value, such a
+    /// member is a mistake.</summary>
+    [Id(5)]
+    public bool MayHaveMore { get; init; }
 }
 
 /// <summary>What a <see cref="StateChange"/> did, or would do.</summary>

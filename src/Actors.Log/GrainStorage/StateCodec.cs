@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Log.GrainStorage.Json;
 using Microsoft.Extensions.Logging;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
@@ -42,15 +43,20 @@ internal sealed class StateCodec(
     public int BytesMax => bytesMax;
 
     /// <summary>Why a class cannot read bytes that are not stored yet; null if it can.</summary>
-    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes)
+    /// <param name="bytes">A serialized state.</param>
+    /// <param name="mayHaveMore">See <see cref="StateChange.MayHaveMore"/>.</param>
+    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes, bool mayHaveMore)
     {
         try
         {
+            if (!mayHaveMore && serializer is StateJson json && json.UnknownMembersOf<T>(bytes).ToList() is [var unknown, ..])
+                return $"{unknown.Class} has no member '{unknown.Member}', so the grain would lose its value. Correct the name, or remove "
+                    + "the member. 'actors state set --raw' keeps it.";
             return serializer.Deserialize<T>(new BinaryData(bytes)) is null ? "The grain would get null. Clear the state instead." : null;
         }
         catch (Exception cause)
         {
-            return cause.Message;
+            return $"Correct the value. The grain would fail with: {cause.Message}";
         }
     }
 

@@ -90,7 +90,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
     public Type? ClassOf(GrainStateId id) => _classes.GetValueOrDefault((id.Grain.Type, id.State));
 
     /// <inheritdoc cref="StateCodec.ProblemOf"/>
-    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes) => codec.ProblemOf<T>(bytes);
+    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes, bool mayHaveMore) => codec.ProblemOf<T>(bytes, mayHaveMore);
 
     /// <inheritdoc cref="StateReplacement.MakeAsync"/>
     public Task<StateChangeResult> ChangeAsync(StateChange change) =>

@@ -34,12 +34,12 @@ internal sealed record StateRow(string Grain, string State, string Storage, stri
             : throw new ArgumentException("A state has a 'grain' such as cart/ada, a 'state' and a 'storage'.");
 }
 
-/// <summary>A <see cref="RegisterPage"/> as JSON.</summary>
+/// <summary>A <see cref="RegisterListPage"/> as JSON.</summary>
 internal sealed record RegisterRows(IReadOnlyList<RegisterRow> Registers, string? Next)
 {
-    public static RegisterRows Of(RegisterPage page) => new([.. page.Registers.Select(RegisterRow.Of)], page.Next);
+    public static RegisterRows Of(RegisterListPage page) => new([.. page.Registers.Select(RegisterRow.Of)], page.Next);
 
-    public RegisterPage ToPage() => new([.. Registers.Select(row => row.ToRegister())], Next);
+    public RegisterListPage ToPage() => new([.. Registers.Select(row => row.ToRegister())], Next);
 }
 
 /// <summary>A <see cref="DecidedRegister"/> as JSON.</summary>

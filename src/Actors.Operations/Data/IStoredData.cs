@@ -26,7 +26,7 @@ internal interface IStoredData
 internal interface ILiveData : IStoredData
 {
     /// <inheritdoc cref="IRegisters.ListPageAsync"/>
-    Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken);
+    Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken);
 
     /// <summary>Lists reminders in the ordinal order of their grains and names.</summary>
     /// <param name="prefix">What the ids of their grains begin with.</param>

@@ -27,7 +27,7 @@ internal sealed partial class OperatorClient : ILiveData
         AskAsync(HttpMethod.Get, $"usage?recount={recount}", null, OperatorJson.Default.Usage, cancellationToken);
 
     /// <inheritdoc/>
-    public async Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
+    public async Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
     {
         var path = PageOf("registers", prefix, after, limit);
         return (await AskAsync(HttpMethod.Get, path, null, OperatorJson.Default.RegisterRows, cancellationToken)).ToPage();
@@ -51,7 +51,7 @@ internal sealed partial class OperatorClient : ILiveData
     public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken) =>
         AskAsync(
             HttpMethod.Post,
-            change.IsDryRun ? "states/check" : "states/change",
+            $"states/{(change.IsDryRun ? "check" : "change")}?mayHaveMore={change.MayHaveMore}",
             JsonContent.Create(StateRow.Of(change), OperatorJson.Default.StateRow),
             OperatorJson.Default.StateChangeResult,
             cancellationToken

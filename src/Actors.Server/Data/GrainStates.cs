@@ -76,7 +76,7 @@ internal sealed partial class GrainStates(
 
     private async Task<string?> ChangeAsync(StateChange change, CancellationToken cancellationToken)
     {
-        var result = await data.ChangeStateAsync(change with { IsStrict = true }, cancellationToken);
+        var result = await data.ChangeStateAsync(change with { IsStrict = true, MayHaveMore = true }, cancellationToken);
         return result.Outcome switch
         {
             StateChangeOutcome.Refused => throw new ArgumentException(result.Refusal),

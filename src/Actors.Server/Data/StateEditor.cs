@@ -63,7 +63,7 @@ internal sealed partial class StateEditor(
 
     private async Task<StateChangeResult> ChangeAsAsync<T>(StateChange change, WriteOnceGrainStorage storage, MovingGrainStorage? move)
     {
-        if (change.Bytes is { } bytes && storage.ProblemOf<T>(bytes) is { } problem)
+        if (change.Bytes is { } bytes && storage.ProblemOf<T>(bytes, change.MayHaveMore) is { } problem)
             return Refuse(change, $"The class {typeof(T)} cannot read it. {problem}");
         var result = await (move is null ? storage.ChangeAsync(change) : move.ChangeAsync<T>(change));
         return result with { CheckedAs = typeof(T).ToString() };

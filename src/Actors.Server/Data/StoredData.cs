@@ -59,7 +59,7 @@ internal sealed class StoredData(
     public Task<Usage> GetUsageAsync(bool recount, CancellationToken cancellationToken) => usage.GetAsync(recount, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken) =>
+    public Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken) =>
         silo.Registers.ListPageAsync(prefix, after, limit, cancellationToken);
 
     /// <inheritdoc/>

@@ -119,7 +119,7 @@ internal sealed class RegisterHost(
             ? UnlessStopped(Node.WaitAsync(key, cancellationToken))
             : WaitElsewhereAsync(key, acceptors, cancellationToken);
 
-    public Task<RegisterPage> ListPageAsync(
+    public Task<RegisterListPage> ListPageAsync(
         string prefix,
         string? after = null,
         int limit = 100,

@@ -32,9 +32,12 @@ internal static class DataEndpoints
                 ("GET", ["usage"]) => await data.GetUsageAsync(Is(request, "recount"), end),
                 _ => null,
             };
-            if (answer is not null)
-                await context.WriteJsonAsync(answer);
-            return answer is not null;
+            if (answer is null)
+                return false;
+            // Not by way of an array: an export has thousands of large pages.
+            context.Response.ContentType = "application/json; charset=utf-8";
+            await JsonSerializer.SerializeAsync(context.Response.BodyWriter, answer, HttpAnswers.Json, end);
+            return true;
         }
         catch (NotSupportedException exception)
         {
@@ -59,7 +62,10 @@ internal static class DataEndpoints
     {
         var row = JsonSerializer.Deserialize(await context.ReadBodyAsync(ChangeBytesMax), OperatorJson.Default.StateRow)
             ?? throw ProblemException.Malformed("The body must describe a state.");
-        var change = new StateChange(row.ToId(), row.Bytes?.ToArray(), row.ETag, isDryRun);
+        var change = new StateChange(row.ToId(), row.Bytes?.ToArray(), row.ETag, isDryRun)
+        {
+            MayHaveMore = Is(context.Request, "mayHaveMore"),
+        };
         var subject = $"{(change.Bytes is null ? "clear" : "set")} {change.Id}";
         context.Features.Set(new AuditSubject(subject));
         // A change goes on when its caller leaves, and the audit log must have its end.

@@ -18,7 +18,7 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
     public Task<Usage> GetUsageAsync(bool recount, CancellationToken token) =>
         AskAsync((node, _) => node.GetUsageAsync(recount, token), token);
 
-    public Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken token) =>
+    public Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken token) =>
         AskAsync((node, _) => node.ListRegistersAsync(prefix, after, limit, token), token);
 
     public Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken token) =>

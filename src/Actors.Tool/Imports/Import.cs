@@ -120,7 +120,10 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
             batch.Count,
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
             async (at, token) =>
-                results[at] = await data.ChangeStateAsync(new(batch[at].Id, batch[at].Bytes, batch[at].ETag, isDryRun), token)
+                results[at] = await data.ChangeStateAsync(
+                    new(batch[at].Id, batch[at].Bytes, batch[at].ETag, isDryRun) { MayHaveMore = true },
+                    token
+                )
         );
         return results;
     }

@@ -32,7 +32,9 @@ internal static class StateChangeCommands
         var ifAbsent = new Option<bool>("--if-absent") { Description = "Only if the state does not exist." };
         var raw = new Option<bool>("--raw")
         {
-            Description = "Store exactly these bytes. Default: JSON is stored as compact UTF-8, and only JSON replaces JSON.",
+            Description =
+                "Store exactly these bytes, also members that the class lacks. Default: JSON is stored as compact UTF-8, "
+                + "and only JSON replaces JSON.",
         };
         command.Add(value);
         foreach (var option in (Option[])[ifETag, ifAbsent, raw])
@@ -56,7 +58,7 @@ internal static class StateChangeCommands
             return await ChangeAsync(
                 data,
                 search,
-                new(id, bytes, parsed.GetValue(ifAbsent) ? null : etag ?? present?.ETag),
+                new(id, bytes, parsed.GetValue(ifAbsent) ? null : etag ?? present?.ETag) { MayHaveMore = parsed.GetValue(raw) },
                 cancellationToken
             );
         });

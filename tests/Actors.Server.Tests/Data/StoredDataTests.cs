@@ -124,6 +124,7 @@ public sealed class StoredDataTests(Shop shop) : IClassFixture<Shop>
 
     [Theory]
     [InlineData("Default", """{"Count":"many"}""", "Count")]
+    [InlineData("Default", """{"Ntoe":"tea"}""", "no member 'Ntoe'")]
     [InlineData("Default", "[1]", "cannot read it")]
     [InlineData("Default", "null", "Clear the state instead")]
     [InlineData("Default", "", "cannot read it")]
@@ -137,6 +138,14 @@ public sealed class StoredDataTests(Shop shop) : IClassFixture<Shop>
         Assert.Equal(StateChangeOutcome.Refused, result.Outcome);
         Assert.Contains(reason, result.Refusal, StringComparison.Ordinal);
         Assert.Null(await shop.Get<IGrainStates>().FindAsync<Wishes>(id, End));
+    }
+
+    [Fact]
+    public async Task A_state_of_an_earlier_class_keeps_its_further_members()
+    {
+        var change = new StateChange(WishesOf("earlier"), """{"Note":"tea","Gone":1}"""u8.ToArray(), null) { MayHaveMore = true };
+        Assert.Equal(StateChangeOutcome.Created, (await shop.Operator.ChangeStateAsync(change, End)).Outcome);
+        Assert.Equal(change.Bytes, (await shop.Get<IGrainStates>().FindAsync<Wishes>(change.Id, End))!.Bytes!.Value.ToArray());
     }
 
     [Fact]

@@ -82,10 +82,10 @@ internal sealed class FakeData : ILiveData
         return Task.FromResult(Usages.Count > 1 ? Usages.Dequeue() : Usages.Peek());
     }
 
-    public Task<RegisterPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
+    public Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
     {
         var rest = Registers.Where(each => each.Key.Value.StartsWith(prefix) && string.CompareOrdinal(each.Key.Value, after) > 0).ToList();
-        return Task.FromResult(new RegisterPage([.. rest.Take(1)], rest.Count > 1 ? rest[0].Key.Value : null));
+        return Task.FromResult(new RegisterListPage([.. rest.Take(1)], rest.Count > 1 ? rest[0].Key.Value : null));
     }
 
     public Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Newtonsoft.Json;
 using Orleans.Storage;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
@@ -76,7 +77,16 @@ internal sealed class StateJson : IGrainStorageSerializer
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
-    public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory(), out _);
+    public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory(), _warnings, out _);
+
+    /// <summary>The members with data that a state has, and its classes lack.</summary>
+    /// <inheritdoc cref="Deserialize" path="/exception"/>
+    public IEnumerable<Loss> UnknownMembersOf<T>(ReadOnlyMemory<byte> json)
+    {
+        var warnings = new StateWarnings("", NullLogger.Instance);
+        Read<T>(json, warnings, out _);
+        return warnings.Said.Where(loss => loss.Kind is LossKind.NoMember);
+    }
 
     /// <summary>A class may compute members that release 0.4 did not set, and not stand their stored values. So each such member that
     /// goes wrong is left out, if it then comes back right.</summary>
@@ -113,7 +123,7 @@ internal sealed class StateJson : IGrainStorageSerializer
         StateReader? reader = null;
         try
         {
-            var read = Read<T>(json, out reader);
+            var read = Read<T>(json, _warnings, out reader);
             var check = new StateDifference(_shapes, Comparison.Refused, PartnerOf);
             return new(
                 json,
@@ -130,14 +140,14 @@ internal sealed class StateJson : IGrainStorageSerializer
         object? PartnerOf(object written) => writer.IdOf(written) is { } id ? reader?.ObjectOf(id) : null;
     }
 
-    private T? Read<T>(ReadOnlyMemory<byte> json, out StateReader? reader)
+    private T? Read<T>(ReadOnlyMemory<byte> json, StateWarnings warnings, out StateReader? reader)
     {
         using var document = Parse(json);
         reader = null;
         // A converter may write what only Json.NET takes for JSON, such as "new Date(0)".
         if (document is null)
             return JsonConvert.DeserializeObject<T>(Encoding.UTF8.GetString(json.Span), _settings);
-        reader = new(_shapes, _names, _warnings, document.RootElement);
+        reader = new(_shapes, _names, warnings, document.RootElement);
         try
         {
             return (T?)reader.ReadState(document.RootElement, new(typeof(T)));

@@ -15,6 +15,9 @@ internal sealed class StateWarnings(string storage, ILogger logger)
     private readonly ConcurrentDictionary<Loss, bool> _named = new();
     private int _count;
 
+    /// <summary>All that it has said.</summary>
+    public IEnumerable<Loss> Said => _named.Keys;
+
     public void Say(IEnumerable<Loss> losses, Exception? cause = null)
     {
         foreach (var group in losses.Where(IsNew).GroupBy(loss => (loss.Kind, loss.Class)))

@@ -5,7 +5,7 @@ namespace Actors;
 /// <summary>A part of a list of registers: see <see cref="IRegisters.ListPageAsync"/>.</summary>
 /// <param name="Registers">Decided registers. There may be fewer than the limit, or none, although more follow.</param>
 /// <param name="Next">The key after which the next page begins; null if this is the last one.</param>
-public sealed record RegisterPage(IReadOnlyList<DecidedRegister> Registers, string? Next);
+public sealed record RegisterListPage(IReadOnlyList<DecidedRegister> Registers, string? Next);
 
 /// <summary>A register and its value.</summary>
 /// <param name="Key">The register.</param>
