@@ -125,6 +125,25 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     /// <inheritdoc/>
     public void TrimSoon(SlotKey below) => _proposers.Current?.Trim(below);
 
+    bool ILogRegisters.ReadsLast => _proposers.Format >= ReadLast.Format;
+
+    async Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await _proposers.GetAsync(cancellationToken).ConfigureAwait(false) is { Format: >= ReadLast.Format } proposer
+                ? await proposer.ReadLastAsync(log, _timeout, cancellationToken).ConfigureAwait(false)
+                : Outcome.NoLastSlot;
+        }
+        catch (NodeStoppedException)
+        {
+            // Another proposer has begun, and reads the slots.
+            return Outcome.NoLastSlot;
+        }
+    }
+
+    void ILogRegisters.TrimRecent(SlotKey below) => _proposers.Current?.TrimRecent(below);
+
     private DirectLink? LinkTo(Handshake node, IServiceProvider services) =>
         NodeAddress.TryParse(node.Direct, out var address)
             ? new DirectLink(address, new Greeting(node.Node, node.Fingerprint), services.GetService<ClusterCertificates>(), _time)

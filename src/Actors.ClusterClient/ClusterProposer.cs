@@ -94,6 +94,13 @@ internal sealed class ClusterProposer : IDisposable
     /// <summary>Makes all nodes forget the slots of a log below one, with the next messages to them.</summary>
     public void Trim(SlotKey below) => _proposer.Trim(below);
 
+    /// <inheritdoc cref="ProposerEngine.TrimRecent"/>
+    public void TrimRecent(SlotKey below) => _proposer.TrimRecent(below);
+
+    /// <inheritdoc cref="ProposerEngine.ReadLast"/>
+    public Task<Outcome> ReadLastAsync(SlotKey log, TimeSpan timeout, CancellationToken cancellationToken) =>
+        _proposer.ReadLastAsync(log, timeout, cancellationToken);
+
     /// <summary>Ends all calls with <see cref="NodeStoppedException"/>.</summary>
     public void Dispose()
     {

@@ -35,7 +35,7 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
         while (true)
         {
             var known = _cursor.Next;
-            _cursor.Next = await UntilKnownAsync(token => slots.FindEndAsync(known, token), cancellationToken).ConfigureAwait(false);
+            _cursor.Next = await UntilKnownAsync(token => slots.FindGaplessEndAsync(known, token), cancellationToken).ConfigureAwait(false);
             if (_cursor.Next == 0)
                 return true;
             var last = await UntilKnownAsync(token => slots.ReadAsync(_cursor.Next - 1, token), cancellationToken).ConfigureAwait(false);

@@ -25,6 +25,9 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <inheritdoc cref="ILogRegisters.Machines"/>
     public RunningMachines? Machines => _registers.Machines;
 
+    /// <inheritdoc cref="ILogRegisters.ReadsLast"/>
+    public bool ReadsLast => _registers.ReadsLast;
+
     /// <summary>How many slots to read at a time.</summary>
     public const int BlockMax = 256;
 
@@ -82,6 +85,12 @@ internal sealed class LogSlots(IRegisters registers, string log)
         return search.End;
     }
 
+    /// <summary>Like <see cref="FindEndAsync"/>, for a log without gaps: mostly one round trip.</summary>
+    public async Task<long> FindGaplessEndAsync(long known, CancellationToken cancellationToken) =>
+        await ReadLastAsync(cancellationToken).ConfigureAwait(false) is { Kind: not OutcomeKind.Unknown } last
+            ? last.Slot + 1
+            : await FindEndAsync(known, cancellationToken).ConfigureAwait(false);
+
     /// <summary>The first slot that is not trimmed, approximately. The slots from there on suffice to recognise repeated entries that
     /// can still be read.</summary>
     public async Task<long> FindKeptAsync(long from, long end, CancellationToken cancellationToken)
@@ -92,15 +101,23 @@ internal sealed class LogSlots(IRegisters registers, string log)
     }
 
     /// <summary>The first undecided slot, and the winner of the slot before it; null if the log is empty, or if all slots that were not
-    /// trimmed are lost. Linearizable. For logs without gaps that keep few slots: one round of reads finds the end if
-    /// <paramref name="known"/> or the node's own store tells where to begin, and if the log is empty.</summary>
+    /// trimmed are lost. Linearizable. For logs without gaps that keep few slots. If the nodes' last slots do not prove the end, one round
+    /// of reads finds it if they, <paramref name="known"/> or the node's own floor tell where to begin, and if the log is empty.</summary>
     /// <param name="known">A slot that was decided; 0 if none is known. A wrong one only costs time.</param>
     /// <param name="kept">How many slots such a log usually keeps.</param>
     /// <param name="cancellationToken">Ends the search.</param>
     public async Task<(long End, Proposal? Last)> FindLastAsync(long known, int kept, CancellationToken cancellationToken)
     {
-        var from = Math.Min(Math.Max(known, _registers.FloorOf(new SlotKey(Name, 0))), SlotKey.SlotMax - kept);
-        for (var count = from == 0 ? 1 : kept + 1; ; count = kept + 1)
+        var shown = await ReadLastAsync(cancellationToken).ConfigureAwait(false);
+        if (shown.Kind != OutcomeKind.Unknown)
+            return (shown.Slot + 1, shown.Proposal);
+        var guess = shown.Slot;
+        var from = Math.Min(Math.Max(Math.Max(known, guess), _registers.FloorOf(new SlotKey(Name, 0))), SlotKey.SlotMax - kept);
+        var first =
+            from == guess ? 2
+            : from == 0 ? 1
+            : kept + 1;
+        for (var count = first; ; count = kept + 1)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var winners = await ReadAsync(Enumerable.Range(0, count).Select(i => from + i), cancellationToken).ConfigureAwait(false);
@@ -109,8 +126,9 @@ internal sealed class LogSlots(IRegisters registers, string log)
             // A trimmed slot means that there is a later one by now.
             if (last != TrimmedSlot.Proposal && decided < count && (decided > 0 || from == 0))
                 return (from + decided, last);
+            // A guess that is undecided is a write under way, or one that was given up.
             if (decided == 0)
-                from = 0;
+                from = from == guess ? from - 1 : 0;
             else if (last == TrimmedSlot.Proposal || decided > kept)
             {
                 var end = await FindEndAsync(from + decided, cancellationToken).ConfigureAwait(false);
@@ -157,9 +175,15 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <summary>Makes all nodes forget the slots below one at some time.</summary>
     public void TrimSoon(long below) => _registers.TrimSoon(new SlotKey(Name, below));
 
+    /// <inheritdoc cref="ILogRegisters.TrimRecent"/>
+    public void TrimRecent(long below) => _registers.TrimRecent(new SlotKey(Name, below));
+
     /// <summary>Makes all nodes that answer forget the slots below one.</summary>
     public Task TrimAsync(long below, CancellationToken cancellationToken) =>
         below <= 0 ? Task.CompletedTask : _registers.TrimAsync(new SlotKey(Name, below), cancellationToken);
+
+    private Task<Outcome> ReadLastAsync(CancellationToken cancellationToken) =>
+        _registers.ReadLastAsync(new SlotKey(Name, 0), cancellationToken);
 
     private async Task<Proposal?> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
         (await _registers.ReadAsync(key, cancellationToken).ConfigureAwait(false)).Winner(key);

@@ -278,6 +278,17 @@ internal sealed class PaxosNode : IDisposable
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
         CallAsync(Proposer, key, null, cancellationToken);
 
+    /// <summary>See <see cref="ProposerEngine.ReadLast"/>. Before its format, the outcome is a guess from this node's own store.</summary>
+    /// <exception cref="NodeStoppedException">The node has stopped.</exception>
+    public Task<Outcome> ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
+    {
+        if (Layout.Format < ReadLast.Format)
+            return Task.FromResult(Outcome.NoLastSlot with { Slot = GuessLastSlot(log) });
+        var observed = ObservedCall.BeginLast(Name, log);
+        var call = Proposer.ReadLastAsync(log, _settings.OperationTimeout, cancellationToken);
+        return observed is null ? call : observed.EndAsync(call);
+    }
+
     /// <summary>Proposes through one of this node's proposers, or reads if there is no proposal.</summary>
     /// <exception cref="NodeStoppedException">The node has stopped.</exception>
     public Task<Outcome> CallAsync(ProposerLoop proposer, RegisterKey key, Proposal? own, CancellationToken cancellationToken)
@@ -348,6 +359,19 @@ internal sealed class PaxosNode : IDisposable
         _memory.Note(Marks, Layout.Epoch);
         Metrics?.Dispose();
         _store.Dispose();
+    }
+
+    /// <summary>With more nodes than acceptors, the last slot in one store is mostly an earlier one.</summary>
+    private long GuessLastSlot(SlotKey log)
+    {
+        try
+        {
+            return Layout.Nodes.Count > Layout.Quorums.Acceptors ? -1 : _store.FindLastSlot(new SlotKey(log.Log, FloorOf(log))) ?? -1;
+        }
+        catch (StoreException)
+        {
+            return -1;
+        }
     }
 
     private Predicate<RegisterKey>? AwaitedBy(Succession? succession) => succession?.AwaitedBy(Name, InheritanceRecord.Of(_store.Read));

@@ -73,6 +73,15 @@ internal sealed class ProposerLoop : IDisposable
         return CompletionAsync(caller, cancellationToken);
     }
 
+    /// <inheritdoc cref="ProposerEngine.ReadLast"/>
+    /// <exception cref="NodeStoppedException">The loop is disposed.</exception>
+    public Task<Outcome> ReadLastAsync(SlotKey log, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var caller = new TaskCaller(_node, CallKind.ReadLast, _time.GetTimestamp());
+        Run((engine, now) => engine.ReadLast(caller, log, timeout, now));
+        return CompletionAsync(caller, cancellationToken);
+    }
+
     /// <inheritdoc cref="ProposerEngine.Wait"/>
     /// <exception cref="NodeStoppedException">The loop is disposed.</exception>
     public async Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken)
@@ -102,6 +111,9 @@ internal sealed class ProposerLoop : IDisposable
 
     /// <inheritdoc cref="ProposerEngine.Trim"/>
     public void Trim(SlotKey below) => Hear((engine, now) => engine.Trim(below, now));
+
+    /// <inheritdoc cref="ProposerEngine.TrimRecent"/>
+    public void TrimRecent(SlotKey below) => Hear((engine, now) => engine.TrimRecent(below, now));
 
     /// <inheritdoc cref="ProposerEngine.Move"/>
     public void Move(ClusterLayout next, StoreMarks marks) => Hear((engine, now) => engine.Move(next, marks, now));

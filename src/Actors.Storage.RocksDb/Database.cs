@@ -102,7 +102,8 @@ internal sealed class Database : IDisposable
         Require(error);
     }
 
-    public RecordIterator Iterate(ColumnFamily family, Snapshot? frozen = null) => new(_handle, family, frozen);
+    public RecordIterator Iterate(ColumnFamily family, Snapshot? frozen = null, byte[]? first = null) =>
+        new(_handle, family, frozen, first);
 
     public string Property(string name) => TakeText(rocksdb_property_value(_handle, name));
 

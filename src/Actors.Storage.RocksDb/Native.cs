@@ -200,6 +200,15 @@ internal static partial class Native
     internal static partial void rocksdb_iter_next(nint iterator);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_iter_seek_for_prev(nint iterator, ReadOnlySpan<byte> key, nint length);
+
+    [LibraryImport(Library)]
+    internal static partial void rocksdb_iter_prev(nint iterator);
+
+    [LibraryImport(Library)]
+    internal static partial void rocksdb_readoptions_set_iterate_lower_bound(nint options, nint key, nint length);
+
+    [LibraryImport(Library)]
     internal static partial nint rocksdb_iter_key(nint iterator, out nint length);
 
     [LibraryImport(Library)]

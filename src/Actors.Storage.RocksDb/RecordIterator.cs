@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using static Actors.Storage.RocksDb.Native;
 
 namespace Actors.Storage.RocksDb;
@@ -6,13 +7,22 @@ namespace Actors.Storage.RocksDb;
 internal sealed class RecordIterator : IDisposable
 {
     private readonly nint _options = rocksdb_readoptions_create();
+    private readonly nint _first;
     private nint _handle;
 
     /// <param name="database">The open database.</param>
     /// <param name="family">The family.</param>
     /// <param name="frozen">The state to read; null for the present one.</param>
-    public RecordIterator(nint database, ColumnFamily family, Snapshot? frozen = null)
+    /// <param name="first">The key before which it ends, so that it passes no deleted records there; null for none.</param>
+    public RecordIterator(nint database, ColumnFamily family, Snapshot? frozen = null, byte[]? first = null)
     {
+        if (first is not null)
+        {
+            // RocksDB keeps the pointer.
+            _first = Marshal.AllocHGlobal(first.Length);
+            Marshal.Copy(first, 0, _first, first.Length);
+            rocksdb_readoptions_set_iterate_lower_bound(_options, _first, first.Length);
+        }
         // What is read once takes no place from what callers read again.
         rocksdb_readoptions_set_fill_cache(_options, 0);
         if (frozen is not null)
@@ -34,7 +44,12 @@ internal sealed class RecordIterator : IDisposable
     /// <summary>Goes to the first key that is not before this one.</summary>
     public void Seek(ReadOnlySpan<byte> key) => rocksdb_iter_seek(_handle, key, key.Length);
 
+    /// <summary>Goes to the last key that is not after this one.</summary>
+    public void SeekBack(ReadOnlySpan<byte> key) => rocksdb_iter_seek_for_prev(_handle, key, key.Length);
+
     public void Next() => rocksdb_iter_next(_handle);
+
+    public void Previous() => rocksdb_iter_prev(_handle);
 
     /// <exception cref="IOException">It has ended at damage.</exception>
     public void RequireReadable()
@@ -50,6 +65,7 @@ internal sealed class RecordIterator : IDisposable
             return;
         rocksdb_iter_destroy(_handle);
         rocksdb_readoptions_destroy(_options);
+        Marshal.FreeHGlobal(_first);
         _handle = 0;
     }
 }

@@ -67,6 +67,23 @@ internal sealed class RegisterDatabase : IDisposable
         return Get(name, _database.Registers) is { } record ? RegisterRecord.Read(name, record, _directory) : AcceptorState.Initial;
     }
 
+    /// <summary>The last slot of a log that has a proposal, from one on; -1 if there is none. Other registers may have names between the
+    /// slots.</summary>
+    /// <exception cref="StoreException">The slots cannot be read.</exception>
+    internal long FindLastSlot(SlotKey floor)
+    {
+        using var records = _database.Iterate(_database.Registers, first: Utf8(floor));
+        for (records.SeekBack(Utf8(new SlotKey(floor.Log, SlotKey.SlotMax))); records.IsValid; records.Previous())
+            if (
+                SlotKey.TrySplit(RegisterKey.FromUtf8(records.Key), out var log, out var slot)
+                && log.SequenceEqual(floor.Log)
+                && RegisterRecord.Read(records.Key, records.Value, _directory).Held is not null
+            )
+                return slot;
+        RequireReadable(records);
+        return -1;
+    }
+
     internal StoreMeta? ReadMeta() => Get(StoreMeta.Key, Meta) is { } record ? StoreMeta.FromRecord(record, _directory) : null;
 
     internal void WriteMeta(StoreMeta meta)

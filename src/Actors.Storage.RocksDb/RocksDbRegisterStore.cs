@@ -118,6 +118,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     public double? CompareRanges(string first, string middle, string end) =>
         Read(null, (first, middle, end), static (database, keys) => database.CompareRanges(keys.first, keys.middle, keys.end));
 
+    long? IRegisterStore.FindLastSlot(SlotKey floor) => Read(floor.Key, floor, static (database, floor) => database.FindLastSlot(floor));
+
     /// <summary>Reads a part of the database, and closes the store if that is damaged or unreadable.</summary>
     /// <param name="key">The part, as <see cref="StoreVerification.Close"/> names it.</param>
     /// <param name="part">The part, for the reader.</param>
@@ -160,22 +162,49 @@ public sealed class RocksDbRegisterStore : IRegisterStore
 
     /// <inheritdoc/>
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable) =>
-        WriteBatch(batch, durable, counts: durable);
+        WriteBatch(batch, durable, counts: durable, []);
 
     /// <inheritdoc/>
-    public void Note(RegisterKey key, AcceptorState state) => WriteBatch([new(key, state)], durable: true, counts: false);
+    public void Note(RegisterKey key, AcceptorState state) => WriteBatch([new(key, state)], durable: true, counts: false, []);
 
-    private void WriteBatch(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable, bool counts)
+    void IRegisterStore.WriteAndTrim(
+        IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch,
+        bool durable,
+        IReadOnlyCollection<SlotKey> floors
+    )
+    {
+        var (few, many) = (new List<(SlotKey First, SlotKey Below)>(floors.Count), new List<SlotKey>());
+        foreach (var below in floors)
+        {
+            var first = FloorOf(below);
+            if (below.Slot - first.Slot > SlotSweep.AtOnceMax)
+                many.Add(below);
+            else if (below.Slot > first.Slot)
+                few.Add((first, below));
+        }
+        if (batch.Count + few.Count > 0)
+            WriteBatch(batch, durable, counts: durable, few);
+        foreach (var below in many)
+            Trim(below);
+    }
+
+    private void WriteBatch(
+        IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch,
+        bool durable,
+        bool counts,
+        List<(SlotKey First, SlotKey Below)> trims
+    )
     {
         ArgumentNullException.ThrowIfNull(batch);
         Change(database =>
         {
             using var writes = new WriteBatch();
-            Span<byte> buffer = stackalloc byte[RegisterKey.MaxBytes];
             foreach (var (key, state) in batch)
+                Put(writes, key, state);
+            foreach (var (first, below) in trims)
             {
-                var name = RegisterRecord.Key(key, buffer);
-                writes.Put(name, RegisterRecord.Write(name, state, _record));
+                Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
+                RegisterDatabase.Delete(writes, first, below);
             }
             if (counts)
                 writes.Put(StoreSequence.Key, StoreSequence.ToRecord(Sequence + 1, _record), database.Meta);
@@ -189,15 +218,13 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     /// <inheritdoc/>
     public void Trim(SlotKey below)
     {
-        var first = new SlotKey(below.Log, TrimmedSlot.FloorOf(Read(below.FloorKey)));
+        var first = FloorOf(below);
         if (first.Slot >= below.Slot)
             return;
         Change(_ =>
         {
             using var writes = new WriteBatch();
-            Span<byte> buffer = stackalloc byte[RegisterKey.MaxBytes];
-            var floor = RegisterRecord.Key(below.FloorKey, buffer);
-            writes.Put(floor, RegisterRecord.Write(floor, TrimmedSlot.FloorState(below), _record));
+            Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
             _sweep!.Raise(first, below, writes);
             return 0;
         });
@@ -253,6 +280,14 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         {
             _gate.ExitWriteLock();
         }
+    }
+
+    private SlotKey FloorOf(SlotKey log) => new(log.Log, TrimmedSlot.FloorOf(Read(log.FloorKey)));
+
+    private void Put(WriteBatch writes, RegisterKey key, AcceptorState state)
+    {
+        var name = RegisterRecord.Key(key, stackalloc byte[RegisterKey.MaxBytes]);
+        writes.Put(name, RegisterRecord.Write(name, state, _record));
     }
 
     [MemberNotNull(nameof(_meta))]

@@ -11,7 +11,7 @@ namespace Actors.Storage.RocksDb;
 internal sealed class SlotSweep : IDisposable
 {
     /// <summary>Up to so many slots are deleted in the same write as the floor.</summary>
-    private const long AtOnceMax = 512;
+    public const long AtOnceMax = 512;
 
     /// <summary>How many registers to read before other writes may proceed.</summary>
     private const int PieceMax = 1024;

@@ -17,6 +17,9 @@ namespace Actors.Testing;
 public sealed class MemoryDisk
 {
     private readonly ConcurrentDictionary<RegisterKey, AcceptorState> _durable = new();
+
+    /// <summary>For each log, the last slot that has ever had a proposal. A store that has lost it looks at all registers.</summary>
+    private readonly ConcurrentDictionary<string, long> _lastSlots = new();
     private long _incarnation,
         _sequence;
     private volatile bool _failsWrites,
@@ -53,12 +56,21 @@ public sealed class MemoryDisk
     {
         _durable.Clear();
         foreach (var (key, state) in durable)
-            _durable[key] = state;
+            _durable[key] = Noted(key, state);
         Volatile.Write(ref _sequence, sequence);
+    }
+
+    private AcceptorState Noted(RegisterKey key, AcceptorState state)
+    {
+        if (state.Held is not null && SlotKey.TryParse(key, out var slot))
+            _lastSlots.AddOrUpdate(slot.Log, slot.Slot, (_, last) => Math.Max(last, slot.Slot));
+        return state;
     }
 
     private sealed class Store(MemoryDisk disk) : IRegisterStore, IStoreView
     {
+        private const int FewSlots = 64;
+
         private readonly Dictionary<RegisterKey, AcceptorState> _unsynced = [];
         private ConcurrentDictionary<RegisterKey, AcceptorState> _view = new(disk._durable);
 
@@ -69,6 +81,11 @@ public sealed class MemoryDisk
         public long Sequence => disk.Sequence;
 
         public AcceptorState Read(RegisterKey key) => _view.GetValueOrDefault(key, AcceptorState.Initial);
+
+        long? IRegisterStore.FindLastSlot(SlotKey floor) =>
+            disk._lastSlots.GetValueOrDefault(floor.Log, -1) is var last && (last < floor.Slot || Holds(new SlotKey(floor.Log, last).Key))
+                ? last
+                : SlotsOf(floor.Log).Where(slot => Holds(slot.Key)).Max(slot => (long?)slot.Slot) ?? -1;
 
         public StorePage ReadPage(RegisterKey? after, int bytesMax)
         {
@@ -94,7 +111,7 @@ public sealed class MemoryDisk
             if (disk.FailsWrites)
                 throw new StoreException("The disk does not write.");
             foreach (var (key, state) in batch)
-                _view[key] = _unsynced[key] = state;
+                _view[key] = _unsynced[key] = disk.Noted(key, state);
             if (durable)
             {
                 Sync();
@@ -106,20 +123,23 @@ public sealed class MemoryDisk
 
         public void Note(RegisterKey key, AcceptorState state)
         {
-            _view[key] = _unsynced[key] = state;
+            _view[key] = _unsynced[key] = disk.Noted(key, state);
             Sync();
         }
 
         public void Trim(SlotKey below)
         {
+            var first = TrimmedSlot.FloorOf(Read(below.FloorKey));
             Note(below.FloorKey, TrimmedSlot.FloorState(below));
-            foreach (var key in _view.Keys)
-                if (SlotKey.TryParse(key, out var slot) && slot.Log == below.Log && slot.Slot < below.Slot)
-                {
-                    _unsynced.Remove(key);
-                    _view.TryRemove(key, out _);
-                    disk._durable.TryRemove(key, out _);
-                }
+            // Each write of a grain's state trims, so a look at all registers would make a test with many grains slow.
+            var slots = below.Slot - first is >= 0 and <= FewSlots and var count
+                ? Enumerable.Range(0, (int)count).Select(i => new SlotKey(below.Log, first + i))
+                : SlotsOf(below.Log).Where(slot => slot.Slot < below.Slot);
+            foreach (var key in slots.Select(slot => slot.Key))
+            {
+                _view.TryRemove(key, out _);
+                disk._durable.TryRemove(key, out _);
+            }
         }
 
         public void Reopen()
@@ -131,6 +151,11 @@ public sealed class MemoryDisk
         public long RaiseIncarnation() => Interlocked.Increment(ref disk._incarnation);
 
         public void Dispose() { }
+
+        private bool Holds(RegisterKey key) => Read(key).Held is not null;
+
+        private IEnumerable<SlotKey> SlotsOf(string log) =>
+            _view.Keys.Select(key => SlotKey.TryParse(key, out var slot) ? slot : default).Where(slot => slot.Log == log);
 
         private void Sync()
         {

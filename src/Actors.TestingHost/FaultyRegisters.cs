@@ -67,6 +67,12 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
             real.TrimSoon(below);
     }
 
+    /// <summary>A fault sees each read of a slot and each trim.</summary>
+    bool ILogRegisters.ReadsLast => !calls.HasFault && real.ReadsLast;
+
+    Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>
+        calls.HasFault ? Task.FromResult(Outcome.NoLastSlot) : real.ReadLastAsync(log, cancellationToken);
+
     public long FloorOf(SlotKey log) => real.FloorOf(log);
 
     bool ILogRegisters.IsRelayed(SlotKey slot) => real.IsRelayed(slot);

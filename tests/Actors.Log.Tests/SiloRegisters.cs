@@ -11,6 +11,9 @@ internal sealed class SiloRegisters : ILogRegisters
 
     public int Format { get; set; } = 3;
 
+    /// <summary>If true, states are trimmed with each write. Reads still go slot by slot.</summary>
+    public bool ReadsLast { get; init; }
+
     public RunningMachines Machines { get; } = new();
 
     /// <summary>The same cluster, as another silo has it.</summary>

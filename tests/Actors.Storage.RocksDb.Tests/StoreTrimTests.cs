@@ -1,3 +1,4 @@
+using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using static Actors.Storage.RocksDb.Tests.Sample;
 
@@ -14,6 +15,43 @@ public sealed class StoreTrimTests : IDisposable
     {
         _store.Dispose();
         _directory.Dispose();
+    }
+
+    [Fact]
+    public void The_last_slot_is_the_last_one_of_that_log_with_a_proposal()
+    {
+        RegisterKey[] keys =
+        [
+            Slot(3),
+            Slot(9),
+            Slot(50, "orders/0000000000000011"),
+            new("log/orders/00000000000000120"),
+            Slot(70, "order"),
+            Key(1),
+        ];
+        _store.Write([.. keys.Select(key => KeyValuePair.Create(key, Accepted(1))), new(Slot(10), Promised(1))]);
+        for (var turn = 0; turn < 2; turn++)
+        {
+            IRegisterStore store = _store;
+            SlotKey[] floors = [new("orders", 0), new("orders", 9), new("orders", 10), new("ordert", 0), new("a", 0)];
+            Assert.Equal([9, 9, -1, -1, -1], floors.Select(floor => store.FindLastSlot(floor)!.Value));
+            _store.Reopen();
+        }
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(5000)]
+    public async Task A_write_takes_trims_along(int floor)
+    {
+        IRegisterStore store = _store;
+        var below = new SlotKey("orders", floor);
+        store.WriteAndTrim([new(Slot(floor - 1), Accepted(1)), new(Slot(floor), Accepted(2))], durable: true, [below]);
+        store.WriteAndTrim([], durable: false, [new SlotKey("orders", 1)]);
+        await _store.Sweeping;
+        _store.Reopen();
+        Assert.Equal((AcceptorState.Initial, Accepted(2)), (store.Read(Slot(floor - 1)), store.Read(Slot(floor))));
+        Assert.Equal((floor, 1), (TrimmedSlot.FloorOf(store.Read(below.FloorKey)), store.Sequence));
     }
 
     [Theory]

@@ -98,10 +98,10 @@ internal sealed class RoundTrace : INodeObserver, IDisposable
         throw new TimeoutException("It is cut off.");
     }
 
-    /// <summary>Leaves out trimming, which is not part of any round, and the arrival of hints that do not name their value.</summary>
+    /// <summary>Leaves out messages about a whole log, which are part of no round, and hints that do not name their value.</summary>
     private void Add(RegisterKey key, AcceptorMessage message, TracedEvent traced)
     {
-        if (message is not (Trim or Confirm))
+        if (message is not (Trim or ReadLast or Confirm))
             Add(key, traced);
     }
 

@@ -48,6 +48,18 @@ public interface ILogRegisters : IRegisters
     /// <see cref="TrimAsync"/> and does not wait.</summary>
     void TrimSoon(SlotKey below) => _ = TrimAsync(below);
 
+    /// <summary>Whether <see cref="ReadLastAsync"/> asks the nodes. Then no search needs old slots to find the end of a log.</summary>
+    internal bool ReadsLast => false;
+
+    /// <summary>The last decided slot of a log without gaps, if one round trip proves it; otherwise a guess: see
+    /// <see cref="Outcome.Slot"/>. Linearizable.</summary>
+    /// <param name="log">Any slot of the log.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    internal Task<Outcome> ReadLastAsync(SlotKey log, CancellationToken cancellationToken) => Task.FromResult(Outcome.NoLastSlot);
+
+    /// <summary>Like <see cref="TrimSoon"/>, but may skip nodes that keep neither of the two slots below the given one.</summary>
+    internal void TrimRecent(SlotKey below) => TrimSoon(below);
+
     /// <summary>A slot of a log. All slots below it are known to be forgotten. Asks no other node. Searches for the latest slots begin
     /// there.</summary>
     /// <param name="log">Any slot of the log.</param>

@@ -101,7 +101,7 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     }
 
     /// <summary>The position of an activation that has read a version.</summary>
-    public StatePosition PositionAt(StateVersion read, string? etag) => new(this, etag, read.Slot, log.CursorAt(read.End));
+    public StatePosition PositionAt(StateVersion read, string? etag) => new(this, etag, read.Slot, log.CallersCursorAt(read.End));
 
     /// <summary>Writes a state.</summary>
     /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
@@ -115,6 +115,13 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     {
         await WriteVersionAsync(position, StateRecord.Cleared).ConfigureAwait(false);
         log.TrimNow(position.Version);
+    }
+
+    /// <summary>Has old versions trimmed when the activation that writes this state ends. Call it on that activation.</summary>
+    public void TrimAtEndOf(IGrainContext? activation)
+    {
+        if (activation?.GrainId == grain)
+            DeactivationTrims.Of(activation).Add(log);
     }
 
     public InconsistentStateException Stale(string? etag, long stored, Proposal? winner) =>

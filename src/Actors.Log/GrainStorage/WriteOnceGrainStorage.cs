@@ -15,8 +15,14 @@ namespace Actors.Log.GrainStorage;
 /// <param name="logs">The logs of this silo's grains.</param>
 /// <param name="codec">Turns states into bytes, and back.</param>
 /// <param name="fenceOfCaller">Returns the fence of the activation that calls; null if it has none.</param>
-internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCodec codec, Func<ActivationFence?> fenceOfCaller)
-    : IGrainStorage
+/// <param name="callers">Knows the activation that calls; null outside a silo.</param>
+internal sealed class WriteOnceGrainStorage(
+    string name,
+    GrainLogs logs,
+    StateCodec codec,
+    Func<ActivationFence?> fenceOfCaller,
+    IGrainContextAccessor? callers = null
+) : IGrainStorage
 {
     private readonly ConditionalWeakTable<object, StatePosition> _positions = [];
     private readonly ConcurrentDictionary<(GrainType, string State), Type> _classes = new();
@@ -29,6 +35,8 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
     {
         _classes.GetOrAdd((grainId.Type, stateName), typeof(T));
         var (log, fence) = (LogOf(stateName, grainId, grainState), fenceOfCaller());
+        if (fence is not null)
+            log.TrimAtEndOf(callers?.GrainContext);
         var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
         // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
         if (StateRecord.IsState(latest.Record))
@@ -59,6 +67,7 @@ internal sealed class WriteOnceGrainStorage(string name, GrainLogs logs, StateCo
         {
             var state = codec.Encode(stateName, grainId, grainState.State);
             var log = LogOf(stateName, grainId, grainState);
+            log.TrimAtEndOf(callers?.GrainContext);
             var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
             if (position.ETag is null)
                 await logs.NameAsync(log, new(grainId, stateName, name)).ConfigureAwait(false);

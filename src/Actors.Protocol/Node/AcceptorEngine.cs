@@ -172,6 +172,8 @@ internal sealed class AcceptorEngine
         for (var i = 0; i < replies.Length; i++)
         {
             var (key, message) = messages[i];
+            if (message is ReadLast)
+                continue;
             if (message is Trim)
             {
                 replies[i] = Learned.Instance;
@@ -199,13 +201,20 @@ internal sealed class AcceptorEngine
                 chosen.Add(new(key, value));
         }
         // Refusals wait for the write too: they may rest on a promise made earlier in the same batch.
-        if (_changes.Count > 0)
-            _memory.Store.Write(_changes, durable);
+        _memory.Write(_changes, durable, trims);
         _memory.Adopt(_touched);
-        foreach (var below in trims)
-            _memory.Trim(below);
+        // They ask the store, so they come after the write.
+        for (var i = 0; i < replies.Length; i++)
+            if (messages[i].Message is ReadLast read)
+                replies[i] = AnswerLast(messages[i].Key, read);
         return new AcceptorResult(replies, Mark, chosen, violations);
     }
+
+    /// <summary>The reply speaks of all later slots, so a store that has yet to inherit any register must not give it.</summary>
+    private AcceptorReply AnswerLast(RegisterKey key, ReadLast read) =>
+        !Inheritance.IsOver || !SlotKey.TrySplit(key, out var log, out _) || _memory.ReadLast(log) is not { } last ? new NotReady()
+        : read.WithValue || last.State == TrimmedSlot.State ? last
+        : last with { State = ValueDigest.Of(last.State) };
 
     private AcceptorStep Step(RegisterKey key, AcceptorState state, AcceptorMessage message, List<string> violations)
     {
@@ -223,9 +232,10 @@ internal sealed class AcceptorEngine
     /// <summary>
     /// Whether the store holds enough of the next state, or will with this batch: a decision for what was accepted need not be written
     /// again, for any quorum can find it out. The registers of identity are read by the node itself, which has no other node to ask yet.
+    /// Those of grains are read when a node is down, and two votes of the fast round would cost each activation a classic round.
     /// </summary>
     private bool IsKept(RegisterKey key, AcceptorState state, AcceptorState next) =>
-        next.Chosen is { } chosen && state.Accepted?.Proposal == chosen && !NodeKeys.AreOfIdentity(key);
+        next.Chosen is { } chosen && state.Accepted?.Proposal == chosen && !NodeKeys.AreOfIdentity(key) && !SlotKey.IsOfGrain(key);
 
     /// <summary>How far the store has come.</summary>
     public StoreMark Mark => new(_start.Incarnation, _memory.Store.Sequence, Before: _start.Sequence);

@@ -23,6 +23,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     private readonly Dictionary<string, long> _floors = [];
 
     private readonly RecentMap<AcceptorState> _recent = new(BytesMax, PaxosCodec.Write, PaxosCodec.ReadState);
+    private readonly Dictionary<string, SlotKey> _raised = [];
     private bool _isUncertain;
 
     public IRegisterStore Store => store;
@@ -53,6 +54,17 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || (SlotKey.TrySplit(key, out var log, out var slot) && slot < FloorOf(log))
             ? TrimmedSlot.State
             : _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected) ?? store.Read(key);
+
+    /// <summary>The last slot of a log about which its acceptors have anything to say; null if the store cannot tell.</summary>
+    public LastSlot? ReadLast(ReadOnlySpan<char> log)
+    {
+        var floor = new SlotKey(log.ToString(), FloorOf(log));
+        if (store.FindLastSlot(floor) is not { } found)
+            return null;
+        // Without the floor, a log of which this node has forgotten all that it held would look as if it were never written.
+        var last = Math.Max(found, floor.Slot - 1);
+        return new LastSlot(last, last < 0 ? AcceptorState.Initial : Read(new SlotKey(floor.Log, last).Key));
+    }
 
     /// <summary>Whether a state is one that is remembered, and perhaps not stored.</summary>
     public bool Remembers(RegisterKey key, AcceptorState state) => _recent.Get(key) == state;
@@ -98,19 +110,26 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     }
 
     /// <summary>Forgets the slots of a log below one, unless more is forgotten.</summary>
-    public void Trim(SlotKey below)
+    public void Trim(SlotKey below) => Write([], durable: false, [below]);
+
+    /// <summary>Stores changes of registers, and then forgets the slots of logs below the given ones, unless more is forgotten.</summary>
+    public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> changes, bool durable, List<SlotKey> trims)
     {
-        if (below.Slot <= FloorOf(below.Log))
-            return;
-        _floors.Remove(below.Log);
-        store.Trim(below);
+        _raised.Clear();
+        foreach (var below in trims)
+            if (below.Slot > (_raised.TryGetValue(below.Log, out var floor) ? floor.Slot : FloorOf(below.Log)))
+                _raised[below.Log] = below;
+        if (changes.Count + _raised.Count > 0)
+            store.WriteAndTrim(changes, durable, _raised.Values);
+        foreach (var (log, floor) in _raised)
+            _floors[log] = floor.Slot;
     }
 
     private long FloorOf(ReadOnlySpan<char> log)
     {
         if (_floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var known))
             return known;
-        if (_floors.Count == FloorsMax)
+        if (_floors.Count >= FloorsMax)
             _floors.Clear();
         var first = new SlotKey(log.ToString(), 0);
         return _floors[first.Log] = TrimmedSlot.FloorOf(store.Read(first.FloorKey));

@@ -22,6 +22,7 @@ internal sealed class ProposerEngine
     private readonly Watches _watches;
     private readonly Peers _peers;
     private readonly Rounds _rounds;
+    private readonly LastSlotReads _lastSlots;
     private Effects _effects = new();
     private TimeSpan _now;
 
@@ -45,6 +46,7 @@ internal sealed class ProposerEngine
         (_ids, _options, _decided) = (ids, options, decided ?? new KnownDecisions());
         _peers = new Peers(layout, marks ?? new StoreMarks(layout), options, _timers);
         _rounds = new Rounds(_peers, _timers, options, random);
+        _lastSlots = new LastSlotReads(ids.Node, _peers, _rounds, _timers, TellLast);
         _watches = new Watches(_timers, random, options.WaitProbeMax);
     }
 
@@ -63,6 +65,7 @@ internal sealed class ProposerEngine
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(next.Epoch, _peers.Layout.Epoch, nameof(next));
         _now = now;
+        _lastSlots.EndAll();
         var operations = _timers.Waiting.OfType<Operation>().ToList();
         foreach (var operation in operations)
             Close(operation);
@@ -98,6 +101,15 @@ internal sealed class ProposerEngine
         Join(key, null, new Waiter(caller, now, now + timeout));
     }
 
+    /// <summary>Tells the last decided slot of a log without gaps and its winner, or that the log is empty, if one round trip proves it.
+    /// Otherwise the outcome is unknown, with a guess: see <see cref="Outcome.Slot"/>. The nodes must have reached
+    /// <see cref="Register.ReadLast.Format"/>.</summary>
+    public void ReadLast(Caller caller, SlotKey log, TimeSpan timeout, TimeSpan now)
+    {
+        _now = now;
+        _lastSlots.Begin(caller, log, now + (timeout < _options.NoQuorumAfter ? timeout : _options.NoQuorumAfter), now);
+    }
+
     /// <summary>Tells the register's value as soon as it is decided. The call has no deadline: see <see cref="StopWaiting"/>.</summary>
     public void Wait(Caller caller, RegisterKey key, TimeSpan now)
     {
@@ -130,8 +142,10 @@ internal sealed class ProposerEngine
         );
         _peers.OnAnswer(batch, replies.Count, now);
         for (var i = 0; i < replies.Count; i++)
-            if (batch.Envelopes[i] is { Operation: { Done: false } operation, Acceptor: var acceptor })
+            if (batch.Envelopes[i] is { Operation: Operation { Done: false } operation, Acceptor: var acceptor })
                 _rounds.OnReply(operation, acceptor, replies[i], now);
+            else if (batch.Envelopes[i].Operation is LastSlotRead { Done: false } read)
+                _lastSlots.OnReply(read, batch.NodeIndex, replies[i], now);
         _peers.MarkUnsent(batch.Peer);
     }
 
@@ -147,8 +161,12 @@ internal sealed class ProposerEngine
     public void OnFailure(Batch batch, TimeSpan now)
     {
         _now = now;
-        if (_peers.AreOfEpoch(batch) && batch.Peer.Finish(batch))
-            _rounds.OnFailure(batch, now);
+        if (!_peers.AreOfEpoch(batch) || !batch.Peer.Finish(batch))
+            return;
+        _rounds.OnFailure(batch, now);
+        foreach (var envelope in batch.Envelopes)
+            if (envelope.Operation is LastSlotRead { Done: false } read)
+                _lastSlots.OnReply(read, batch.NodeIndex, null, now);
     }
 
     /// <summary>This node has learned a decision from any source.</summary>
@@ -166,6 +184,19 @@ internal sealed class ProposerEngine
         _peers.Hint([.. Enumerable.Range(0, _peers.All.Count)], new RegisterMessage(below.Key, new Trim()), now);
     }
 
+    /// <summary>Like <see cref="Trim"/>, for a log that is trimmed with each slot: only the acceptors of the two slots below the floor are
+    /// told. Otherwise each node of a large cluster would write for each slot.</summary>
+    public void TrimRecent(SlotKey below, TimeSpan now)
+    {
+        _now = now;
+        int[] AcceptorsOf(long slot) => _peers.Layout.AcceptorsOf(new SlotKey(below.Log, Math.Max(0, slot)).Key);
+        int[] nodes =
+            _peers.All.Count == _peers.Layout.Quorums.Acceptors
+                ? _peers.Layout.AcceptorsOf(below.Key)
+                : [.. AcceptorsOf(below.Slot - 1).Union(AcceptorsOf(below.Slot - 2))];
+        _peers.Hint(nodes, new RegisterMessage(below.Key, new Trim()), now);
+    }
+
     /// <summary>Time has passed.</summary>
     public void OnTimer(TimeSpan now)
     {
@@ -176,6 +207,8 @@ internal sealed class ProposerEngine
                 TakeLook(watch);
             else if (timed is Operation operation)
                 Attend(operation);
+            else if (timed is LastSlotRead read)
+                _lastSlots.Attend(read, now);
             else
                 _peers.Hurry();
         }
@@ -256,6 +289,13 @@ internal sealed class ProposerEngine
         }
         foreach (var caller in _watches.End(key))
             Tell(caller, new Outcome(OutcomeKind.Decided, proposal, 0, 0));
+    }
+
+    private void TellLast(Caller caller, SlotKey log, Outcome outcome)
+    {
+        Tell(caller, outcome);
+        if (outcome.Proposal is { } winner)
+            Spread(new SlotKey(log.Log, outcome.Slot).Key, winner);
     }
 
     private bool TellKnown(Caller caller, RegisterKey key)

@@ -22,6 +22,9 @@ internal sealed class ProposerIds
         _sequence = random.NextInt64(FirstSequenceMax);
     }
 
+    /// <summary>The name of the node or client.</summary>
+    public string Node => _node;
+
     /// <summary>A new id.</summary>
     public ProposerId Next() => new(_node, _incarnation, Interlocked.Increment(ref _sequence));
 }

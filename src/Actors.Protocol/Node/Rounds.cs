@@ -33,6 +33,8 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     {
         operation.NoteAnswer(acceptor, reply);
         Advance(operation, acceptor, reply, now);
+        if (reply is Report)
+            Hasten(operation, now);
     }
 
     /// <summary>No replies will come to a batch: its node is skipped from now on.</summary>
@@ -126,7 +128,8 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             peers.Post(operation.Acceptors[i], new Envelope(operation, i, new RegisterMessage(operation.Key, message), now), all, now);
     }
 
-    private void SuspectSilent(Operation operation, TimeSpan now)
+    /// <summary>Skips those of the nodes that are asked which have owed an answer for long.</summary>
+    public void SuspectSilent(Question operation, TimeSpan now)
     {
         foreach (var acceptor in operation.Acceptors)
             if (peers.All[acceptor] is { Suspected: false } peer && peer.IsSilent(now))
@@ -140,10 +143,10 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     }
 
     /// <summary>Begins a classic round if a fast quorum has become impossible: a dead node costs a round trip, not a timeout.</summary>
-    private void Hasten(Operation? operation, TimeSpan now)
+    private void Hasten(Question? question, TimeSpan now)
     {
         if (
-            operation is { Done: false, Proposer.Phase: ProposerPhase.FastAccepting }
+            question is Operation { Done: false, Proposer: { Phase: ProposerPhase.FastAccepting } or { SeesFastVotes: true } } operation
             && peers.Reachable(operation) < peers.Layout.Quorums.Fast
         )
             GoOn(operation, now);

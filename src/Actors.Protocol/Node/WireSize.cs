@@ -34,6 +34,7 @@ internal static class WireSize
                 Nack nack => nack.Pair?.Proposal,
                 Report report => report.Accepted?.Proposal,
                 Chosen chosen => chosen.Proposal,
+                LastSlot last => last.State.Held,
                 _ => null,
             }
         );

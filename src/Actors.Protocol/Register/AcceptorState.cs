@@ -9,8 +9,11 @@ public sealed record AcceptorState(Ballot Promised, AcceptedPair? Accepted, Prop
     /// <summary>A register that is new to this acceptor: it is open for the fast round.</summary>
     public static readonly AcceptorState Initial = new(Ballot.Fast, null, null);
 
+    /// <summary>The proposal that it has, chosen or only accepted; null if it has none.</summary>
+    internal Proposal? Held => Chosen ?? Accepted?.Proposal;
+
     /// <summary>The length of the value that it has; 0 if it has none.</summary>
-    internal int ValueBytes => (Chosen ?? Accepted?.Proposal)?.Value.Bytes.Length ?? 0;
+    internal int ValueBytes => Held?.Value.Bytes.Length ?? 0;
 }
 
 /// <summary>The highest-numbered proposal that an acceptor has accepted, with its ballot.</summary>

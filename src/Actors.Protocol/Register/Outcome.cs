@@ -14,6 +14,13 @@ public sealed record Outcome(OutcomeKind Kind, Proposal? Proposal, int Answered,
     /// <summary>Whether an acceptor was seen to have accepted another proposal than the caller's. Known only where the proposer
     /// runs.</summary>
     internal bool IsContested { get; init; }
+
+    /// <summary>For a read of the last slot of a log: that slot if the outcome is decided. If it is unknown, a slot at which to look first.
+    /// -1 for none.</summary>
+    internal long Slot { get; init; } = -1;
+
+    /// <summary>A read of the last slot has found out nothing.</summary>
+    internal static Outcome NoLastSlot { get; } = new(OutcomeKind.Unknown, null, 0, 0);
 }
 
 /// <summary>How an operation ended.</summary>

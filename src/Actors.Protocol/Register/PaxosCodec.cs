@@ -25,14 +25,17 @@ internal static class PaxosCodec
         LearnKind = 3,
         ReadKind = 4,
         TrimKind = 5,
-        ConfirmKind = 6;
+        ConfirmKind = 6,
+        ReadLastKind = 7,
+        ReadLastDigestKind = 8;
     private const byte PromiseKind = 1,
         AcceptedKind = 2,
         NackKind = 3,
         ReportKind = 4,
         ChosenKind = 5,
         LearnedKind = 6,
-        NotReadyKind = 7;
+        NotReadyKind = 7,
+        LastSlotKind = 8;
     private const byte OpenState = 1,
         ChosenState = 2;
 
@@ -92,6 +95,9 @@ internal static class PaxosCodec
                 output.WriteByte(ConfirmKind);
                 Write(output, confirm.Id);
                 break;
+            case ReadLast last:
+                output.WriteByte(last.WithValue ? ReadLastKind : ReadLastDigestKind);
+                break;
             default:
                 throw new ArgumentException($"Unknown message {message.GetType().Name}.", nameof(message));
         }
@@ -107,6 +113,8 @@ internal static class PaxosCodec
             ReadKind => new Read(),
             TrimKind => new Trim(),
             ConfirmKind => new Confirm(ReadId(ref input)),
+            ReadLastKind => new ReadLast(WithValue: true),
+            ReadLastDigestKind => new ReadLast(WithValue: false),
             var kind => throw new InvalidDataException($"Unknown kind of message: {kind}."),
         };
 
@@ -145,6 +153,11 @@ internal static class PaxosCodec
             case NotReady:
                 output.WriteByte(NotReadyKind);
                 break;
+            case LastSlot last:
+                output.WriteByte(LastSlotKind);
+                output.WriteNumber(last.Slot + 1);
+                Write(output, last.State);
+                break;
             default:
                 throw new ArgumentException($"Unknown reply {reply.GetType().Name}.", nameof(reply));
         }
@@ -161,6 +174,7 @@ internal static class PaxosCodec
             ChosenKind => new Chosen(ReadProposal(ref input)),
             LearnedKind => Learned.Instance,
             NotReadyKind => new NotReady(),
+            LastSlotKind => new LastSlot(ReadSlot(ref input), ReadState(ref input)),
             var kind => throw new InvalidDataException($"Unknown kind of reply: {kind}."),
         };
 
@@ -218,6 +232,9 @@ internal static class PaxosCodec
             throw Malformed(refused);
         }
     }
+
+    private static long ReadSlot(ref WireReader input) =>
+        input.ReadNumber() - 1 is <= SlotKey.SlotMax and var slot ? slot : throw new InvalidDataException("No log has such a slot.");
 
     private static void Write(IBufferWriter<byte> output, ProposalId id)
     {

@@ -111,6 +111,10 @@ internal sealed class Proposer
     /// because no later ballot carries another one.</summary>
     public bool HasVoted(int acceptor) => _replies[acceptor] is Accepted && Count<Accepted>() >= _quorums.SizeAt(Ballot);
 
+    /// <summary>Whether it reads, and a classic quorum has shown votes of the fast round. Alone, they prove nothing.</summary>
+    public bool SeesFastVotes =>
+        Phase == ProposerPhase.Reading && _replies.Count(reply => reply is Report { Accepted.Ballot.IsFast: true }) >= _quorums.Classic;
+
     internal bool Answers(AcceptorReply reply) =>
         reply switch
         {

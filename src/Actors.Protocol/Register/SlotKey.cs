@@ -84,6 +84,12 @@ public readonly record struct SlotKey
     /// <summary>Makes the UTF-8 of the key of a slot that of another slot of the same log.</summary>
     internal static void Renumber(Span<byte> key, long slot) => slot.TryFormat(key[^Digits..], out _, "D16", CultureInfo.InvariantCulture);
 
+    /// <summary>Whether a register is in a log that an activation reads: of a grain's state, its fence or its journal.</summary>
+    internal static bool IsOfGrain(RegisterKey key) =>
+        key.Value.StartsWith(Prefix + "grains/", StringComparison.Ordinal)
+        || key.Value.StartsWith(Prefix + "fences/", StringComparison.Ordinal)
+        || key.Value.StartsWith(Prefix + "journal/", StringComparison.Ordinal);
+
     /// <summary>Whether a key is a <see cref="FloorKey"/>.</summary>
     public static bool IsFloor(RegisterKey key) => key.Value.StartsWith(FloorPrefix, StringComparison.Ordinal);
 

@@ -59,7 +59,10 @@ internal sealed class CallMetrics
         {
             if (caller is not MeasuredCaller { Kind: not CallKind.Wait } call)
                 continue;
-            OnCall(call.Kind, outcome, _time.GetElapsedTime(call.Started, now));
+            // A guess is no failed call: its caller reads slots next.
+            if (call.Kind == CallKind.ReadLast && outcome.Kind == OutcomeKind.Unknown)
+                continue;
+            OnCall(call.Kind == CallKind.ReadLast ? CallKind.Read : call.Kind, outcome, _time.GetElapsedTime(call.Started, now));
             // All callers that share a proposer get the same outcome object, one after the other. It counts once.
             if (call.Kind == CallKind.Propose && !ReferenceEquals(outcome, last))
                 OnProposer(outcome);
@@ -107,6 +110,9 @@ internal enum CallKind
 
     /// <summary>Wait until it is decided. Not measured, because the time depends on other callers.</summary>
     Wait,
+
+    /// <summary>Read the last slot of a log. Measured as a read.</summary>
+    ReadLast,
 }
 
 /// <summary>A caller with the kind of its call and the time when it began.</summary>

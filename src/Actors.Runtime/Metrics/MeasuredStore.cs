@@ -23,10 +23,28 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public IStoreView Freeze() => store.Freeze();
 
+    long? IRegisterStore.FindLastSlot(SlotKey floor) => store.FindLastSlot(floor);
+
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable)
     {
         var started = time.GetTimestamp();
         store.Write(batch, durable);
+        OnWritten(started, durable);
+    }
+
+    void IRegisterStore.WriteAndTrim(
+        IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch,
+        bool durable,
+        IReadOnlyCollection<SlotKey> floors
+    )
+    {
+        var started = time.GetTimestamp();
+        store.WriteAndTrim(batch, durable, floors);
+        OnWritten(started, durable);
+    }
+
+    private void OnWritten(long started, bool durable)
+    {
         if (durable)
             onWritten(time.GetElapsedTime(started));
     }

@@ -9,6 +9,7 @@ internal sealed class ObservedCall
     private readonly INodeObserver? _observer;
     private readonly RegisterKey _key;
     private readonly Activity? _span;
+    private bool _mayGuess;
 
     private ObservedCall(INodeObserver? observer, RegisterKey key, Activity? span) => (_observer, _key, _span) = (observer, key, span);
 
@@ -20,6 +21,12 @@ internal sealed class ObservedCall
         observer?.OnCall(key, own);
         return new ObservedCall(observer, key, StartSpan(node, key, own));
     }
+
+    /// <summary>For a read of the last slot of a log. Null if no span follows it: observers watch single registers.</summary>
+    public static ObservedCall? BeginLast(string node, SlotKey log) =>
+        WriteOnceActivities.Source.HasListeners()
+            ? new ObservedCall(null, log.Key, StartSpan(node, log.Key, null)) { _mayGuess = true }
+            : null;
 
     public async Task<Outcome> EndAsync(Task<Outcome> call)
     {
@@ -63,7 +70,7 @@ internal sealed class ObservedCall
                 _ => "unknown",
             }
         );
-        if (outcome is not { Kind: OutcomeKind.Decided or OutcomeKind.Undecided })
+        if (outcome is not { Kind: OutcomeKind.Decided or OutcomeKind.Undecided } && !(_mayGuess && outcome is not null))
             _span.SetStatus(ActivityStatusCode.Error);
         _span.Dispose();
     }

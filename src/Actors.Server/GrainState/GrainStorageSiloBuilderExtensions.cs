@@ -78,7 +78,8 @@ public static class GrainStorageSiloBuilderExtensions
             name,
             services.GetRequiredService<GrainLogs>(),
             ActivatorUtilities.CreateInstance<StateCodec>(services, name, options.GrainStorageSerializer, options.StateBytesMax),
-            () => callers.GrainContext?.GetComponent<ActivationFence>()
+            () => callers.GrainContext?.GetComponent<ActivationFence>(),
+            callers
         );
         return options.MoveFrom is { } other
             ? ActivatorUtilities.CreateInstance<MovingGrainStorage>(

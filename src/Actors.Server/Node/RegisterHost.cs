@@ -160,6 +160,13 @@ internal sealed class RegisterHost(
 
     public void TrimSoon(SlotKey below) => Node.TrimSoon(below);
 
+    bool ILogRegisters.ReadsLast => Format >= ReadLast.Format;
+
+    Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>
+        UnlessStopped(Node.ReadLastAsync(log, cancellationToken));
+
+    void ILogRegisters.TrimRecent(SlotKey below) => Node.Proposer.TrimRecent(below);
+
     /// <summary>The floor in this node's own store, which suffices because trims reach every node.</summary>
     public long FloorOf(SlotKey log) => Node.FloorOf(log);
 

@@ -221,6 +221,31 @@ public sealed class GrainStorageTests
         Assert.Equal(20, (await ReadAsync()).State!.Items);
     }
 
+    /// <summary>Its proposal has won, and the answer is lost. Before it asks again, another activation reads it and writes.</summary>
+    [Theory]
+    [InlineData(1, null)]
+    [InlineData(2, typeof(UnknownOutcomeException))]
+    [InlineData(20, typeof(UnknownOutcomeException))]
+    public async Task A_write_that_has_won_is_not_told_that_it_has_lost(int laterVersions, Type? error)
+    {
+        var other = new CartStorage(new SiloRegisters { Registers = _registers.Connect(), ReadsLast = true }).Open();
+        var (storage, first, second) = (new CartStorage(_registers).Open(), new GrainState<Cart>(), new GrainState<Cart>());
+        await storage.ReadStateAsync("cart", Grain, first);
+        _registers.Fault = async (_, next) =>
+        {
+            _registers.Fault = null;
+            await next();
+            await other.ReadStateAsync("cart", Grain, second);
+            for (var i = 0; i < laterVersions; i++)
+                await other.WriteStateAsync("cart", Grain, With(second, second.State!.Items + 1));
+            await UntilKeptAsync(2);
+            return new Outcome(OutcomeKind.Unknown, null, 1, 0);
+        };
+        Assert.Equal(error, (await Record.ExceptionAsync(() => storage.WriteStateAsync("cart", Grain, With(first, 1))))?.GetType());
+        await Assert.ThrowsAsync<InconsistentStateException>(() => storage.WriteStateAsync("cart", Grain, With(first, 99)));
+        Assert.Equal(1 + laterVersions, (await ReadAsync()).State!.Items);
+    }
+
     [Fact]
     public async Task What_was_read_since_has_not_seen_a_write_that_lands_afterwards()
     {

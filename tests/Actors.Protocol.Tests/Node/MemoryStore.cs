@@ -43,6 +43,11 @@ internal sealed class MemoryStore : IRegisterStore
         return new StorePage([.. rest.Take(bytesMax)], rest.Length > bytesMax ? rest[bytesMax - 1].Key : null);
     }
 
+    long? IRegisterStore.FindLastSlot(SlotKey floor) =>
+        _states.Max(row =>
+            row.Value.Held is not null && SlotKey.TryParse(row.Key, out var slot) && slot.Log == floor.Log ? slot.Slot : (long?)null
+        ) ?? -1;
+
     public void Trim(SlotKey below) => Note(below.FloorKey, TrimmedSlot.FloorState(below));
 
     public void Reopen() => Require();

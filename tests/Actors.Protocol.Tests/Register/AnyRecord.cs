@@ -54,6 +54,7 @@ internal static class AnyRecord
         Proposal.Select(proposal => (AcceptorMessage)new Learn(proposal)),
         Proposal.Select(proposal => (AcceptorMessage)new Confirm(proposal.Id)),
         Gen.Const((AcceptorMessage)new Trim()),
+        Gen.Bool.Select(withValue => (AcceptorMessage)new ReadLast(withValue)),
         Gen.Const((AcceptorMessage)new Read())
     );
 
@@ -63,6 +64,9 @@ internal static class AnyRecord
         Gen.Select(Ballot, Ballot, Pair, (ballot, promised, pair) => (AcceptorReply)new Nack(ballot, promised, pair)),
         Gen.Select(Ballot, Pair, (promised, pair) => (AcceptorReply)new Report(promised, pair)),
         Proposal.Select(proposal => (AcceptorReply)new Chosen(proposal)),
+        Gen.Select(Gen.Long[-1, SlotKey.SlotMax], Ballot, Pair, (slot, promised, pair) =>
+            (AcceptorReply)new LastSlot(slot, new AcceptorState(promised, pair, null))
+        ),
         Gen.Const((AcceptorReply)new Learned()),
         Gen.Const((AcceptorReply)new NotReady())
     );

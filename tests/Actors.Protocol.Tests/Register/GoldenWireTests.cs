@@ -45,6 +45,10 @@ public sealed class GoldenWireTests
         ("promise inherited", new Promise(High, Fast with { Inherited = true })),
         ("not ready", new NotReady()),
         ("confirm", new Confirm(Nothing.Id)),
+        ("read last", new ReadLast(WithValue: true)),
+        ("read last digest", new ReadLast(WithValue: false)),
+        ("last slot none", new LastSlot(-1, AcceptorState.Initial)),
+        ("last slot digest", new LastSlot(300, ValueDigest.Of(AcceptorState.Initial with { Chosen = Nothing }))),
     ];
 
     private static string GoldenFile => Path.Combine(AppContext.BaseDirectory, "Golden", $"wire-v{PaxosCodec.Version}.txt");

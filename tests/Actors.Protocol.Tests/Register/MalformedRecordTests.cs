@@ -41,7 +41,8 @@ public sealed class MalformedRecordTests
     }
 
     [Theory]
-    [InlineData("an unknown kind of reply", "08")]
+    [InlineData("an unknown kind of reply", "7F")]
+    [InlineData("a last slot of 2^63 - 2", "08 FF FF FF FF FF FF FF FF 7F 01 00 00")]
     [InlineData("an accepted pair that is neither there nor absent", $"01 00 03 00 {Id} 00 00")]
     public void A_reply_is_refused(string what, string hex) => Refused(what, hex, (ref input) => PaxosCodec.ReadReply(ref input));
 

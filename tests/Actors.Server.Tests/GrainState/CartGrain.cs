@@ -3,6 +3,8 @@ namespace Actors.Server.Tests;
 public interface ICartGrain : IGrainWithStringKey
 {
     Task<int> AddAsync(int items);
+
+    Task DeactivateAsync();
 }
 
 [GenerateSerializer]
@@ -20,5 +22,11 @@ internal sealed class CartGrain : Grain<CartState>, ICartGrain
         State.Items += items;
         await WriteStateAsync();
         return State.Items;
+    }
+
+    public Task DeactivateAsync()
+    {
+        DeactivateOnIdle();
+        return Task.CompletedTask;
     }
 }

@@ -32,6 +32,7 @@ internal static class Name
             Learn learn => $"learn {Of(learn.Proposal)}",
             Confirm => "confirm",
             Trim => "trim",
+            ReadLast => "read the last slot",
             _ => "read",
         };
 
@@ -43,6 +44,8 @@ internal static class Name
             Nack nack => $"nack {nack.Ballot}, promised {nack.Promised}, has {Of(nack.Pair)}",
             Report report => $"report: promised {report.Promised}, has {Of(report.Accepted)}",
             Chosen chosen => $"chosen {Of(chosen.Proposal)}",
+            LastSlot { State.Chosen: { } chosen } last => $"last slot {last.Slot}, chosen {Of(chosen)}",
+            LastSlot last => $"last slot {last.Slot}, has {Of(last.State.Accepted)}",
             NotReady => "not ready",
             _ => "learned",
         };

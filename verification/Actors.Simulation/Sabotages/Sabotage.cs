@@ -87,6 +87,13 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("forgotten-is-undecided", "stop looking for the latest table version at a forgotten one", () => new ForgottenIsUndecided()),
         new("forgotten-is-lost", "tell that a change is not in a table version that was forgotten", () => new ForgottenIsLost()),
         new("stale-rows", "write the next table version from older rows", () => new StaleRows()),
+        // LastSlots.cs
+        new("two-fast-votes", "take fast votes of a majority for the decision of the last slot", () => new TwoFastVotes()),
+        new("last-slot-of-minority", "take a node that is skipped for one without a later slot", () => new LastSlotOfMinority()),
+        new("last-slot-without-floor", "report no last slot of a log whose slots were all forgotten", () => new LastSlotWithoutFloor()),
+        new("last-slot-before-inheriting", "report no last slot of a log that is yet to be inherited", () =>
+            new LastSlotBeforeInheriting()
+        ),
         // Callers.cs
         new("repeat-under-a-new-id", "repeat a call that was not answered as a new proposal", () => new RepeatUnderANewId()),
         new("join-sent-reads", "join a read that has been sent already", () => new JoinSentReads()),

@@ -292,6 +292,8 @@ internal sealed class AcceptorHost
             }
             for (var i = 0; i < replies.Length; i++)
             {
+                if (replies[i] is LastSlot last && _world.State.VoteIn(last) is { } vote && StateWorkload.KeyOf(last.Slot) is var key)
+                    _world.Monitor.OnLastVote(_node, rpc.Request.Epoch, key, vote, _node.Disk.Durable(key));
                 _world.Monitor.OnReply(_node, rpc.Request.Epoch, rpc.Messages[i], replies[i], _node.Disk.Durable(rpc.Messages[i].Key));
                 _world.Trace?.Add(_world.Now, _node.Index, $"{rpc.Messages[i].Key} ← {rpc.Host.Node.Name} {Checkers.Name.Of(replies[i])}");
             }

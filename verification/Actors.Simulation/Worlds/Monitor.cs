@@ -46,6 +46,14 @@ internal sealed class Monitor(
             Note("Agreement", _ofRegisters.OnLearned(message.Key, (accepted ?? PairOf(reply))!.Proposal));
     }
 
+    /// <summary>An acceptor shows its vote for the last slot that it holds of a log.</summary>
+    public void OnLastVote(SimulatedNode node, long epoch, RegisterKey key, AcceptedPair vote, AcceptorState durable)
+    {
+        Note("Durability", DurabilityChecker.OnReply(key, new Read(), new Report(vote.Ballot, vote), durable));
+        if (changes.Any && changes.OnShown(node, epoch, key, vote))
+            Note("Agreement", _ofRegisters.OnLearned(key, vote.Proposal));
+    }
+
     /// <summary>A node that has forgotten something answers these messages.</summary>
     public void OnForgetfulVote(string node, IReadOnlyList<RegisterMessage> messages) =>
         Note("Amnesia", $"{node} has forgotten, and yet its acceptor of {messages[0].Key} answers");

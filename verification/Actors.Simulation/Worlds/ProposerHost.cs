@@ -71,6 +71,11 @@ internal sealed class ProposerHost
 
     public void Read(Caller caller, RegisterKey key, TimeSpan timeout) => Run(now => _engine.Read(caller, key, timeout, now));
 
+    public void ReadLast(Caller caller, SlotKey log, TimeSpan timeout) => Run(now => _engine.ReadLast(caller, log, timeout, now));
+
+    public void Trim(SlotKey below, bool isRecent) =>
+        Run(isRecent ? now => _engine.TrimRecent(below, now) : now => _engine.Trim(below, now));
+
     public void Wait(Caller caller, RegisterKey key) => Run(now => _engine.Wait(caller, key, now));
 
     public void StopWaiting(Call call) => Run(_ => _engine.StopWaiting(call, call.Key));

@@ -36,6 +36,10 @@ internal sealed class Statistics
     public long Trims { get; set; }
     public long Trimmed { get; set; }
 
+    /// <summary>Reads of the last slot of a log that ended with a proof, and those that ended with a guess.</summary>
+    public long LastSlotsProved { get; set; }
+    public long LastSlotsGuessed { get; set; }
+
     /// <summary>Stores that have inherited everything in the place of a lost one.</summary>
     public long Replaced { get; set; }
     public long Moved { get; set; }
@@ -67,6 +71,7 @@ internal sealed class Statistics
         (Versions, VersionsLost) = (Versions + other.Versions, VersionsLost + other.VersionsLost);
         (TableTrims, TableTrimmed) = (TableTrims + other.TableTrims, TableTrimmed + other.TableTrimmed);
         (Trims, Trimmed) = (Trims + other.Trims, Trimmed + other.Trimmed);
+        (LastSlotsProved, LastSlotsGuessed) = (LastSlotsProved + other.LastSlotsProved, LastSlotsGuessed + other.LastSlotsGuessed);
         Replaced += other.Replaced;
         Moved += other.Moved;
         (Starts, Refusals) = (Starts + other.Starts, Refusals + other.Refusals);

@@ -30,6 +30,9 @@ internal sealed class Trimming
     /// <summary>Whether a register has been trimmed.</summary>
     public bool IsTrimmed(RegisterKey key) => SlotKey.TryParse(key, out var slot) && slot.Slot < FloorOf(slot.Log);
 
+    /// <summary>The last slot of a log whose value any caller or node has learned; -1 if there is none.</summary>
+    public long LastDecided(string log) => _decided.Where(slot => slot.Log == log).Max(slot => (long?)slot.Slot) ?? -1;
+
     /// <summary>A caller or node has learned the value of a register.</summary>
     public void OnLearned(RegisterKey key)
     {
@@ -39,7 +42,7 @@ internal sealed class Trimming
 
     /// <summary>A node is told to forget all slots below one. They must all be decided, because an open slot could never be
     /// decided afterwards.</summary>
-    public void OnTrim(SimulatedNode node, SlotKey below)
+    public void OnTrim(Machine node, SlotKey below)
     {
         _world.Trace?.Add(_world.Now, node.Index, $"trims below {below}");
         for (var slot = Math.Max(1, FloorOf(below.Log)); slot < below.Slot; slot++)

@@ -36,6 +36,7 @@ internal sealed class World
         Nodes = [.. Enumerable.Range(0, plan.Nodes).Select(index => new SimulatedNode(this, index))];
         Changes.Begin();
         _workload = new Workload(this);
+        State = new StateWorkload(this, _workload);
         foreach (var node in Nodes)
             node.Start();
         _ = new Weather(this);
@@ -54,6 +55,7 @@ internal sealed class World
     public Layouts Layouts { get; }
     public Monitor Monitor { get; }
     public Trimming Trimming { get; }
+    public StateWorkload State { get; }
     public Forgetting Forgetting { get; }
     public Changes Changes { get; }
     public Statistics Statistics { get; } = new() { Worlds = 1 };

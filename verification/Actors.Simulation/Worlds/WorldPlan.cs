@@ -113,6 +113,9 @@ internal sealed class WorldPlan
     /// <summary>Whether the registers are the slots of a log, which is trimmed.</summary>
     public bool Trims { get; set; }
 
+    /// <summary>How many activations of a grain read and write its state. Default: none, whatever the seed.</summary>
+    public int Activations { get; set; }
+
     /// <summary>How many disks are lost for good, so that their nodes are replaced. Only where no other registers than those of callers
     /// matter.</summary>
     public int Replacements

@@ -75,6 +75,26 @@ public interface IRegisterStore : IDisposable
     /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
     void Trim(SlotKey below);
 
+    /// <summary>Writes a batch, which may be empty, and then trims logs, each at most once. A store may do both in one write.</summary>
+    /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
+    internal void WriteAndTrim(
+        IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch,
+        bool durable,
+        IReadOnlyCollection<SlotKey> floors
+    )
+    {
+        if (batch.Count > 0)
+            Write(batch, durable);
+        foreach (var below in floors)
+            Trim(below);
+    }
+
+    /// <summary>The last slot of a log in which a proposal is accepted or chosen. Any thread may call this at any time.</summary>
+    /// <param name="floor">The first slot to look at.</param>
+    /// <returns>Less than the floor if there is none; null if the store cannot tell.</returns>
+    /// <exception cref="StoreException">The store is unreadable or damaged.</exception>
+    internal long? FindLastSlot(SlotKey floor) => null;
+
     /// <summary>Forgets all memory and reads the state back from disk.</summary>
     /// <exception cref="StoreException">The state cannot be read. The store stays closed; try again.</exception>
     void Reopen();

@@ -1,0 +1,30 @@
+using System.Collections.Concurrent;
+
+namespace Actors.Log.GrainStorage;
+
+/// <summary>The logs that an activation writes. When it has ended, each keeps only its latest version.</summary>
+internal sealed class DeactivationTrims
+{
+    // By name, because a grain may use a storage with any number of objects for one state.
+    private readonly ConcurrentDictionary<string, GrainLog> _logs = new(concurrencyLevel: 1, capacity: 1);
+
+    /// <summary>Those of an activation. Call it on that activation.</summary>
+    public static DeactivationTrims Of(IGrainContext activation)
+    {
+        if (activation.GetComponent<DeactivationTrims>() is { } known)
+            return known;
+        var trims = new DeactivationTrims();
+        activation.SetComponent(trims);
+        _ = trims.RunAsync(activation.Deactivated);
+        return trims;
+    }
+
+    public void Add(GrainLog log) => _logs[log.Name] = log;
+
+    private async Task RunAsync(Task deactivated)
+    {
+        await deactivated.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var log in _logs.Values)
+            await log.TrimRestAsync().ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,53 @@
+using Actors.Infrastructure;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Actors.Server.Tests;
+
+/// <summary>Grain state on real nodes and a guest: one version is read, and one stays.</summary>
+public sealed class LastVersionTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact(Timeout = 600_000)]
+    public async Task From_its_format_on_the_acceptors_tell_the_last_version_and_a_deactivation_trims_the_others()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartAsync(node =>
+        {
+            var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, node))));
+            if (node == "n3")
+                host.Services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, ReadLast.Format - 1);
+            return host;
+        });
+        var cart = nodes.Services("n1").GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("last");
+        var log = new SlotKey($"grains/Default/state/{Uri.EscapeDataString(cart.GetGrainId().ToString())}", 0);
+        var hosts = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<RegisterHost>()).ToList();
+        for (var items = 1; items <= 3; items++)
+            Assert.Equal(items, await cart.AddAsync(1));
+        await cart.DeactivateAsync();
+        // A node that is skipped for a moment misses a version or a trim, so only some of them must have it.
+        var guesses = await Task.WhenAll(hosts.Select(host => ((ILogRegisters)host).ReadLastAsync(log, Token)));
+        Assert.All(guesses, guess => Assert.Equal(OutcomeKind.Unknown, guess.Kind));
+        Assert.Equal((2, 0), (guesses.Max(guess => guess.Slot), hosts.Max(host => host.FloorOf(log))));
+
+        nodes.Services("n3").GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
+        await Eventually.IsAsync("the format begins", () => Task.FromResult(hosts.All(host => host.Format == FormatRange.Present.Max)));
+        await nodes.StartGuestAsync("guest");
+        foreach (var silo in new[] { "n2", "guest" })
+        {
+            var registers = (ILogRegisters)nodes.Services(silo).GetRequiredService<IRegisters>();
+            await Eventually.IsAsync($"{silo} reads the last version", async () =>
+                await registers.ReadLastAsync(log, Token) is { Kind: OutcomeKind.Decided, Slot: 2 } && registers.ReadsLast
+            );
+        }
+
+        Assert.Equal(4, await cart.AddAsync(1));
+        await cart.DeactivateAsync();
+        await Eventually.IsAsync("one version is left", () => Task.FromResult(hosts.Any(host => host.FloorOf(log) == 3)));
+        Assert.Equal(5, await cart.AddAsync(1));
+    }
+}
