@@ -16,7 +16,7 @@ public class StateWorldTests
     [InlineData(3, 2, 0, 0)]
     [InlineData(5, 0, 0, 0)]
     [InlineData(3, 0, 3, 0)]
-    [InlineData(3, 1, 0, 6)]
+    [InlineData(3, 2, 0, 6)]
     [InlineData(5, 0, 1, 6)]
     public void Each_read_of_the_last_slot_is_linearizable(int acceptors, int moreNodes, int replacements, int moves)
     {
