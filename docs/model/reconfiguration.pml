@@ -15,6 +15,8 @@
  * start, but the third one waits until the second is settled. A classic ballot is a process, bound to the configuration in which it
  * begins: a proposer that goes on to the next round is one that stops and another that begins.
  *
+ * With OWNED, the register is a slot that has an owner: ballot 1 is the owner's, and has no promises. The fast round stays open to all.
+ *
  * Honest as it stands. Each SABOTAGE_x below takes one guard away, and Spin must then find an assertion violated.
  */
 
@@ -85,6 +87,11 @@
 
 #define VALUES 2
 #define FAST 0
+#ifdef OWNED
+#define OWNER 1                            /* the highest ballot without promises */
+#else
+#define OWNER FAST
+#endif
 #define NOTHING 0
 #define PAIR(b, v) (1 + (b) * VALUES + (v))
 #define BALLOT_OF(pair) (((pair) - 1) / VALUES)
@@ -150,6 +157,9 @@ inline count_vote(e) {
 #ifdef REACH_CHOSEN_AFTER_INHERITING
         reached = chosen == 0 && HAS(VOTES(e, pair[a]), 3);
 #endif
+#ifdef REACH_OWNER_BESIDE_A_FAST_VOTE
+        reached = BALLOT_OF(pair[a]) == OWNER && VOTES(e, PAIR(FAST, 1 - VALUE_OF(pair[a]))) != 0;
+#endif
         assert(!reached);
         choose(VALUE_OF(pair[a]))
     :: else
@@ -172,6 +182,15 @@ byte i, told, highest, may_be_chosen, seen, allowed, counts[VALUES];    /* scrat
 #define ANY_FAST_PAIR false
 #endif
 
+/* Whether a value of the fast round goes before that of the owner, which so many reports show. */
+#if defined(SABOTAGE_OWNER_ALWAYS_WINS)
+#define OUTVOTES(v, owners) false
+#elif defined(SABOTAGE_OWNER_LOSES_A_TIE)
+#define OUTVOTES(v, owners) (counts[v] >= owners)
+#else
+#define OUTVOTES(v, owners) (counts[v] > owners)
+#endif
+
 /* Sets highest, a pair of the highest ballot, and allowed, the values that may go with that ballot. */
 inline recover(r, e) {
     for (i : 0 .. STORES - 1) {
@@ -191,6 +210,14 @@ inline recover(r, e) {
         :: else
         fi
     }
+#ifdef OWNED
+    told = 0;
+    for (i : 0 .. STORES - 1) { told = told + (REPORT(r, i) == highest) }
+    if
+    :: highest != NOTHING && BALLOT_OF(highest) == OWNER && (OUTVOTES(0, told) || OUTVOTES(1, told)) -> highest = PAIR(FAST, 0)
+    :: else
+    fi;
+#endif
     if
     :: highest == NOTHING -> allowed = BIT(VALUES) - 1
     :: highest != NOTHING && BALLOT_OF(highest) != FAST -> allowed = BIT(VALUE_OF(highest))
@@ -208,14 +235,39 @@ inline recover(r, e) {
 
 /* The first promise binds the ballot to a configuration. Later ones than its owner waits for would only forbid things, and are left out. */
 #define ON_PREPARE(b) \
-    :: d_step { HANDLES(a, (begun[b] -> begun[b] - 1 : epoch[a])) && !sent[b] && b >= promised[a] && !HAS(reported[b], a) \
+    :: d_step { b != OWNER && HANDLES(a, (begun[b] -> begun[b] - 1 : epoch[a])) && !sent[b] && b >= promised[a] && !HAS(reported[b], a) \
                 && (!begun[b] || COUNT(reported[b]) < QC(begun[b] - 1)) -> \
            begun[b] = (begun[b] -> begun[b] : epoch[a] + 1); promised[a] = b; reported[b] = reported[b] | BIT(a); REPORT(b, a) = pair[a]; \
            printf("store %d promises ballot %d in configuration %d, holding ", a, b, epoch[a]); print_pair(pair[a]) }
 
 #define ON_ACCEPT(b) \
-    :: d_step { sent[b] && HANDLES(a, begun[b] - 1) && b >= promised[a] && (pair[a] != sent[b] || HAS(evidence, a)) -> \
+    :: d_step { b != OWNER && sent[b] && HANDLES(a, begun[b] - 1) && b >= promised[a] && (pair[a] != sent[b] || HAS(evidence, a)) -> \
            promised[a] = b; accept(sent[b], begun[b] - 1) }
+
+#ifdef SABOTAGE_OWNER_AMONG_FIVE
+#define SERVES_OWNERS(e) true
+#else
+#define SERVES_OWNERS(e) (A(e) == 3 && !NARROWS(e))
+#endif
+#ifdef SABOTAGE_OWNER_OVER_FAST
+#define MAY_VOTE_FOR_OWNER(v) (pair[a] == NOTHING || BALLOT_OF(pair[a]) == FAST)
+#else
+#define MAY_VOTE_FOR_OWNER(v) (pair[a] == NOTHING || (pair[a] == PAIR(OWNER, v) && HAS(evidence, a)))
+#endif
+#ifdef SABOTAGE_OWNER_SENDS_TWO_VALUES
+#define IS_OWNERS(v) true
+#else
+#define IS_OWNERS(v) (!sent[OWNER] || sent[OWNER] == PAIR(OWNER, v))
+#endif
+#ifdef SABOTAGE_OWNER_AFTER_PROMISE
+#define MAY_HEAR_OWNER true
+#else
+#define MAY_HEAR_OWNER (promised[a] <= OWNER)
+#endif
+/* The owner's one value, in any configuration and in several: the code sends it in one only. */
+#define ON_OWNERS_ACCEPT(v) \
+    :: d_step { HANDLES(a, epoch[a]) && SERVES_OWNERS(epoch[a]) && MAY_HEAR_OWNER && MAY_VOTE_FOR_OWNER(v) && IS_OWNERS(v) && v <= used -> \
+           used = 1; sent[OWNER] = PAIR(OWNER, v); promised[a] = OWNER; accept(PAIR(OWNER, v), epoch[a]) }
 
 #ifdef SABOTAGE_FAST_AFTER_INHERITED
 #define MAY_VOTE_FAST (promised[a] == FAST || !HAS(CONFIG_0, a))
@@ -324,7 +376,12 @@ byte read[STORES * PAIRS];                 /* per inheritor and pair, the stores
            COUNT_WHAT_IS_READ(s) }
 
 /* It may have voted meanwhile. What it has accepted before becomes evidence, like all that it inherits. */
-#define HAS_VOTED_SINCE (NARROWS(epoch[a]) && pair[a] != NOTHING && (highest == NOTHING || BALLOT_OF(pair[a]) > BALLOT_OF(highest)))
+#ifdef SABOTAGE_KEEP_THE_OWNERS_VOTE
+#define IS_LATER(b) (b > BALLOT_OF(highest))
+#else
+#define IS_LATER(b) (b > BALLOT_OF(highest) && b > OWNER)
+#endif
+#define HAS_VOTED_SINCE (NARROWS(epoch[a]) && pair[a] != NOTHING && (highest == NOTHING || IS_LATER(BALLOT_OF(pair[a]))))
 #ifdef SABOTAGE_COUNT_THE_INHERITED
 #define EVIDENCE 0
 #else
@@ -351,6 +408,10 @@ end:
 #endif
     ON_FAST_ACCEPT(0)
     ON_FAST_ACCEPT(1)
+#ifdef OWNED
+    ON_OWNERS_ACCEPT(0)
+    ON_OWNERS_ACCEPT(1)
+#endif
     ANY_BALLOT(ON_PREPARE)
     ANY_BALLOT(ON_ACCEPT)
     ANY_STORE(READ)
@@ -401,10 +462,20 @@ end_collect:
 #define RUN_ACCEPTOR(a) epoch[a] = (HAS(CONFIG_0, a) -> 0 : (HAS(CONFIG_1, a) -> 1 : 2)); run Acceptor(a);
 #ifdef LATE                                /* mask of ballots that belong to configuration 1, the others to 0: fewer interleavings */
 #define RUN_BALLOT(b) begun[b] = (HAS(LATE, b) -> 2 : 1); run Ballot(b);
+#elif defined(LAST)                        /* all belong to the last configuration */
+#define RUN_BALLOT(b) begun[b] = CONFIGS; run Ballot(b);
 #else
 #define RUN_BALLOT(b) run Ballot(b);
 #endif
 
+/* Store 0 has the owner's only vote, from an earlier configuration of three. All others have chosen another value in the fast round. */
+#ifdef STRAY
+#define VOTE_FAST(a) pair[a] = PAIR(FAST, 1);
+#define BEGIN ANY_STORE(VOTE_FAST) chosen = BIT(1); used = 1; sent[OWNER] = PAIR(OWNER, 0); promised[0] = OWNER; pair[0] = sent[OWNER];
+#else
+#define BEGIN
+#endif
+
 init {
-    atomic { ANY_STORE(RUN_ACCEPTOR) ANY_BALLOT(RUN_BALLOT) skip }
+    atomic { BEGIN ANY_STORE(RUN_ACCEPTOR) ANY_BALLOT(RUN_BALLOT) skip }
 }

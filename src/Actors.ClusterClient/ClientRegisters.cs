@@ -51,7 +51,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     /// <inheritdoc/>
     public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
-        _proposers.CallAsync(key.Key, proposal, _timeout, cancellationToken);
+        _proposers.CallAsync(key.Key, proposal, _timeout, cancellationToken, key);
 
     /// <inheritdoc/>
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>

@@ -74,8 +74,16 @@ internal sealed class ClusterProposer : IDisposable
     public Proposal? Find(RegisterKey key) => _decided.Find(key);
 
     /// <summary>Proposes, or reads if there is no proposal.</summary>
-    public Task<Outcome> CallAsync(RegisterKey key, Proposal? own, TimeSpan timeout, CancellationToken cancellationToken) =>
-        own is null ? _proposer.ReadAsync(key, timeout, cancellationToken) : _proposer.ProposeAsync(key, own, timeout, cancellationToken);
+    public Task<Outcome> CallAsync(
+        RegisterKey key,
+        Proposal? own,
+        TimeSpan timeout,
+        CancellationToken cancellationToken,
+        SystemKey? slot = null
+    ) =>
+        own is null
+            ? _proposer.ReadAsync(key, timeout, cancellationToken)
+            : _proposer.ProposeAsync(key, own, timeout, cancellationToken, slot);
 
     /// <summary>Completes with the winner as soon as there is one.</summary>
     public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken)

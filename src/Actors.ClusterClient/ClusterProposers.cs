@@ -47,10 +47,16 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
     }
 
     /// <summary>Proposes, or reads if there is no proposal. If a proposer ends, the call goes on with the next one.</summary>
-    public Task<Outcome> CallAsync(RegisterKey key, Proposal? own, TimeSpan timeout, CancellationToken cancellationToken) =>
+    public Task<Outcome> CallAsync(
+        RegisterKey key,
+        Proposal? own,
+        TimeSpan timeout,
+        CancellationToken cancellationToken,
+        SystemKey? slot = null
+    ) =>
         Current?.Find(key) is { } known
             ? Task.FromResult(new Outcome(OutcomeKind.Decided, known, 0, 0))
-            : AskAcceptorsAsync(key, own, timeout, cancellationToken);
+            : AskAcceptorsAsync(key, own, slot, timeout, cancellationToken);
 
     public void Dispose()
     {
@@ -58,7 +64,13 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
         Volatile.Read(ref _current)?.Dispose();
     }
 
-    private async Task<Outcome> AskAcceptorsAsync(RegisterKey key, Proposal? own, TimeSpan timeout, CancellationToken cancellationToken)
+    private async Task<Outcome> AskAcceptorsAsync(
+        RegisterKey key,
+        Proposal? own,
+        SystemKey? slot,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
     {
         var started = time.GetTimestamp();
         string? cluster = null;
@@ -73,7 +85,7 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
             cluster = proposer.Cluster;
             try
             {
-                return await proposer.CallAsync(key, own, left, cancellationToken).ConfigureAwait(false);
+                return await proposer.CallAsync(key, own, left, cancellationToken, slot).ConfigureAwait(false);
             }
             catch (NodeStoppedException)
             {

@@ -16,8 +16,8 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
 {
     private const int SlotsMin = 256;
 
-    private readonly AppendCursor _cursor = new(
-        (slot, own, ended) => JournalRetry.UntilKnownAsync(token => slots.DecideAsync(slot, own, token), time, stopping, ended)
+    private readonly AppendCursor _cursor = new(slots.Name, (key, own, ended) =>
+        JournalRetry.UntilKnownAsync(token => slots.DecideAsync(key, own, token), time, stopping, ended)
     );
     private long _start;
     private int _snapshotSlots = 1;

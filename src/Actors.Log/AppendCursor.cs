@@ -6,15 +6,20 @@ namespace Actors.Log;
 /// A writer's position at the end of a log. The writer proposes for a slot only after it has learned the winner of the slot before. So the
 /// log has no gaps, and each record builds on the one before it. For one caller at a time.
 /// </summary>
+/// <param name="log">The name of the log.</param>
 /// <param name="decide">Gets a slot decided, and returns the winner.</param>
 /// <param name="next">The first slot that the writer does not know to be decided.</param>
-internal sealed class AppendCursor(Func<long, Proposal, CancellationToken, Task<Proposal>> decide, long next = 0)
+internal sealed class AppendCursor(string log, Func<SystemKey, Proposal, CancellationToken, Task<Proposal>> decide, long next = 0)
 {
     /// <inheritdoc cref="AppendCursor" path="/param[@name='next']"/>
     public long Next { get; set; } = next;
 
+    /// <summary>The key under which the writer has last won a slot, which makes it the owner of the next one; null if it has won
+    /// none.</summary>
+    public SystemKey? Won { get; set; }
+
     /// <summary>Proposes slot by slot until a proposal of this call wins.</summary>
-    /// <param name="propose">The proposal for <see cref="Next"/>; null gives up.</param>
+    /// <param name="propose">The proposal for <see cref="Next"/>, with a new id; null gives up.</param>
     /// <param name="learn">Gets the proposal and the winner of <see cref="Next"/>. If it throws, the writer stays at that slot.</param>
     /// <param name="findEnd">Finds the end of the log after <see cref="Next"/> turned out to be trimmed. Without it,
     /// <paramref name="learn"/> gets <see cref="TrimmedSlot.Proposal"/> as the winner.</param>
@@ -31,7 +36,8 @@ internal sealed class AppendCursor(Func<long, Proposal, CancellationToken, Task<
     {
         while (propose() is { } own)
         {
-            var winner = await decide(Next, own, cancellationToken).ConfigureAwait(false);
+            var key = new SystemKey(new SlotKey(log, Next), Won);
+            var winner = await decide(key, own, cancellationToken).ConfigureAwait(false);
             if (findEnd is not null && winner == TrimmedSlot.Proposal)
             {
                 Next = await findEnd().ConfigureAwait(false);
@@ -39,8 +45,10 @@ internal sealed class AppendCursor(Func<long, Proposal, CancellationToken, Task<
             }
             learn(own, winner);
             Next++;
-            if (winner.Id == own.Id)
-                return own;
+            if (winner.Id != own.Id)
+                continue;
+            Won = key;
+            return own;
         }
         return null;
     }

@@ -27,6 +27,7 @@ internal sealed class LogDriver : IAsyncDisposable
     private TaskCompletionSource? _moved;
     private Task _following = Task.CompletedTask;
     private long _ownMoveAt;
+    private volatile SystemKey? _won;
     private readonly AppendBackoff _backoff;
     private readonly AppendGathering _gathering;
 
@@ -381,11 +382,14 @@ internal sealed class LogDriver : IAsyncDisposable
         if (TryEncode(wanted.Batch) is not { } own)
             return;
         var started = _time.GetTimestamp();
+        var key = new SystemKey(new SlotKey(_slots.Name, wanted.Slot), _won) { IsShared = true };
         try
         {
             // The node that was asked may be gone. Proposing again finds out what became of the proposal.
             var outcome = await RegisterRetry.UntilKnownAsync(AskAsync, _time, _stopping.Token, static _ => true).ConfigureAwait(false);
             var winner = outcome.Proposal!;
+            if (winner == own)
+                _won = key;
             // The winner need not leave slots to other nodes, because they forward their entries to it.
             if (!_peer.IsOthers(winner.Id))
                 _backoff.OnDecided(winner == own, outcome.IsContested, _time.GetElapsedTime(started), Pump);
@@ -398,10 +402,10 @@ internal sealed class LogDriver : IAsyncDisposable
 
         async Task<Outcome> AskAsync(CancellationToken cancellationToken)
         {
-            var outcome = await _slots.ProposeAsync(wanted.Slot, own, cancellationToken).ConfigureAwait(false);
+            var outcome = await _slots.ProposeAsync(key, own, cancellationToken).ConfigureAwait(false);
             if (outcome.Kind == OutcomeKind.NoQuorum)
                 Fail(wanted, outcome.Answered);
-            _ = outcome.Winner(_slots.Key(wanted.Slot));
+            _ = outcome.Winner(key.Key);
             return outcome;
         }
     }

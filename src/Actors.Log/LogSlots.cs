@@ -36,8 +36,8 @@ internal sealed class LogSlots(IRegisters registers, string log)
     public RegisterKey Key(long slot) => new SlotKey(Name, slot).Key;
 
     /// <summary>Gets a slot decided.</summary>
-    public Task<Outcome> ProposeAsync(long slot, Proposal proposal, CancellationToken cancellationToken) =>
-        _registers.ProposeSystemAsync(new SystemKey(new SlotKey(Name, slot)), proposal, cancellationToken);
+    public Task<Outcome> ProposeAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
+        _registers.ProposeSystemAsync(key, proposal, cancellationToken);
 
     /// <summary>The winner of a slot; <see cref="TrimmedSlot.Proposal"/> if it was trimmed, null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
@@ -166,11 +166,12 @@ internal sealed class LogSlots(IRegisters registers, string log)
 
     /// <summary>Gets a slot decided, and returns the winner.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public async Task<Proposal> DecideAsync(long slot, Proposal proposal, CancellationToken cancellationToken)
-    {
-        var key = new SystemKey(new SlotKey(Name, slot));
-        return (await _registers.ProposeSystemAsync(key, proposal, cancellationToken).ConfigureAwait(false)).Winner(key.Key)!;
-    }
+    public Task<Proposal> DecideAsync(long slot, Proposal proposal, CancellationToken cancellationToken) =>
+        DecideAsync(new SystemKey(new SlotKey(Name, slot)), proposal, cancellationToken);
+
+    /// <inheritdoc cref="DecideAsync(long, Proposal, CancellationToken)"/>
+    public async Task<Proposal> DecideAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
+        (await ProposeAsync(key, proposal, cancellationToken).ConfigureAwait(false)).Winner(key.Key)!;
 
     /// <summary>Makes all nodes forget the slots below one at some time.</summary>
     public void TrimSoon(long below) => _registers.TrimSoon(new SlotKey(Name, below));

@@ -271,8 +271,8 @@ internal sealed class PaxosNode : IDisposable
     public StoreRange Range(RangeRequest request) => new(_store, request);
 
     /// <summary>Gets a register decided, with this proposal or another. Ends before the operation timeout.</summary>
-    public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
-        CallAsync(Proposer, key, proposal, cancellationToken);
+    public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken, SystemKey? slot = null) =>
+        CallAsync(Proposer, key, proposal, cancellationToken, slot);
 
     /// <summary>Looks at a register. Linearizable. Ends before the operation timeout.</summary>
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
@@ -291,12 +291,18 @@ internal sealed class PaxosNode : IDisposable
 
     /// <summary>Proposes through one of this node's proposers, or reads if there is no proposal.</summary>
     /// <exception cref="NodeStoppedException">The node has stopped.</exception>
-    public Task<Outcome> CallAsync(ProposerLoop proposer, RegisterKey key, Proposal? own, CancellationToken cancellationToken)
+    public Task<Outcome> CallAsync(
+        ProposerLoop proposer,
+        RegisterKey key,
+        Proposal? own,
+        CancellationToken cancellationToken,
+        SystemKey? slot = null
+    )
     {
         var observed = ObservedCall.Begin(_settings.Observer, Name, key, own);
         var call = own is null
             ? proposer.ReadAsync(key, _settings.OperationTimeout, cancellationToken)
-            : proposer.ProposeAsync(key, own, _settings.OperationTimeout, cancellationToken);
+            : proposer.ProposeAsync(key, own, _settings.OperationTimeout, cancellationToken, slot);
         return observed is null ? call : observed.EndAsync(call);
     }
 

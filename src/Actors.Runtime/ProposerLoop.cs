@@ -56,10 +56,16 @@ internal sealed class ProposerLoop : IDisposable
     /// <inheritdoc cref="ProposerEngine.Propose"/>
     /// <exception cref="NodeStoppedException">The loop is disposed.</exception>
     /// <exception cref="InvariantException">The acceptors contradict each other, so the value of the register is unknown.</exception>
-    public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, TimeSpan timeout, CancellationToken cancellationToken)
+    public Task<Outcome> ProposeAsync(
+        RegisterKey key,
+        Proposal proposal,
+        TimeSpan timeout,
+        CancellationToken cancellationToken,
+        SystemKey? slot = null
+    )
     {
         var caller = new TaskCaller(_node, CallKind.Propose, _time.GetTimestamp());
-        Run((engine, now) => engine.Propose(caller, key, proposal, timeout, now));
+        Run((engine, now) => engine.Propose(caller, key, proposal, timeout, now, slot));
         return CompletionAsync(caller, cancellationToken);
     }
 

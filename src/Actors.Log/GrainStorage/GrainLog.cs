@@ -19,14 +19,15 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
     public string Name => slots.Name;
 
     /// <summary>A writer that proposes for the given slot first.</summary>
-    public AppendCursor CursorAt(long next) => new((slot, own, _) => AskAsync(token => slots.DecideAsync(slot, own, token)), next);
+    public AppendCursor CursorAt(long next) => new(Name, (key, own, _) => AskAsync(token => slots.DecideAsync(key, own, token)), next);
 
     /// <summary>Gets a slot decided, and returns the winner.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     public Task<Proposal> DecideAsync(long slot, Proposal own) => AskAsync(token => slots.DecideAsync(slot, own, token));
 
     /// <summary>Like <see cref="CursorAt"/>, for a writer whose caller must not be told that a write has lost if it may have won.</summary>
-    public AppendCursor CallersCursorAt(long next) => new((slot, own, _) => DecideOrDoubtAsync(slot, own), next);
+    public AppendCursor CallersCursorAt(long next, SystemKey? won) =>
+        new(Name, (key, own, _) => DecideOrDoubtAsync(key, own), next) { Won = won };
 
     /// <summary>The winner of a slot; null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
@@ -100,22 +101,23 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
 
     /// <summary>A slot that is trimmed does not tell who won it. A proposal that was under way for more than one attempt may have: another
     /// writer may have read it, and written over it.</summary>
-    private async Task<Proposal> DecideOrDoubtAsync(long slot, Proposal own)
+    private async Task<Proposal> DecideOrDoubtAsync(SystemKey key, Proposal own)
     {
         var attempts = 0;
         var outcome = await AskAsync(async token =>
             {
                 attempts++;
-                var outcome = await slots.ProposeAsync(slot, own, token).ConfigureAwait(false);
+                var outcome = await slots.ProposeAsync(key, own, token).ConfigureAwait(false);
                 if (outcome.Kind != OutcomeKind.Decided)
-                    outcome.Winner(slots.Key(slot));
+                    outcome.Winner(key.Key);
                 return outcome;
             })
             .ConfigureAwait(false);
-        return outcome.Proposal == TrimmedSlot.Proposal && (attempts > 1 || outcome.Rounds > 1 || outcome.IsContested)
+        return
+            outcome.Proposal == TrimmedSlot.Proposal && (attempts > 1 || outcome.Rounds > 1 || outcome.OwnerWentOn || outcome.IsContested)
             ? throw new UnknownOutcomeException(
-                $"{Name}: another activation of the grain has written later versions, and version {slot} is trimmed. It is unknown "
-                    + "whether this write was that version.",
+                $"{Name}: another activation of the grain has written later versions, and version {key.Slot.Slot} is trimmed. "
+                    + "It is unknown whether this write was that version.",
                 "Read the state again."
             )
             : outcome.Proposal!;

@@ -97,11 +97,11 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
             )
             .ConfigureAwait(false);
         Trim(before, latest.Slot, latest.Record!.Value);
-        return latest;
+        return latest with { Won = cursor.Won };
     }
 
     /// <summary>The position of an activation that has read a version.</summary>
-    public StatePosition PositionAt(StateVersion read, string? etag) => new(this, etag, read.Slot, log.CallersCursorAt(read.End));
+    public StatePosition PositionAt(StateVersion read, string? etag) => new(this, etag, read.Slot, log.CallersCursorAt(read.End, read.Won));
 
     /// <summary>Writes a state.</summary>
     /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>

@@ -30,7 +30,11 @@ internal sealed class StatePosition(StateLog log, string? etag, long version, Ap
 /// <param name="Slot">Its slot; -1 if there is none.</param>
 /// <param name="Record">What it holds; null if there is none.</param>
 /// <param name="End">The first undecided slot. Between the two are only the parts of writes that were not finished.</param>
-internal sealed record StateVersion(long Slot, Proposal? Record, long End);
+internal sealed record StateVersion(long Slot, Proposal? Record, long End)
+{
+    /// <summary>The key under which the caller has written it; null if it has only read it.</summary>
+    public SystemKey? Won { get; init; }
+}
 
 /// <summary>
 /// Names one version of a grain's state: its number, and a part of the id of the proposal that won it. Numbers have no gaps. So a cluster

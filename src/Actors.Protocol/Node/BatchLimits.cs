@@ -7,7 +7,7 @@ namespace Actors.Protocol.Node;
 /// </summary>
 internal sealed class BatchLimits(ProposerOptions options)
 {
-    /// <summary>Each batch has a cost of its own. So fewer fast-round proposals than this wait for the batch under way and then travel
+    /// <summary>Each batch has a cost of its own. So fewer first proposals than this wait for the batch under way and then travel
     /// together. Messages of classic rounds never wait: such a round began because something was late, perhaps that very batch.</summary>
     private const int WorthAnother = 64;
 

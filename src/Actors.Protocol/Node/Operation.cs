@@ -8,7 +8,8 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     : Question(acceptors)
 {
     private uint _answered;
-    private bool _isContested;
+    private bool _isContested,
+        _ownerWentOn;
 
     public RegisterKey Key => key;
 
@@ -32,6 +33,9 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>The winner that it has found; null before, and if there is none.</summary>
     public Proposal? Decided { get; set; }
 
+    /// <summary>An acceptor whose vote had not come when it was decided, and the hint that queues for it.</summary>
+    public (int Acceptor, Learn Hint)? Straggler { get; set; }
+
     /// <summary>Why it has ended without an outcome; null if it has one.</summary>
     public InvariantException? Failure { get; set; }
 
@@ -50,11 +54,13 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>Replaces the latest message. Copies of the earlier one that still queue become stale.</summary>
     public void Begin(AcceptorMessage message)
     {
+        _ownerWentOn |= Latest is Accept accept && accept.Ballot == Ballot.Owner;
         Latest = message;
         OnNextMessage();
     }
 
     public override bool Awaits(AcceptorMessage message) => !Done && ReferenceEquals(Latest, message);
 
-    public Outcome Outcome(OutcomeKind kind, Proposal? proposal) => new(kind, proposal, Answered, Rounds) { IsContested = _isContested };
+    public Outcome Outcome(OutcomeKind kind, Proposal? proposal) =>
+        new(kind, proposal, Answered, Rounds) { IsContested = _isContested, OwnerWentOn = _ownerWentOn };
 }

@@ -61,7 +61,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         _queuedBytes += envelope.Bytes;
         envelope.Operation?.OnQueued(envelope.Acceptor);
         _isUrgent |= envelope.Operation is not null;
-        _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsFast: true } };
+        _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsPrepared: false } };
     }
 
     /// <summary>Sends the queued hints now, even if no other message goes with them.</summary>

@@ -88,10 +88,11 @@ internal sealed class ProposerEngine
     }
 
     /// <summary>Gets the register decided, with this proposal or another one.</summary>
-    public void Propose(Caller caller, RegisterKey key, Proposal proposal, TimeSpan timeout, TimeSpan now)
+    /// <remarks>A writer of a log also passes the <see cref="SystemKey"/> of the register, which may make it the owner.</remarks>
+    public void Propose(Caller caller, RegisterKey key, Proposal proposal, TimeSpan timeout, TimeSpan now, SystemKey? slot = null)
     {
         _now = now;
-        Join(key, proposal, new Waiter(caller, now, now + timeout));
+        Join(key, proposal, new Waiter(caller, now, now + timeout), slot?.Key == key && slot.TakeOwnership(_ids) ? slot : null);
     }
 
     /// <summary>Tells the register's value, or that it was undecided at some moment after this call.</summary>
@@ -146,6 +147,8 @@ internal sealed class ProposerEngine
                 _rounds.OnReply(operation, acceptor, replies[i], now);
             else if (batch.Envelopes[i].Operation is LastSlotRead { Done: false } read)
                 _lastSlots.OnReply(read, batch.NodeIndex, replies[i], now);
+            else if (batch.Envelopes[i] is { Operation: Operation ended, Acceptor: var late })
+                Rounds.OnLateReply(ended, late, replies[i]);
         _peers.MarkUnsent(batch.Peer);
     }
 
@@ -214,7 +217,7 @@ internal sealed class ProposerEngine
         }
     }
 
-    private void Join(RegisterKey key, Proposal? own, Waiter waiter)
+    private void Join(RegisterKey key, Proposal? own, Waiter waiter, SystemKey? owned = null)
     {
         if (TellKnown(waiter.Caller, key))
             return;
@@ -226,15 +229,15 @@ internal sealed class ProposerEngine
                 _timers.Set(operation, check);
             return;
         }
-        Open(key, own, new List<Waiter>(1) { waiter });
+        Open(key, own, new List<Waiter>(1) { waiter }, owned);
     }
 
-    private void Open(RegisterKey key, Proposal? own, List<Waiter> waiters)
+    private void Open(RegisterKey key, Proposal? own, List<Waiter> waiters, SystemKey? owned = null)
     {
         var proposer = new Proposer(_peers.Layout.Quorums, _ids.Next(), own);
         var operation = new Operation(key, own, proposer, _peers.Layout.AcceptorsOf(key), waiters);
         _open[key] = operation;
-        _rounds.Begin(operation, _now);
+        _rounds.Begin(operation, owned, _now);
     }
 
     private void Attend(Operation operation)

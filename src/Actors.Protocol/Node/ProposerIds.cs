@@ -17,6 +17,9 @@ internal sealed class ProposerIds
     public ProposerIds(string node, long incarnation, Random random)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(incarnation, 1);
+        // An owner's value could replace one that such a proposer has got chosen.
+        if (string.CompareOrdinal(node, Ballot.Owner.Proposer.Node) <= 0)
+            throw new ArgumentException($"A proposer's name must sort after '{Ballot.Owner.Proposer.Node}'.", nameof(node));
         (_node, _incarnation) = (node, incarnation);
         // The incarnation is lost together with the disk. A node whose disk was lost or put back does not vote, but it still proposes.
         _sequence = random.NextInt64(FirstSequenceMax);

@@ -9,13 +9,19 @@ namespace Actors.Protocol.Node;
 /// </summary>
 internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options, Random random)
 {
+    /// <summary>The format from which slots have owners. Earlier acceptors would let an owner's value replace a fast vote.</summary>
+    public const int OwnersFormat = 8;
+
     private readonly Queue<Operation> _ended = new();
 
     /// <summary>Takes an operation that has ended by itself since the last call; null if there is none.</summary>
     public Operation? TakeEnded() => _ended.TryDequeue(out var operation) ? operation : null;
 
     /// <summary>Sends the first messages of an operation.</summary>
-    public void Begin(Operation operation, TimeSpan now)
+    /// <param name="operation">The operation.</param>
+    /// <param name="owned">Its key, if its caller owns the slot.</param>
+    /// <param name="now">The time.</param>
+    public void Begin(Operation operation, SystemKey? owned, TimeSpan now)
     {
         // Proposals that never wait for a silent node would never notice that it is silent.
         SuspectSilent(operation, now);
@@ -25,7 +31,11 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             (fast, operation.Rounds) = (false, -1);
         else if (fast && operation.Own is not null)
             fast = peers.IsFastRoundBest(operation, static (peer, now) => peer.Distance(now), now);
-        Apply(operation, operation.Proposer.Begin(fast), toldBy: null, now);
+        var asOwner =
+            owned is not null && !(fast && owned.IsShared) && peers.Layout is { Format: >= OwnersFormat, Quorums.AllowsOwners: true };
+        if (asOwner)
+            operation.Rounds = 0;
+        Apply(operation, asOwner ? operation.Proposer.BeginAsOwner() : operation.Proposer.Begin(fast), toldBy: null, now);
     }
 
     /// <summary>An acceptor has replied to a message of an operation.</summary>
@@ -35,6 +45,13 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         Advance(operation, acceptor, reply, now);
         if (reply is Report)
             Hasten(operation, now);
+    }
+
+    /// <summary>An acceptor has replied after the end. If it has voted for the decision, its hint need not carry the value again.</summary>
+    public static void OnLateReply(Operation operation, int acceptor, AcceptorReply reply)
+    {
+        if (operation.Straggler is var (straggler, hint) && straggler == acceptor && operation.Proposer.IsVoteForDecision(reply))
+            hint.IsHeld = true;
     }
 
     /// <summary>No replies will come to a batch: its node is skipped from now on.</summary>
@@ -104,6 +121,8 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         for (var i = 0; i < operation.Acceptors.Length; i++)
         {
             var learn = new Learn(chosen) { IsHeld = operation.Proposer.HasVoted(i) };
+            if (!learn.IsHeld)
+                operation.Straggler = (i, learn);
             peers.Hint(operation.Acceptors.AsSpan(i, 1), new RegisterMessage(operation.Key, learn), now);
         }
     }

@@ -17,6 +17,10 @@ internal static class Acceptor
             _ when state.Chosen is { } chosen => Answer(new Chosen(chosen)),
             Prepare prepare => OnPrepare(state, prepare.Ballot),
             Accept { Ballot.IsFast: true } accept => OnFastAccept(state, accept.Proposal),
+            // The owner has asked for no promises, so it does not know of this vote, which may be part of a fast quorum.
+            Accept { Ballot.IsPrepared: false } accept when state.Accepted is { Ballot.IsFast: true } => Answer(
+                new Nack(accept.Ballot, state.Promised, state.Accepted)
+            ),
             Accept accept => OnAccept(state, accept.Ballot, accept.Proposal),
             Read => Answer(new Report(state.Promised, state.Accepted)),
             _ => throw new ArgumentException($"Unknown message {message.GetType().Name}.", nameof(message)),

@@ -18,7 +18,7 @@ internal sealed record Learn(Proposal Proposal) : AcceptorMessage
 {
     /// <summary>Whether the acceptor holds the proposal already: see <see cref="Proposer.HasVoted"/>. Then <see cref="Confirm"/> says the
     /// same without the value.</summary>
-    public bool IsHeld { get; init; }
+    public bool IsHeld { get; set; }
 }
 
 /// <summary>A hint that the proposal is chosen that the acceptor has accepted. It does nothing if that has another id.</summary>

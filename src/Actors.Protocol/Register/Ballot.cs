@@ -7,6 +7,10 @@ public readonly record struct Ballot : IComparable<Ballot>
     /// <summary>The ballot of the fast round (Lamport, <i>Fast Paxos</i>, section 3), the lowest of all.</summary>
     public static readonly Ballot Fast;
 
+    /// <summary>The ballot of a slot's owner (see <see cref="SystemKey"/>): above the fast round, and below those of all proposers, whose
+    /// names sort after this one. Like the fast round, it has no first phase.</summary>
+    internal static readonly Ballot Owner = new(1, new ProposerId("(owner)", 1, 1));
+
     /// <summary>
     /// The greatest round that a proposer uses, or that is accepted from one: 2^48. Rounds rise one at a time, so only a malicious sender
     /// comes near it, and there is always room to count further. Acceptors may still hold greater rounds that earlier versions let in.
@@ -32,6 +36,10 @@ public readonly record struct Ballot : IComparable<Ballot>
 
     /// <summary>Whether this is the ballot of the fast round.</summary>
     public bool IsFast => Round == 0;
+
+    /// <summary>Whether a quorum has promised it before it carries a value. Only then does that value override those of lower
+    /// ballots.</summary>
+    internal bool IsPrepared => this > Owner;
 
     /// <inheritdoc/>
     public int CompareTo(Ballot other)

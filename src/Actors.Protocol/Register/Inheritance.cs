@@ -22,24 +22,18 @@ internal static class Inheritance
             $"{sources.Count} old acceptors are no classic quorum of {quorums.Acceptors}."
         );
         var promised = Ballot.Fast;
-        AcceptedPair? highest = null;
         foreach (var source in sources)
         {
             if (source.Chosen is { } chosen)
                 return AcceptorState.Initial with { Chosen = chosen };
             promised = Ballot.Max(promised, source.Promised);
-            if (source.Accepted is { } pair && (highest is null || pair.Ballot > highest.Ballot))
-                highest = pair;
         }
-        if (highest is null)
+        if (Recovery.Leading(quorums, [.. sources.Select(source => source.Accepted)]) is not { } vote)
             return new AcceptorState(promised, null, null);
-        // In the fast round acceptors may hold different values. Only the one that a quorum may have accepted counts.
-        var value = highest.Ballot.IsFast ? Recovery.PickFast(quorums, [.. sources.Select(source => source.Accepted)]) : highest.Proposal;
-        var vote = new AcceptedPair(highest.Ballot, value);
         return sources.Count(source => source.Accepted == vote) >= quorums.SizeAt(vote.Ballot)
             ? AcceptorState.Initial with
             {
-                Chosen = value,
+                Chosen = vote.Proposal,
             }
             : new AcceptorState(Ballot.Max(promised, vote.Ballot), vote with { Inherited = true }, null);
     }
@@ -47,14 +41,16 @@ internal static class Inheritance
     /// <summary>What an acceptor holds that has voted all the time and inherits too, because other acceptors of the register are about to
     /// leave.</summary>
     /// <param name="own">What it holds now.</param>
-    /// <param name="inherited">What it inherits. It was a source itself, so a vote of its own above that is one that it has given
-    /// since. An earlier vote becomes evidence: fewer votes will be a quorum, and what has not been chosen must not become so.</param>
+    /// <param name="inherited">What it inherits. It was a source itself, so its own vote at a higher, prepared ballot is one that it has
+    /// given since. An earlier vote becomes evidence: fewer votes will be a quorum, and what was not chosen must not become so.</param>
     public static AcceptorState Join(AcceptorState own, AcceptorState inherited) =>
         own.Chosen is not null ? own
         : inherited.Chosen is not null ? inherited
         : new AcceptorState(
             Ballot.Max(own.Promised, inherited.Promised),
-            own.Accepted is { } vote && (inherited.Accepted is not { } pair || vote.Ballot > pair.Ballot) ? vote : inherited.Accepted,
+            own.Accepted is { } vote && (inherited.Accepted is not { } pair || (vote.Ballot.IsPrepared && vote.Ballot > pair.Ballot))
+                ? vote
+                : inherited.Accepted,
             null
         );
 }

@@ -57,6 +57,18 @@ internal sealed class Proposer
         return Enter(ProposerPhase.FastAccepting, new Accept(Ballot.Fast, _own));
     }
 
+    /// <summary>Starts as the owner of a slot: a classic quorum decides, without a first phase. The caller must ensure that no other value
+    /// is ever sent so: see <see cref="SystemKey"/>.</summary>
+    public ProposerStep BeginAsOwner()
+    {
+        InvariantException.ThrowUnless(
+            Phase == ProposerPhase.Idle && _own is not null && _quorums.AllowsOwners,
+            $"Proposer {_id} cannot begin as an owner among {_quorums.Acceptors} acceptors."
+        );
+        (Ballot, _candidate) = (Ballot.Owner, _own);
+        return Enter(ProposerPhase.Accepting, new Accept(Ballot, _own!));
+    }
+
     /// <summary>
     /// Starts the next classic round, above every ballot seen: after a lost round, or at any time when replies are late. What was
     /// sent before may still be accepted; that is harmless.
@@ -109,7 +121,11 @@ internal sealed class Proposer
 
     /// <summary>Whether an acceptor is known to have accepted the decision at the ballot that decided. From then on it holds that proposal,
     /// because no later ballot carries another one.</summary>
-    public bool HasVoted(int acceptor) => _replies[acceptor] is Accepted && Count<Accepted>() >= _quorums.SizeAt(Ballot);
+    public bool HasVoted(int acceptor) => IsVoteForDecision(_replies[acceptor]);
+
+    /// <summary>The same for a reply that may have come after the decision.</summary>
+    public bool IsVoteForDecision(AcceptorReply? reply) =>
+        reply is Accepted accepted && accepted.Ballot == Ballot && Count<Accepted>() >= _quorums.SizeAt(Ballot);
 
     /// <summary>Whether it reads, and a classic quorum has shown votes of the fast round. Alone, they prove nothing.</summary>
     public bool SeesFastVotes =>
@@ -164,13 +180,14 @@ internal sealed class Proposer
     {
         if (reply is Nack nack)
             _highest = Ballot.Max(_highest, nack.Promised);
-        var needed = Phase == ProposerPhase.FastAccepting ? _quorums.Fast : _quorums.Classic;
+        // An owner gives up its ballot at the first refusal, because the third acceptor may be down.
+        var needed = Ballot.IsPrepared ? _quorums.Classic : _quorums.Fast;
         if (FindChosen() is { } chosen)
             return Decide(chosen);
         if (Count<Nack>() + Count<NotReady>() <= _quorums.Acceptors - needed)
             return ProposerStep.Wait;
-        // A collision in the fast round is settled at once; a lost classic round means that another proposer is at work.
-        if (Phase == ProposerPhase.FastAccepting)
+        // A collision is settled at once; a lost classic round means that another proposer is at work.
+        if (!Ballot.IsPrepared)
             return BeginRound();
         Phase = ProposerPhase.Lost;
         return new ProposerStep(RoundLost: true);

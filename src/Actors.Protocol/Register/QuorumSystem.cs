@@ -5,7 +5,7 @@ namespace Actors.Protocol.Register;
 internal sealed record QuorumSystem
 {
     private QuorumSystem(int acceptors, int classic, int fast, int? remaining = null) =>
-        (Acceptors, Classic, Fast, Remaining) = (acceptors, classic, fast, remaining);
+        (Acceptors, Classic, Fast, Remaining, AllowsOwners) = (acceptors, classic, fast, remaining, acceptors == 3 && remaining is null);
 
     /// <summary>N, the number of acceptors of a register.</summary>
     public int Acceptors { get; }
@@ -19,6 +19,10 @@ internal sealed record QuorumSystem
     /// <summary>How many of the acceptors remain after the present epoch, if some are about to leave: see <see cref="Narrowing"/>. Null
     /// otherwise.</summary>
     public int? Remaining { get; }
+
+    /// <summary>Whether a classic quorum may decide at <see cref="Ballot.Owner"/>. Only among three does that help, and does a single vote
+    /// for the owner prove that the fast round has chosen nothing.</summary>
+    public bool AllowsOwners { get; init; }
 
     /// <summary>The quorums of <paramref name="acceptors"/> acceptors: at least 1, in practice 1, 3 or 5.</summary>
     public static QuorumSystem Of(int acceptors)

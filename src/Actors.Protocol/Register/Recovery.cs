@@ -19,13 +19,30 @@ internal static class Recovery
             promises.Count >= quorums.Classic,
             $"{promises.Count} promises are no classic quorum of {quorums.Acceptors} acceptors."
         );
+        if (Leading(quorums, promises) is not { } leading)
+            return own;
+        return leading.Ballot.IsFast ? leading.Proposal : PickClassic(promises, leading);
+    }
+
+    /// <summary>The one pair that may have been chosen, without <see cref="AcceptedPair.Inherited"/>; null if nothing was
+    /// accepted.</summary>
+    /// <param name="quorums">The register's quorums.</param>
+    /// <param name="pairs">Those of at least a classic quorum.</param>
+    public static AcceptedPair? Leading(QuorumSystem quorums, IReadOnlyCollection<AcceptedPair?> pairs)
+    {
         AcceptedPair? highest = null;
-        foreach (var pair in promises)
+        foreach (var pair in pairs)
             if (pair is not null && (highest is null || pair.Ballot > highest.Ballot))
                 highest = pair;
         if (highest is null)
-            return own;
-        return highest.Ballot.IsFast ? PickFast(quorums, promises) : PickClassic(promises, highest);
+            return null;
+        AcceptedPair?[] fast = highest.Ballot.IsPrepared ? [] : [.. pairs.Select(pair => pair is { Ballot.IsFast: true } ? pair : null)];
+        var (best, most) = PickFast(quorums, fast);
+        // The owner's value wins a tie, and no more. If three acceptors have become five, four of them may have chosen another value in the
+        // fast round beside a single vote for the owner. If the owner's value was chosen instead, both heirs have it.
+        return best is not null && most > pairs.Count(pair => pair?.Ballot == Ballot.Owner)
+            ? new AcceptedPair(Ballot.Fast, best)
+            : new AcceptedPair(highest.Ballot, highest.Proposal);
     }
 
     private static Proposal PickClassic(IReadOnlyCollection<AcceptedPair?> promises, AcceptedPair highest)
@@ -38,9 +55,8 @@ internal static class Recovery
         return highest.Proposal;
     }
 
-    /// <summary>The proposal of the fast round that may have been chosen, or the most frequent one. At least one of the promises
-    /// must have a pair.</summary>
-    internal static Proposal PickFast(QuorumSystem quorums, IReadOnlyCollection<AcceptedPair?> promises)
+    /// <summary>The proposal of the fast round that may have been chosen, or the most frequent one, and its votes.</summary>
+    private static (Proposal? Best, int Votes) PickFast(QuorumSystem quorums, AcceptedPair?[] promises)
     {
         // Only the most frequent proposal can reach the threshold: if two could, their fast quorums would have to meet within the promises.
         // Below the threshold the proposer is free, and supporting the leading proposal ends the contest sooner.
@@ -52,12 +68,12 @@ internal static class Recovery
                 continue;
             var count = promises.Count(other => other?.Proposal == pair.Proposal);
             InvariantException.ThrowUnless(
-                best is null || best == pair.Proposal || Math.Min(count, most) < quorums.FastRecovery(promises.Count),
+                best is null || best == pair.Proposal || Math.Min(count, most) < quorums.FastRecovery(promises.Length),
                 $"Both {best?.Id} and {pair.Proposal.Id} may have been chosen in the fast round."
             );
             if (count > most || (count == most && pair.Proposal.Id.CompareTo(best!.Id) < 0))
                 (best, most) = (pair.Proposal, count);
         }
-        return best!;
+        return (best, most);
     }
 }

@@ -105,7 +105,7 @@ internal sealed class RegisterHost(
     }
 
     public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
-        ProposeAnyAsync(key.Key, proposal, cancellationToken);
+        UnlessStopped(Node.ProposeAsync(key.Key, proposal, cancellationToken, key));
 
     /// <summary>Proposes for a key of any kind, identity keys included.</summary>
     public Task<Outcome> ProposeAnyAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default) =>

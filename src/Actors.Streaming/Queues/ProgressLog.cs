@@ -14,7 +14,7 @@ internal sealed class ProgressLog(LogSlots slots)
     private const int TrimEvery = 16;
 
     private readonly Guid _agent = Guid.NewGuid();
-    private readonly AppendCursor _cursor = new(slots.DecideAsync);
+    private readonly AppendCursor _cursor = new(slots.Name, slots.DecideAsync);
     private QueueProgress _last = QueueProgress.None;
 
     /// <summary>How far the queue was delivered, by any agent.</summary>

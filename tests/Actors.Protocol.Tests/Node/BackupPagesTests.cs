@@ -30,6 +30,10 @@ public sealed class BackupPagesTests
         Assert.Equal(Other, BackedUp(Accepted(One), new AcceptorState(ballot, new AcceptedPair(ballot, Other), null)));
     }
 
+    /// <summary>n3 is down, and may have voted for the owner, too.</summary>
+    [Fact]
+    public void The_value_of_an_owner_wins_a_tie() => Assert.Equal(Other, BackedUp(Accepted(One), Owned(Other)));
+
     [Fact]
     public void What_nobody_has_proposed_is_not_in_the_backup() =>
         Assert.Null(BackedUp(new AcceptorState(new Ballot(1, new ProposerId("n1", 1, 1)), null, null), null, null));
@@ -46,6 +50,8 @@ public sealed class BackupPagesTests
         Assert.Equal(One, Left(Accepted(One)));
         Assert.Equal(One, Left(Accepted(Other), Accepted(One), Accepted(One)));
         Assert.Equal(Other, Left(Accepted(One), Accepted(One), later));
+        Assert.Equal(Other, Left(Accepted(One), Owned(Other)));
+        Assert.Equal(One, Left(Accepted(One), Accepted(One), Owned(Other)));
         Assert.Equal(One, Left(later, AcceptorState.Initial with { Chosen = One }));
 
         static Proposal? Left(params AcceptorState[] states) =>
@@ -81,6 +87,8 @@ public sealed class BackupPagesTests
         static StorePage Floor(long slot) =>
             new([new(new SlotKey("a", slot).FloorKey, TrimmedSlot.FloorState(new SlotKey("a", slot)))], null);
     }
+
+    private static AcceptorState Owned(Proposal proposal) => new(Ballot.Owner, new AcceptedPair(Ballot.Owner, proposal), null);
 
     private static AcceptorState Accepted(Proposal proposal) => new(Ballot.Fast, new AcceptedPair(Ballot.Fast, proposal), null);
 

@@ -33,8 +33,10 @@ public sealed class HintTests
 
     /// <summary>Otherwise every large value would travel twice. An acceptor that has not voted needs the value: it may hold another
     /// one.</summary>
-    [Fact]
-    public void Only_acceptors_that_have_not_voted_for_the_decision_are_sent_its_value_again()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_acceptors_that_have_not_voted_for_the_decision_are_sent_its_value_again(bool votesLate)
     {
         _engine.Propose(_caller, Key(1), Proposal(), Ms(1000), Ms(0));
         var fast = _engine.TakeEffects()!.Batches;
@@ -51,10 +53,14 @@ public sealed class HintTests
             _engine.OnReplies(batch, [Agree(batch.Messages[0].Message)], default, Ms(2));
         // The third answer comes after the decision.
         foreach (var batch in _engine.TakeEffects()!.Batches.OrderBy(batch => batch.Node))
-            _engine.OnReplies(batch, [Agree(batch.Messages[0].Message)], default, Ms(3));
+        {
+            var accept = (Accept)batch.Messages[0].Message;
+            var refusal = new Nack(accept.Ballot, new Ballot(9, new ProposerId("n3", 1, 1)), other);
+            _engine.OnReplies(batch, [batch.Node != "n3" || votesLate ? Agree(accept) : refusal], default, Ms(3));
+        }
         _engine.OnTimer(_engine.NextTimer!.Value);
         Assert.Equal(
-            ["n1: Confirm", "n2: Confirm", "n3: Learn"],
+            ["n1: Confirm", "n2: Confirm", votesLate ? "n3: Confirm" : "n3: Learn"],
             _engine
                 .TakeEffects()!
                 .Batches.Select(batch => (batch.Node, SentIn(batch, confirmedFrom: 0).Messages))

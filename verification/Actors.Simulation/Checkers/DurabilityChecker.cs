@@ -20,6 +20,7 @@ internal static class DurabilityChecker
                 // the fast round, in which no vote counts then, perhaps evidence for another value.
                 && (
                     pair.Ballot > accepted.Ballot
+                    || Replaces(pair, accepted.Ballot)
                     || (pair.Ballot == accepted.Ballot && (pair.Inherited || pair.Proposal == ((Accept)message).Proposal))
                 ),
             Nack nack => durable.Promised >= nack.Promised && Holds(durable, nack.Pair),
@@ -31,5 +32,9 @@ internal static class DurabilityChecker
             : $"{key}: '{Name.Of(reply)}' was answered, but the disk has: promised {durable.Promised}, {Name.Of(durable.Accepted)}";
     }
 
-    private static bool Holds(AcceptorState durable, AcceptedPair? pair) => pair is null || durable.Accepted?.Ballot >= pair.Ballot;
+    private static bool Holds(AcceptorState durable, AcceptedPair? pair) =>
+        pair is null || (durable.Accepted is { } held && (held.Ballot >= pair.Ballot || Replaces(held, pair.Ballot)));
+
+    /// <summary>Evidence of the fast round may take the place of a vote for the owner.</summary>
+    private static bool Replaces(AcceptedPair held, Ballot ballot) => held.Inherited && ballot == Ballot.Owner;
 }

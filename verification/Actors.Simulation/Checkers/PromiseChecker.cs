@@ -56,9 +56,10 @@ internal sealed class PromiseChecker
         private string? Hold(AcceptedPair pair)
         {
             // If the acceptor votes for an inherited pair, the pair becomes its own. Before other acceptors leave, its vote becomes
-            // evidence, perhaps for another value.
+            // evidence, perhaps for another value, and of the fast round in place of the owner's ballot.
             var mayBeEqual = pair.Inherited || _highest == pair with { Inherited = true };
-            if (_highest is not null && (pair.Ballot < _highest.Ballot || (pair.Ballot == _highest.Ballot && !mayBeEqual)))
+            var replaces = pair.Inherited && _highest is { Ballot.IsPrepared: false };
+            if (_highest is not null && !replaces && (pair.Ballot < _highest.Ballot || (pair.Ballot == _highest.Ballot && !mayBeEqual)))
                 return $"accepted {Name.Of(_highest)} and then {Name.Of(pair)}";
             _highest = pair;
             _accepted.Add(pair);

@@ -79,6 +79,16 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("read-unsealed", "inherit from acceptors that still vote in the epoch before", () => new ReadUnsealed()),
         new("revote-after-promise", "vote for an inherited fast value after a promise", () => new RevoteAfterPromise()),
         new("count-inherited-pairs", "count what acceptors have inherited as votes", () => new CountInheritedPairs()),
+        // Owners.cs
+        new("second-value-of-owner", "send another value as the owner after an unknown outcome", () => new Usurp(Arrival.Unanswered)),
+        new("own-what-was-read", "own the slot after a version that was only read, as from an ETag", () => new Usurp(Arrival.Read)),
+        new("own-what-was-lost", "own the slot after one that another writer has won", () => new Usurp(Arrival.Lost)),
+        new("owner-over-fast", "accept the owner's value after a fast one", () => new OwnerOverFast()),
+        new("ballot-below-owner", "accept the owner's value after a promise of round 1", () => new BallotBelowOwner()),
+        new("owner-among-five", "let three of five decide for an owner", () => new OwnerAmongFive()),
+        new("recover-against-owner", "pick a fast value that ties with the owner's", () => new OwnerLosesTie(OwnerLosesTie.In.Recovery)),
+        new("inherit-against-owner", "inherit such a value", () => new OwnerLosesTie(OwnerLosesTie.In.Inheritance)),
+        new("back-up-against-owner", "back up such a value", () => new OwnerLosesTie(OwnerLosesTie.In.Backup)),
         // Tables.cs
         new("skip-a-version", "propose the table version after the next one", () => new SkipAVersion()),
         new("forget-latest-version", "forget the latest table version with those before it", () => new ForgetTooManyVersions(1)),

@@ -1,4 +1,5 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Tables;
 using Actors.Protocol.Register;
@@ -150,6 +151,12 @@ internal class Boundary
 
     /// <summary>What the store of a node takes of a part of what it inherits.</summary>
     public virtual InheritanceStep OnInherit(SimulatedNode node, InheritanceStep step) => step;
+
+    /// <summary>Whether a writer acts as the owner of a slot to which it has come so, whatever its key says.</summary>
+    public virtual bool Usurps(Arrival arrival) => false;
+
+    /// <summary>What a backup has of the same page of some stores.</summary>
+    public virtual StorePage BackUp(ClusterLayout layout, IReadOnlyDictionary<string, StorePage> pages) => BackupPages.Merge(layout, pages);
 
     /// <summary>Whether a caller is told that it won.</summary>
     public virtual bool Won(Proposal own, Proposal holds) => own.Id == holds.Id;

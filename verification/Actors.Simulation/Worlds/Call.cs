@@ -27,6 +27,12 @@ internal sealed class Call(Workload workload, CallKind kind, RegisterKey key, Pr
     /// <summary>How often the caller will repeat it if there is no answer.</summary>
     public int Retries { get; set; }
 
+    /// <summary>The key under which a writer of the log makes it; null for other callers.</summary>
+    public SystemKey? Slot { get; init; }
+
+    /// <summary>Takes the outcome, or null if the connection was lost.</summary>
+    public Action<Outcome?>? Then { get; init; }
+
     public override void Complete(Outcome outcome) => workload.OnOutcome(this, outcome);
 
     public override string ToString() => $"{kind.ToString().ToLowerInvariant()} {key}{(Own is null ? "" : $" {Name.Of(Own)}")}";

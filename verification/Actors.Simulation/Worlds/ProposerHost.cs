@@ -29,11 +29,14 @@ internal sealed class ProposerHost
     {
         (_world, _node, _layout, _bound, IsEarlier) = (world, node, layout, bound, node.IsEarlier);
         var marks = (node as SimulatedNode)?.Rules!.Marks;
-        _engine = new ProposerEngine(layout, ids, world.Plan.Options, world.Plan.Stream($"proposer {luck}"), marks: marks);
+        Ids = ids;
+        _engine = new ProposerEngine(InFormat(layout), ids, world.Plan.Options, world.Plan.Stream($"proposer {luck}"), marks: marks);
         Known = (node as SimulatedNode)?.Known ?? new Knowledge(world.Plan.Nodes);
     }
 
     public Machine Node => _node;
+
+    public ProposerIds Ids { get; }
 
     /// <inheritdoc cref="Machine.IsEarlier"/>
     public bool IsEarlier { get; }
@@ -50,7 +53,7 @@ internal sealed class ProposerHost
             if (call.Kind == CallKind.Wait)
                 _engine.Wait(call, call.Key, now);
             else if (call.Own is { } own)
-                _engine.Propose(call, call.Key, own, call.Timeout, now);
+                _engine.Propose(call, call.Key, own, call.Timeout, now, call.Slot);
             else
                 _engine.Read(call, call.Key, call.Timeout, now);
         });
@@ -63,11 +66,11 @@ internal sealed class ProposerHost
         (_layout, _bound) = _world.Changes.Any
             ? (next.Layout, next.Layout)
             : (Layouts.In(_layout, next.Epoch), Layouts.In(_bound, next.Epoch));
-        Run(now => _engine.Move(_layout, marks, now));
+        Run(now => _engine.Move(InFormat(_layout), marks, now));
     }
 
-    public void Propose(Caller caller, RegisterKey key, Proposal proposal, TimeSpan timeout) =>
-        Run(now => _engine.Propose(caller, key, proposal, timeout, now));
+    public void Propose(Caller caller, RegisterKey key, Proposal proposal, TimeSpan timeout, SystemKey? slot = null) =>
+        Run(now => _engine.Propose(caller, key, proposal, timeout, now, slot));
 
     public void Read(Caller caller, RegisterKey key, TimeSpan timeout) => Run(now => _engine.Read(caller, key, timeout, now));
 
@@ -120,6 +123,9 @@ internal sealed class ProposerHost
             else
                 Run(now => _engine.OnFailure(rpc.Batch, now));
         });
+
+    private ClusterLayout InFormat(ClusterLayout layout) =>
+        _world.Plan.Writers == 0 ? layout : new ClusterLayout(layout.Nodes, layout.Quorums, layout.Epoch, Rounds.OwnersFormat);
 
     private void Run(Action<TimeSpan> call)
     {

@@ -66,13 +66,14 @@ internal sealed class StateWorkload
         }
     }
 
-    private void Write(ProposerHost host, long slot, int versions, SeededRandom random)
+    private void Write(ProposerHost host, long slot, int versions, SeededRandom random, SystemKey? won = null)
     {
         if (versions == 0)
             return;
         var own = _workload.NewProposal(KeyOf(slot), random);
         _proposed.Add(own);
-        host.Propose(Then(host, OnWritten), KeyOf(slot), own, Timeout);
+        var key = new SystemKey(new SlotKey(Log, slot), won);
+        host.Propose(Then(host, OnWritten), key.Key, own, Timeout, key);
 
         void OnWritten(Outcome outcome)
         {
@@ -85,7 +86,7 @@ internal sealed class StateWorkload
                 _world.Trimming.OnTrim(host.Node, below);
                 host.Trim(below, isRecent: random.Chance(0.7));
             }
-            Write(host, slot + 1, versions - 1, random);
+            Write(host, slot + 1, versions - 1, random, winner == own ? key : null);
         }
     }
 

@@ -9,7 +9,8 @@ namespace Actors.Simulation.Worlds;
 /// </summary>
 internal sealed class Trimming
 {
-    private const string Log = "l";
+    /// <summary>The name of the log.</summary>
+    public const string Log = "l";
 
     private readonly World _world;
     private readonly SeededRandom _random;

@@ -90,6 +90,7 @@ internal sealed class Workload
             won
         );
         Count(call, outcome);
+        call.Then?.Invoke(outcome);
         if (outcome?.Kind is OutcomeKind.Decided or OutcomeKind.Undecided)
         {
             _world.OnAnswered(call, outcome);
@@ -110,7 +111,13 @@ internal sealed class Workload
     }
 
     /// <summary>The same call once more: a proposal keeps its id, so that it cannot win twice.</summary>
-    public Call Again(Call call) => new(this, call.Kind, call.Key, call.Own, call.Timeout) { Random = call.Random, Retries = call.Retries };
+    public Call Again(Call call) =>
+        new(this, call.Kind, call.Key, call.Own, call.Timeout)
+        {
+            Random = call.Random,
+            Retries = call.Retries,
+            Slot = call.Slot,
+        };
 
     private void PlanCall(int number)
     {
@@ -121,7 +128,8 @@ internal sealed class Workload
             _world.Events.At(first + _world.Plan.KeyLife * random.NextDouble(), () => Begin(key, random));
     }
 
-    private void Begin(RegisterKey key, SeededRandom random)
+    /// <summary>A caller comes.</summary>
+    public void Begin(RegisterKey key, SeededRandom random)
     {
         var kind = random.NextDouble() switch
         {
@@ -179,7 +187,8 @@ internal sealed class Workload
     private void Later(SeededRandom random, Action action) =>
         _world.Events.After(random.Spread(TimeSpan.FromMilliseconds(0.5), TimeSpan.FromMilliseconds(200)), action);
 
-    private Machine Anybody(SeededRandom random) =>
+    /// <summary>A node or client that callers talk to.</summary>
+    public Machine Anybody(SeededRandom random) =>
         random.Chance(_world.Plan.ThroughClients) ? random.Pick(_world.Clients) : _world.Nodes[random.Next(_world.Plan.Proposers)];
 
     private static string Describe(Outcome? outcome) =>

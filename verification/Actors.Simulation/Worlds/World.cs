@@ -41,6 +41,8 @@ internal sealed class World
             node.Start();
         _ = new Weather(this);
         Clients = [.. Enumerable.Range(0, plan.Clients).Select(number => new SimulatedClient(this, number))];
+        if (plan.Writers > 0)
+            Writer.Begin(this, _workload);
         if (plan.Probability(Fault.Forgery) > 0)
             _ = new Stranger(this, _workload);
         Silos = [.. Enumerable.Range(0, plan.Silos).Select(number => new SimulatedSilo(this, _table, number))];

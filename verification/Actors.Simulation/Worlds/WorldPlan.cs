@@ -113,6 +113,9 @@ internal sealed class WorldPlan
     /// <summary>Whether the registers are the slots of a log, which is trimmed.</summary>
     public bool Trims { get; set; }
 
+    /// <summary>How many callers append to that log, slot by slot: see <see cref="HaveWriters"/>.</summary>
+    public int Writers { get; private set; }
+
     /// <summary>How many activations of a grain read and write its state. Default: none, whatever the seed.</summary>
     public int Activations { get; set; }
 
@@ -183,6 +186,9 @@ internal sealed class WorldPlan
         (Keys, CallsPerKey, KeyLife, FaultsEnd) = (24, 8, TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(200));
         (BytesPerSecond, Options.BatchBytesMax, Options.BatchSizeMax) = (800_000, 64 * 1024, 512);
     }
+
+    /// <summary>Makes the registers slots of a log to which some writers append. Other callers come only beside a write.</summary>
+    public void HaveWriters() => (Writers, Trims, Keys, CallsPerKey) = (1 + (int)(Seed % 3), true, 24, 0);
 
     private static ProposerOptions DrawOptions(SeededRandom random)
     {

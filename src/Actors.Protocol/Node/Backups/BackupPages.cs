@@ -53,15 +53,17 @@ internal static class BackupPages
         return merged.Chosen ?? merged.Accepted?.Proposal;
     }
 
-    /// <summary>The decision if one is known; else the value of the highest ballot, and the most frequent one of the fast round.</summary>
+    /// <summary>The decision if one is known; else the value of the highest ballot, and the most frequent one of those without
+    /// promises.</summary>
     private static Proposal? LikeliestOf(AcceptorState?[] states) =>
         states.FirstOrDefault(state => state?.Chosen is not null)?.Chosen
         ?? states
             .Select(state => state?.Accepted)
             .OfType<AcceptedPair>()
             .GroupBy(pair => (pair.Ballot, pair.Proposal))
-            .OrderByDescending(votes => votes.Key.Ballot)
+            .OrderByDescending(votes => Ballot.Max(votes.Key.Ballot, Ballot.Owner))
             .ThenByDescending(votes => votes.Count())
+            .ThenByDescending(votes => votes.Key.Ballot)
             .ThenBy(votes => votes.Key.Proposal.Id)
             .FirstOrDefault()
             ?.Key.Proposal;

@@ -22,14 +22,18 @@ internal sealed class ClusterLayout
     /// <param name="remaining">The number of acceptors in the next epoch, if it is smaller; null otherwise.</param>
     /// <exception cref="ArgumentException">A name is invalid or appears twice, or there are too few nodes.</exception>
     public ClusterLayout(IEnumerable<string> nodes, int acceptors, long epoch = 0, int format = FormatRange.First, int? remaining = null)
-        : this(nodes, remaining < acceptors ? QuorumSystem.Narrowing(acceptors, remaining.Value) : QuorumSystem.Of(acceptors), epoch) =>
-        Format = format;
+        : this(
+            nodes,
+            remaining < acceptors ? QuorumSystem.Narrowing(acceptors, remaining.Value) : QuorumSystem.Of(acceptors),
+            epoch,
+            format
+        ) { }
 
     /// <summary>Accepts quorums of any size, so that the simulation can show that wrong ones are unsafe.</summary>
-    internal ClusterLayout(IEnumerable<string> nodes, QuorumSystem quorums, long epoch = 0)
+    internal ClusterLayout(IEnumerable<string> nodes, QuorumSystem quorums, long epoch = 0, int format = FormatRange.First)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(epoch);
-        Epoch = epoch;
+        (Epoch, Format) = (epoch, format);
         Nodes = [.. nodes.Order(StringComparer.Ordinal)];
         Quorums = quorums;
         var acceptors = quorums.Acceptors;
@@ -64,7 +68,7 @@ internal sealed class ClusterLayout
     public long Epoch { get; }
 
     /// <summary>The format that all nodes and clients write in this epoch: see <see cref="FormatRange"/>.</summary>
-    public int Format { get; } = FormatRange.First;
+    public int Format { get; }
 
     /// <summary>A 63-bit hash of the layout. Every batch carries it.</summary>
     public long Fingerprint { get; }

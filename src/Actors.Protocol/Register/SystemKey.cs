@@ -1,0 +1,47 @@
+namespace Actors.Protocol.Register;
+
+/// <summary>The permission to write a system register. Only the types of this library can make one, so an application cannot pass its own
+/// to <c>ILogRegisters.ProposeSystemAsync</c>. A wrapper passes on the one that it receives.</summary>
+/// <remarks>The writer that has won a slot owns the next one, and may send one value there without asking for promises. Its key carries
+/// that right. Nothing else records it, and other proposers need not know of it.</remarks>
+public sealed class SystemKey
+{
+    private static readonly object Nowhere = new();
+
+    private readonly object? _ownedAt;
+    private object? _usedAt;
+
+    /// <param name="slot">The slot.</param>
+    /// <param name="won">The key under which this writer has won the slot before, with a proposal whose id no other writer uses; null if
+    /// there is none. It makes at most one owner.</param>
+    internal SystemKey(SlotKey slot, SystemKey? won = null)
+    {
+        (Slot, Key) = (slot, slot.Key);
+        if (won is not null && won.Slot.Slot + 1 == slot.Slot && won.Slot.Log == slot.Log)
+            _ownedAt = Interlocked.Exchange(ref won._usedAt, Nowhere);
+    }
+
+    /// <summary>The register.</summary>
+    public RegisterKey Key { get; }
+
+    internal SlotKey Slot { get; }
+
+    /// <summary>Whether several writers take turns in the log. Then an owner still prefers the fast round, in which it hears from every
+    /// acceptor that another writer waits.</summary>
+    internal bool IsShared { get; init; }
+
+    /// <inheritdoc/>
+    public override string ToString() => Key.Value;
+
+    /// <summary>Whether a proposal under this key may be sent at <see cref="Ballot.Owner"/>. True at most once, because a retry or a
+    /// wrapper may bring another value.</summary>
+    /// <param name="proposers">Stands for the node or client that proposes. Ownership holds only where the slot before was won: a client
+    /// may outlive its cluster, and in a restored one another writer may win that slot.</param>
+    internal bool TakeOwnership(object proposers)
+    {
+        var before = Interlocked.CompareExchange(ref _usedAt, proposers, null);
+        if (before is not null && before != proposers)
+            Volatile.Write(ref _usedAt, Nowhere);
+        return before is null && _ownedAt == proposers;
+    }
+}

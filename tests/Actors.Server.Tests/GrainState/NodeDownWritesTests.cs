@@ -1,0 +1,64 @@
+using Actors.Infrastructure;
+using Actors.Log.GrainStorage;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Actors.Server.Tests;
+
+public sealed class NodeDownWritesTests
+{
+    /// <summary>Without an owner, two nodes decide only in a classic round. The writers begin in the format before.</summary>
+    [Fact(Timeout = 600_000)]
+    public async Task Further_writes_need_no_classic_round_on_a_node_or_a_guest_also_through_a_wrapper()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartAsync(node =>
+        {
+            var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(options => nodes.Fill(options, node))));
+            if (node == "n3")
+                host.Services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, Rounds.OwnersFormat - 1);
+            return host;
+        });
+        await nodes.StartGuestAsync("guest");
+        var writers = await Task.WhenAll(BeginAsync("n1"), BeginAsync("guest"));
+        var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<MembershipHost>()).ToList();
+        nodes.Services("n3").GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
+        await Task.WhenAll(members.Select(member => member.InLatestFormatAsync()));
+        await nodes.KillAsync("n3");
+        foreach (var (silo, registers, position) in writers)
+        {
+            await Eventually.IsAsync($"ten writes of {silo} take one round trip", async () =>
+            {
+                await position.Log.WriteAsync(position, new byte[1]);
+                return registers.Outcomes.Count(outcome => outcome is { Kind: OutcomeKind.Decided, Rounds: 0, Answered: 2 }) >= 10;
+            });
+            var read = await LogOf(RegistersOf("n2"), silo).FindAsync(0);
+            Assert.Equal(position.ETag, StateETag.Of(read.Slot, read.Record!.Id));
+        }
+
+        async Task<(string, WrappedRegisters, StatePosition)> BeginAsync(string silo)
+        {
+            var registers = new WrappedRegisters(RegistersOf(silo));
+            var log = LogOf(registers, silo);
+            var position = log.PositionAt(await log.FindAsync(0), etag: null);
+            await log.WriteAsync(position, new byte[1]);
+            return (silo, registers, position);
+        }
+
+        ILogRegisters RegistersOf(string silo) => (ILogRegisters)nodes.Services(silo).GetRequiredService<IRegisters>();
+    }
+
+    private static StateLog LogOf(IRegisters registers, string key)
+    {
+        var grain = GrainId.Create("cart", key);
+        return new(
+            "cart",
+            grain,
+            new GrainLogs(() => registers, TimeSpan.FromMinutes(1), TimeProvider.System).StateOf("Default", "cart", grain)
+        );
+    }
+}
