@@ -35,6 +35,10 @@ public interface IRegisters
     /// <exception cref="RegisterException">No quorum answers.</exception>
     /// <exception cref="NotSupportedException">A node of an earlier release runs, or these registers do not implement the method. A wrapper
     /// passes the call on.</exception>
-    Task<RegisterListPage> ListPageAsync(string prefix, string? after = null, int limit = 100, CancellationToken cancellationToken = default) =>
-        throw RegisterListing.NotImplementedBy(this);
+    Task<RegisterListPage> ListPageAsync(
+        string prefix,
+        string? after = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) => throw RegisterListing.NotImplementedBy(this);
 }
