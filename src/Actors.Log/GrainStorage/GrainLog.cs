@@ -113,8 +113,7 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
                 return outcome;
             })
             .ConfigureAwait(false);
-        return
-            outcome.Proposal == TrimmedSlot.Proposal && (attempts > 1 || outcome.Rounds > 1 || outcome.OwnerWentOn || outcome.IsContested)
+        return outcome.Proposal == TrimmedSlot.Proposal && (attempts > 1 || outcome.WentOn || outcome.IsContested)
             ? throw new UnknownOutcomeException(
                 $"{Name}: another activation of the grain has written later versions, and version {key.Slot.Slot} is trimmed. "
                     + "It is unknown whether this write was that version.",

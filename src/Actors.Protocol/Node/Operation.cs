@@ -9,7 +9,7 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
 {
     private uint _answered;
     private bool _isContested,
-        _ownerWentOn;
+        _wentOn;
 
     public RegisterKey Key => key;
 
@@ -54,7 +54,7 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>Replaces the latest message. Copies of the earlier one that still queue become stale.</summary>
     public void Begin(AcceptorMessage message)
     {
-        _ownerWentOn |= Latest is Accept accept && accept.Ballot == Ballot.Owner;
+        _wentOn |= Latest is Accept;
         Latest = message;
         OnNextMessage();
     }
@@ -62,5 +62,5 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     public override bool Awaits(AcceptorMessage message) => !Done && ReferenceEquals(Latest, message);
 
     public Outcome Outcome(OutcomeKind kind, Proposal? proposal) =>
-        new(kind, proposal, Answered, Rounds) { IsContested = _isContested, OwnerWentOn = _ownerWentOn };
+        new(kind, proposal, Answered, Rounds) { IsContested = _isContested, WentOn = _wentOn };
 }

@@ -63,7 +63,19 @@ public sealed class OwnedSlotTests
         var other = Proposal("other");
         nodes.Acceptors["n2"].Process([new(Slot(1).Key, new Accept(Ballot.Fast, other))], default);
         Assert.Equal(3, nodes.Write().Trips);
-        Assert.True(nodes.Outcome!.OwnerWentOn);
+        Assert.True(nodes.Outcome!.WentOn);
+    }
+
+    /// <summary>If the slot is trimmed by then, its writer must not be told that it has lost.</summary>
+    [Fact]
+    public void A_fast_round_that_is_given_up_may_have_won_unseen()
+    {
+        var nodes = new Nodes { Down = "n3" };
+        nodes.Write();
+        Assert.True(nodes.Outcome!.WentOn);
+        nodes.Won = null;
+        nodes.Write();
+        Assert.False(nodes.Outcome!.WentOn);
     }
 
     [Fact]
