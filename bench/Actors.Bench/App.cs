@@ -6,6 +6,7 @@ using Actors.Bench.Inheritance;
 using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Results;
+using Actors.Bench.States;
 
 namespace Actors.Bench;
 
@@ -101,6 +102,13 @@ internal sealed class App(TextWriter output, TextWriter error)
             return await ReportAsync(
                 new BackupRun(_options.Own(parsed), BenchOptions.Client, saved, settings, progress).RunAsync,
                 output.WriteLine,
+                json,
+                cancellationToken
+            );
+        if (_options.Instead.States(parsed) is { } states)
+            return await ReportAsync(
+                new StatesRun(_options.Own(parsed), BenchOptions.Tool, states, settings, progress).RunAsync,
+                result => StatesTable.Write(result, output),
                 json,
                 cancellationToken
             );

@@ -124,6 +124,9 @@ internal sealed class BenchOptions
     /// <summary>The build of our command line.</summary>
     public static string Client => Metadata("Client");
 
+    /// <summary>The build of the command <c>actors</c>.</summary>
+    public static string Tool => Metadata("Tool");
+
     /// <summary>The program of the sample of this name.</summary>
     public static string Counter => Metadata("Counter");
 

@@ -48,6 +48,13 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
+    private readonly Option<int?> _states = OptionKinds.Count(
+        "--states",
+        "Instead: store so many states of grains on each of our nodes, and measure lists and an export of them.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<bool> _grains = new("--grains")
     {
         Description = "Instead: compare a write-once grain with the registers of its own silo, at 64 callers.",
@@ -100,7 +107,23 @@ internal sealed class InsteadOptions
     };
 
     public IEnumerable<Option> All =>
-        [_grow, _recover, _inherit, _backup, _grains, _tls, _storage, _activations, _reminders, _maps, _streams, _wan, _start, _against];
+        [
+            _grow,
+            _recover,
+            _inherit,
+            _backup,
+            _states,
+            _grains,
+            _tls,
+            _storage,
+            _activations,
+            _reminders,
+            _maps,
+            _streams,
+            _wan,
+            _start,
+            _against,
+        ];
 
     /// <summary>How many registers to store; null to compare systems.</summary>
     public int? Grow(ParseResult parsed) => parsed.GetValue(_grow);
@@ -113,6 +136,9 @@ internal sealed class InsteadOptions
 
     /// <summary>How many registers to back up; null to compare systems.</summary>
     public int? Backup(ParseResult parsed) => parsed.GetValue(_backup);
+
+    /// <summary>How many states to list; null to compare systems.</summary>
+    public int? States(ParseResult parsed) => parsed.GetValue(_states);
 
     /// <summary>The run that compares something else than systems; null if none was asked for.</summary>
     /// <param name="parsed">The command line.</param>

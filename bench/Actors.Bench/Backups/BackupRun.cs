@@ -42,7 +42,7 @@ internal sealed class BackupRun(ActorsSystem system, string client, int register
             }
         }
         Directory.Delete(directory, recursive: true);
-        return new BackupResult(registers, P99(quiet), P99(busy), quiet.Average(Speed), busy.Average(Speed));
+        return new BackupResult(registers, LoadResult.P99MsOf(quiet), LoadResult.P99MsOf(busy), quiet.Average(Speed), busy.Average(Speed));
     }
 
     /// <summary>Measures while the command line makes a backup, and ends it. The next window goes on with the same file.</summary>
@@ -69,12 +69,4 @@ internal sealed class BackupRun(ActorsSystem system, string client, int register
     }
 
     private static double Speed(LoadResult result) => result.OpsPerSecond;
-
-    private static double P99(IReadOnlyList<LoadResult> windows)
-    {
-        var all = CallerLoop.NewHistogram();
-        foreach (var window in windows)
-            all.Add(window.Latencies);
-        return (windows[0] with { Latencies = all }).P99Ms;
-    }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Actors.Bench.Load;
 using Actors.Bench.Results;
+using static Actors.Bench.Results.TargetRows;
 
 namespace Actors.Bench.Growth;
 
@@ -31,14 +32,4 @@ internal static class GrowthTable
             Row("bytes on disk per register", result.BytesPerRegister, 0, Keys.ValueBytes + OverheadBytesMax, atLeast: false),
         ];
     }
-
-    private static string[] Row(string what, double measured, int decimals, double bound, bool atLeast) =>
-        [
-            what,
-            Number(measured, decimals),
-            $"{(atLeast ? "≥" : "≤")} {Number(bound, decimals)}",
-            (atLeast ? measured >= bound : measured <= bound) ? "yes" : "no",
-        ];
-
-    private static string Number(double number, int decimals) => number.ToString($"N{decimals}", CultureInfo.InvariantCulture);
 }

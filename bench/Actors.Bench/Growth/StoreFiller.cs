@@ -14,7 +14,7 @@ namespace Actors.Bench.Growth;
 /// once, and links them into each store: on one machine, a register takes its place on the disk and in the system's file cache
 /// once.</summary>
 /// <param name="count">How many; the same ones on every node.</param>
-internal sealed class StoreFiller(int count)
+internal class StoreFiller(int count)
 {
     private const int RegistersPerFile = 1_000_000,
         SpreadBits = 32,
@@ -22,7 +22,7 @@ internal sealed class StoreFiller(int count)
     private const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 
     /// <summary>Key number such. The keys are in order, and spread over all names that begin with eight hexadecimal digits.</summary>
-    public string Key(int index) => $"{((long)index << SpreadBits) / count:x8}/grown";
+    public virtual string Key(int index) => $"{((long)index << SpreadBits) / count:x8}/grown";
 
     /// <summary>A new key somewhere among them.</summary>
     public static string NewKey() => $"{Random.Shared.NextInt64(1L << SpreadBits):x8}/{Guid.NewGuid():n}";
@@ -53,9 +53,18 @@ internal sealed class StoreFiller(int count)
         Directory.Delete(files, recursive: true);
     }
 
+    /// <summary>What an acceptor has stored of a register.</summary>
+    protected virtual AcceptorState Register(ProposalId id, Random random)
+    {
+        var value = Encoding.UTF8.GetBytes($"\"{Text(random, Keys.ValueBytes - 2)}\"");
+        return AcceptorState.Initial with { Chosen = new(id, new RegisterValue(value, "application/json")) };
+    }
+
+    /// <summary>A text with nothing in it that could be compressed away.</summary>
+    protected static string Text(Random random, int length) => random.GetString(Letters, length);
+
     private void Write(string path, int first)
     {
-        // Texts, as the client reads them, with nothing in them that could be compressed away.
         var random = new Random(first);
         var record = new ArrayBufferWriter<byte>();
         using var file = new SstFileWriter(ioOptions: Options());
@@ -63,7 +72,7 @@ internal sealed class StoreFiller(int count)
         for (var index = first; index < Math.Min(count, first + RegistersPerFile); index++)
         {
             var key = Encoding.UTF8.GetBytes(Key(index));
-            file.Put(key, RegisterRecord.Write(key, AcceptorState.Initial with { Chosen = Proposal(random, index) }, record).ToArray());
+            file.Put(key, RegisterRecord.Write(key, Register(IdOf(random, index), random), record).ToArray());
         }
         file.Finish();
     }
@@ -87,15 +96,11 @@ internal sealed class StoreFiller(int count)
         database.IngestExternalFiles(files, new IngestExternalFileOptions().SetMoveFiles(true));
     }
 
-    private static Proposal Proposal(Random random, int index)
+    private static ProposalId IdOf(Random random, int index)
     {
         var id = new byte[IdBytes];
         random.NextBytes(id);
         BinaryPrimitives.WriteInt32BigEndian(id, index + 1);
-        var value = $"\"{random.GetString(Letters, Keys.ValueBytes - 2)}\"";
-        return new Proposal(
-            new ProposalId(new Guid(id, bigEndian: true)),
-            new RegisterValue(Encoding.UTF8.GetBytes(value), "application/json")
-        );
+        return new ProposalId(new Guid(id, bigEndian: true));
     }
 }

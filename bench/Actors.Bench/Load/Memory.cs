@@ -13,4 +13,17 @@ internal static class Memory
         var line = File.ReadLines($"/proc/{process}/status").First(line => line.StartsWith(Peak, StringComparison.Ordinal));
         return double.Parse(line[Peak.Length..].Replace("kB", "", StringComparison.Ordinal), CultureInfo.InvariantCulture) / KiBPerMiB;
     }
+
+    /// <summary>The same; null if the process has ended.</summary>
+    public static double? PeakMiBIfRunning(int process)
+    {
+        try
+        {
+            return PeakMiB(process);
+        }
+        catch (Exception exception) when (exception is IOException or InvalidOperationException)
+        {
+            return null;
+        }
+    }
 }

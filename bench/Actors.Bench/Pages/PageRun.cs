@@ -15,8 +15,6 @@ namespace Actors.Bench.Pages;
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class PageRun(BenchmarkPage page, string silo, IReadOnlyList<string> length, BenchSettings settings, Progress progress)
 {
-    private const int CommitDigits = 8;
-
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var version = await new ActorsSystem(silo).VersionAsync(cancellationToken);
@@ -52,7 +50,7 @@ internal sealed class PageRun(BenchmarkPage page, string silo, IReadOnlyList<str
 
     private string Build(string version)
     {
-        var shown = version.IndexOf('+') is >= 0 and var commit ? version[..Math.Min(version.Length, commit + 1 + CommitDigits)] : version;
+        var shown = ActorsSystem.Shorten(version);
         var memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes >> 30;
         return string.Create(
             CultureInfo.InvariantCulture,

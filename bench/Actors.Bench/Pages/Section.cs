@@ -10,6 +10,7 @@ using Actors.Bench.Recovery;
 using Actors.Bench.Reminders;
 using Actors.Bench.Results;
 using Actors.Bench.Starts;
+using Actors.Bench.States;
 using Actors.Bench.Storage;
 using Actors.Bench.Streams;
 using Actors.Bench.Tls;
@@ -39,6 +40,11 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Sized<RecoveryResult>("recover", 1_000_000, result => Table(RecoveryTable.Figures, RecoveryTable.Rows(result))),
         Sized<InheritanceResult>("inherit", 1_000_000, result => $"{result}"),
         Sized<BackupResult>("backup", 1_000_000, result => $"{result}"),
+        States(1_000_000),
+        States(10_000_000) with
+        {
+            Name = "more-states",
+        },
     ];
 
     public string FileName => $"{Name}.jsonl";
@@ -53,6 +59,9 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
 
     private static Section Sized<T>(string name, int size, Func<T, string> figures) =>
         new(name, [$"--{name}", $"{size}"], lines => figures(JsonSerializer.Deserialize<T>(lines.Single())!));
+
+    private static Section States(int count) =>
+        Sized<StatesResult>("states", count, result => Table(StatesTable.Figures(result), StatesTable.Rows(result)));
 
     /// <summary>The first columns of the rows, which come before those of the target.</summary>
     private static string Table(string[] columns, IEnumerable<string[]> rows) =>

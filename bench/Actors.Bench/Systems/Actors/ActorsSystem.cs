@@ -22,6 +22,7 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
         BasePort = 7400,
         TlsBasePort = 7450,
         PortsPerNode = 10,
+        CommitDigits = 8,
         HttpPort = 5481;
 
     // A gateway that was lost is tried again no sooner than this, as in the command line client.
@@ -110,7 +111,7 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
 
     private static string NameOf(int node) => $"n{node + 1}";
 
-    private string Cluster => string.Join(',', Enumerable.Range(0, Count).Select(node => $"{NameOf(node)}={HostOf(node)}:{PortOf(node)}"));
+    private string Cluster => string.Join(',', Enumerable.Range(0, Count).Select(node => $"{NameOf(node)}={AddressOf(node)}"));
 
     /// <summary>All three nodes as one process, whose HTTP is that of the first node.</summary>
     public ServerSpec Together(string directory) =>
@@ -151,6 +152,13 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
 
     private int HttpPortOf(int node) => HttpPort + node + (certificates is null ? 0 : Count);
 
+    /// <summary>The address of a node: with its base port, or with one of the two that follow.</summary>
+    public string AddressOf(int node, int offset = 0) => $"{HostOf(node)}:{PortOf(node) + offset}";
+
+    /// <summary>A version with the first digits of its commit.</summary>
+    public static string Shorten(string version) =>
+        version.IndexOf('+') is >= 0 and var commit ? version[..Math.Min(version.Length, commit + 1 + CommitDigits)] : version;
+
     /// <summary>Where a node serves HTTP.</summary>
     public string Url(int node) => $"http://127.0.0.1:{HttpPortOf(node)}";
 
@@ -184,7 +192,7 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
                     .UseWriteOnceClustering(options =>
                     {
                         for (var node = 0; node < Count; node++)
-                            options.Nodes.Add($"{HostOf(node)}:{PortOf(node) + 2}");
+                            options.Nodes.Add(AddressOf(node, offset: 2));
                         if (certificates is not null)
                             options.Tls = new ClusterTlsOptions
                             {
