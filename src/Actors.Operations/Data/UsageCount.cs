@@ -26,7 +26,7 @@ internal sealed class UsageCount
     {
         foreach (var (key, row) in rows)
         {
-            if ((row.Chosen ?? row.Accepted?.Proposal) is not { } value)
+            if (row.Held is not { } value)
                 continue;
             Rows++;
             var group = UsageKey.LogOf(key) is { } log ? Take(log, key, value, weight) : UsageKey.Of(key);
@@ -34,11 +34,13 @@ internal sealed class UsageCount
         }
     }
 
-    /// <summary>Notes rows that were not looked at, as if they were as large as the others.</summary>
-    public void AddUncounted(long rows)
+    /// <summary>Takes a sample of rows whose groups it does not tell.</summary>
+    /// <inheritdoc cref="Add" path="/param"/>
+    public void AddUncounted(IEnumerable<KeyValuePair<RegisterKey, AcceptorState>> rows, double weight)
     {
-        var bytesEach = _groups.Values.Sum(sum => sum.Bytes) / Math.Max(1, _groups.Values.Sum(sum => sum.Rows));
-        SumOf(new(UsageKind.Uncounted, "(not counted yet)")).Add(new() { Rows = rows, Bytes = rows * bytesEach });
+        foreach (var (key, row) in rows)
+            SumOf(new(UsageKind.Uncounted, "(not counted yet)"))
+                .Add(new() { Rows = weight, Bytes = weight * (key.Value.Length + row.ValueBytes) });
     }
 
     /// <summary>The result.</summary>

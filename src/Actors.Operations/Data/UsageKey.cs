@@ -1,3 +1,4 @@
+using System.Text;
 using Actors.Log.GrainStorage;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
@@ -12,6 +13,8 @@ internal readonly record struct UsageKey(UsageKind Kind, string Name, string? St
 
     /// <summary>How the logs end that state machines and queues keep beside their own.</summary>
     private static readonly string[] Companions = ["/snapshots", "/states", "/early", "/progress", "/last"];
+
+    private static readonly string[] OfStates = [KeySpace.Log + GrainLogNames.States, KeySpace.LogFloor + GrainLogNames.States];
 
     /// <summary>The log to which a slot or a floor belongs; null for any other register.</summary>
     public static string? LogOf(RegisterKey key) =>
@@ -48,6 +51,16 @@ internal readonly record struct UsageKey(UsageKind Kind, string Name, string? St
             : FamilyOf(log) ?? $"{log}/0";
         var run = (SlotKey.IsFloor(key) ? KeySpace.LogFloor : KeySpace.Log) + shared;
         return key.Value.StartsWith(run, StringComparison.Ordinal) ? run : null;
+    }
+
+    /// <summary>The shortest prefix of a key that no row of a state has; null for such a row. An estimate skips it if its rows belong to
+    /// very many groups.</summary>
+    public static string? InitialOf(RegisterKey key)
+    {
+        var shared = OfStates.Max(states => key.Value.AsSpan().CommonPrefixLength(states));
+        return shared == key.Value.Length || Array.Exists(OfStates, states => key.Value.StartsWith(states, StringComparison.Ordinal))
+            ? null
+            : key.Value[..(shared + Rune.GetRuneAt(key.Value, shared).Utf16SequenceLength)];
     }
 
     private static string? FamilyOf(string log) => Array.Find(Families, family => log.StartsWith(family, StringComparison.Ordinal));

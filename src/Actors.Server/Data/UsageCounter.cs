@@ -1,3 +1,4 @@
+using System.Text;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
@@ -10,8 +11,11 @@ namespace Actors.Server.Data;
 /// the background, and then gives that count for some time. No count confirms a row, so none writes.</summary>
 internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDisposable
 {
-    /// <summary>An answer counts so many pages before it takes samples, and reads at most twice as many.</summary>
+    /// <summary>An answer counts so many pages before it takes samples.</summary>
     private const int ExactPages = 64;
+
+    /// <summary>It ends after so many, also if keys begin in thousands of ways.</summary>
+    private const int PagesMax = 512;
 
     /// <summary>A count is given for so many times its duration, so a page that stays open costs little.</summary>
     private const int KeptForDurations = 20;
@@ -57,25 +61,40 @@ internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDis
             count.Add(page.Registers);
             if (page.Upto is not { } upto)
                 return count.End(isExact ? UsageBasis.Count : UsageBasis.Estimate, at);
-            if (pages >= 2 * ExactPages)
+            if (pages >= PagesMax)
             {
-                count.AddUncounted(Math.Max(0, page.Total - page.Registers.Count));
+                count.AddUncounted(page.Registers, Math.Max(0, WeightOf(page) - 1));
                 return count.End(UsageBasis.Estimate, at);
             }
             after = upto;
-            if (pages < ExactPages || UsageKey.RunOf(upto) is not { Length: < SlotKey.LogBytesMax } run)
+            if (pages < ExactPages)
                 continue;
-            pages++;
-            if (
-                await ReadAsync(run, upto, cancellationToken) is { Upto: not null, Registers.Count: > 0 and var rows } sample
-                && sample.Total > rows
-            )
-            {
-                count.Add(sample.Registers, weight: (double)sample.Total / rows);
-                (after, isExact) = (RangeRequest.Past(run), false);
-            }
+            if (await SampleAsync(UsageKey.RunOf(upto), upto, count.Add, cancellationToken) is { } past)
+                (after, isExact) = (past, false);
+            else if (await SampleAsync(UsageKey.InitialOf(upto), upto, count.AddUncounted, cancellationToken) is { } beyond)
+                (after, isExact) = (beyond, false);
         }
     }
+
+    /// <summary>Lets one page stand for all further rows with a prefix, if they are more.</summary>
+    /// <returns>The key after these rows; null if they fit into the page, or the stores cannot estimate them.</returns>
+    private async Task<RegisterKey?> SampleAsync(
+        string? prefix,
+        RegisterKey after,
+        Action<IEnumerable<KeyValuePair<RegisterKey, AcceptorState>>, double> add,
+        CancellationToken cancellationToken
+    )
+    {
+        if (prefix is null || Encoding.UTF8.GetByteCount(prefix) > SlotKey.LogBytesMax)
+            return null;
+        var sample = await ReadAsync(prefix, after, cancellationToken);
+        if (WeightOf(sample) <= 1)
+            return null;
+        add(sample.Registers, WeightOf(sample));
+        return RangeRequest.Past(prefix);
+    }
+
+    private static double WeightOf(StorePage sample) => (double)sample.Total / Math.Max(1, sample.Registers.Count);
 
     private async Task CountAsync(UsageCount count)
     {

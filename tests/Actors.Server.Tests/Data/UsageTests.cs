@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using Actors.Infrastructure;
 using Actors.Log.GrainStorage;
@@ -62,6 +63,26 @@ public sealed class UsageTests
         Assert.InRange(usage.Groups[0].States, Carts * 0.8, Carts * 1.2);
         await Eventually.IsAsync("the count ends", async () => (usage = await counter.GetAsync(recount: false, End)).Counting is null);
         Assert.Equal((UsageBasis.EarlierCount, Carts, Carts * 500), (usage.Basis, usage.Groups[0].States, usage.Groups[0].StateBytes));
+    }
+
+    [Theory]
+    [InlineData("{0:x8}")]
+    [InlineData("{0:x8}/name")]
+    [InlineData("log/customer/{0}/0000000000000000")]
+    public async Task An_estimate_finds_the_states_behind_rows_of_very_many_groups(string keys)
+    {
+        const int Others = 60_000;
+        using var directory = new TempDirectory();
+        using var store = RocksDbRegisterStore.Open(directory.Path, "n1");
+        var others = Enumerable.Range(0, Others).Select(number => Row(new(string.Format(CultureInfo.InvariantCulture, keys, number)), 500));
+        store.Write([.. others, Row(new("log/grains/Default/items/cart%2F1/0000000000000000"), 1)], durable: false);
+        store.Reopen();
+        using var counter = new UsageCounter(new SiloRegisters(new OneStore(store), null!), TimeProvider.System);
+
+        var usage = await counter.GetAsync(recount: false, End);
+
+        Assert.Equal((UsageBasis.Estimate, 1), (usage.Basis, usage.Groups.Sum(group => group.States)));
+        Assert.InRange(usage.Groups.Sum(group => group.Rows), Others * 0.8, Others * 1.2);
     }
 
     private static KeyValuePair<RegisterKey, AcceptorState> Row(RegisterKey key, int bytes) =>

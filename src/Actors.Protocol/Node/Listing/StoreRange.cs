@@ -158,7 +158,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
             : key;
 
     /// <summary>A read of an undecided register may leave a promise.</summary>
-    private static bool HasValue(AcceptorState state) => state.Chosen is not null || state.Accepted is not null;
+    private static bool HasValue(AcceptorState state) => state.Held is not null;
 
     private readonly record struct Head(long Slot, Row Row);
 }
