@@ -21,7 +21,7 @@ internal sealed class Backups(World world)
             .Where(node => node is { Up: true, NotVotingReason: null } && world.Changes.IsSettled(node) && !world.Forgetting.Forgot(node))
             .OrderBy(_ => _random.NextDouble())
             .Take(BackupPages.SourcesMin(layout))
-            .ToDictionary(node => node.Name, node => new StorePage([.. node.Disk.Backup().States], Upto: null));
+            .ToDictionary(node => node.Name, node => new StorePage([.. node.Disk.Backup().States.OrderBy(row => row.Key)], Upto: null));
         if (sources.Count < BackupPages.SourcesMin(layout))
             return;
         var backup = world.Boundary.BackUp(layout, sources).Registers.ToDictionary();

@@ -20,11 +20,14 @@ public sealed record StorePage(IReadOnlyList<KeyValuePair<RegisterKey, AcceptorS
 
     /// <summary>The registers that pages after one key have up to their common end, in order. Each has the state in each page; null if
     /// that lacks it.</summary>
+    /// <exception cref="InvariantException">A page is not in order.</exception>
     internal static IEnumerable<(RegisterKey Key, AcceptorState?[] States)> ByKey(IReadOnlyList<StorePage> pages)
     {
         var (upto, next) = (EndOf(pages), new int[pages.Count]);
-        while (Least() is { } key && !(upto?.CompareTo(key) < 0))
+        for (RegisterKey? last = null; Least() is { } key && !(upto?.CompareTo(key) < 0); last = key)
         {
+            // Otherwise a register would be judged twice, each time without some of its votes.
+            InvariantException.ThrowUnless(!(last?.CompareTo(key) >= 0), $"A store has given register '{key}' after '{last}'.");
             var states = new AcceptorState?[pages.Count];
             for (var i = 0; i < pages.Count; i++)
                 if (KeyAt(i) == key)

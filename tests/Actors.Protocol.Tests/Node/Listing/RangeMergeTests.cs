@@ -38,6 +38,13 @@ public sealed class RangeMergeTests
         Assert.Equal(isDecided ? Value : null, row.Value.Chosen);
     }
 
+    [Fact]
+    public void A_page_that_is_not_in_order_is_refused()
+    {
+        var page = new StorePage([.. RowsOf('D'), new(new("orders/0"), AcceptorState.Initial)], null);
+        Assert.Throws<InvariantException>(() => StorePage.ByKey([page]).ToList());
+    }
+
     [Theory]
     [InlineData(3, 3, 2, 0, true)]
     [InlineData(3, 3, 1, 0, false)]
