@@ -26,9 +26,21 @@ internal static class OrderListEndpoints
         [Description("Only orders after this id; from the first if absent.")] string? after,
         [Description("The most orders, 1 to 1000; 100 if absent.")] int? limit,
         IRegisters registers,
+        HttpContext context,
         CancellationToken cancellationToken
     )
     {
+        // A program that asks for one order by an empty id must not take the list for it.
+        if (context.Request.Path.Value is [.., '/'])
+        {
+            context.Response.Headers.Allow = HttpMethods.Post;
+            throw new ProblemException(
+                StatusCodes.Status405MethodNotAllowed,
+                DemoProblems.MethodNotAllowed,
+                "The id of the order is missing",
+                "GET /orders/ID reads one order, and GET /orders lists them."
+            );
+        }
         var most = limit ?? 100;
         if (most is < 1 or > LimitMax)
             throw Malformed($"limit is 1 to {LimitMax}, not {limit}.");
