@@ -64,7 +64,10 @@ public sealed class BackupPagesTests
     public void The_identity_of_nodes_is_not_in_the_backup()
     {
         RegisterKey[] keys = [NodeKeys.Owner, NodeKeys.Setup, NodeKeys.Stores("n1"), Key(1)];
-        var page = new StorePage([.. keys.Select(key => KeyValuePair.Create(key, AcceptorState.Initial with { Chosen = One }))], null);
+        var page = new StorePage(
+            [.. keys.Order().Select(key => KeyValuePair.Create(key, AcceptorState.Initial with { Chosen = One }))],
+            null
+        );
         var merged = BackupPages.Merge(Three, new Dictionary<string, StorePage> { ["n1"] = page, ["n2"] = page });
         Assert.Equal([Key(1)], merged.Registers.Select(register => register.Key));
     }
