@@ -25,6 +25,6 @@ internal sealed class DeactivationTrims
     {
         await deactivated.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var log in _logs.Values)
-            await log.TrimRestAsync().ConfigureAwait(false);
+            await log.Trims.TrimRestAsync().ConfigureAwait(false);
     }
 }

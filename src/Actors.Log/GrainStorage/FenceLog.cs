@@ -27,7 +27,7 @@ internal sealed class FenceLog(GrainLog log)
             )
             .ConfigureAwait(false);
         var slot = cursor.Next - 1;
-        log.Trim(slot - 1, slot, needed: slot);
+        log.Trims.OnWritten(slot - 1, slot, needed: slot, bytes: sizeof(long));
         return (slot, TokenIn(last));
     }
 

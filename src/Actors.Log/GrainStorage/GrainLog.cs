@@ -10,11 +10,8 @@ namespace Actors.Log.GrainStorage;
 /// <param name="time">The clock.</param>
 internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider time)
 {
-    /// <summary>The number of slots between two trims that go to all nodes.</summary>
-    private const int TrimEvery = 16;
-
-    /// <summary>The slot that this writer has won last, and the first one that it needs; <c>Floor</c> is what it has trimmed.</summary>
-    private (long Latest, long Needed, long Floor) _written = (-1, 0, 0);
+    /// <summary>Trims it after the writes through this object.</summary>
+    public GrainLogTrims Trims { get; } = new(slots, time);
 
     public string Name => slots.Name;
 
@@ -38,66 +35,13 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
 
     /// <inheritdoc cref="LogSlots.FindLastAsync"/>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public Task<(long End, Proposal? Last)> FindLastAsync(long known) => AskAsync(token => slots.FindLastAsync(known, TrimEvery, token));
+    public Task<(long End, Proposal? Last)> FindLastAsync(long known) =>
+        AskAsync(token => slots.FindLastAsync(known, GrainLogTrims.Every, token));
 
     /// <inheritdoc cref="LogSlots.ReadChunksAsync"/>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public Task<ReadOnlySequence<byte>?> ReadChunksAsync(long[] chunks, long bytesMax, Func<Proposal, ReadOnlyMemory<byte>?> bytesOf) =>
         AskAsync(token => slots.ReadChunksAsync(chunks, bytesMax, bytesOf, token));
-
-    /// <summary>Makes the nodes forget old slots: with each write if readers ask for the last slot, else now and then.</summary>
-    /// <param name="before">The slot that counted before.</param>
-    /// <param name="latest">The slot that counts now.</param>
-    /// <param name="needed">The first slot that is still needed.</param>
-    public void Trim(long before, long latest, long needed)
-    {
-        var isDue = latest / TrimEvery > before / TrimEvery;
-        if (!slots.ReadsLast)
-        {
-            if (isDue)
-                TrimNow(needed);
-            return;
-        }
-        // Another writer's slot stays for one more write: that writer may still ask whether it has won.
-        var floor = before == _written.Latest ? needed : Math.Min(needed, before);
-        _written = (latest, needed, floor);
-        if (floor > 0)
-            Trim(floor, isRecent: !isDue && latest - before == 1);
-    }
-
-    /// <summary>Makes the nodes forget the slots below one. No caller waits for a silent node.</summary>
-    public void TrimNow(long below) => Trim(below, isRecent: false);
-
-    /// <summary>Makes the nodes forget the slot that was kept for another writer. Call it after the last write. Never fails.</summary>
-    public async Task TrimRestAsync()
-    {
-        var (latest, needed, floor) = _written;
-        try
-        {
-            // A guest may have outlived its cluster. In one that was restored, an earlier slot may be the last one.
-            if (floor < needed && await slots.ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null)
-                TrimNow(needed);
-        }
-        catch (Exception)
-        {
-            // As for any trim, only space is lost.
-        }
-    }
-
-    private void Trim(long below, bool isRecent)
-    {
-        try
-        {
-            if (isRecent)
-                slots.TrimRecent(below);
-            else
-                slots.TrimSoon(below);
-        }
-        catch (Exception)
-        {
-            // The latest slot is decided all the same. Only space is lost: a later trim includes these slots.
-        }
-    }
 
     /// <summary>A slot that is trimmed does not tell who won it. A proposal that was under way for more than one attempt may have: another
     /// writer may have read it, and written over it.</summary>

@@ -114,7 +114,7 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     public async Task ClearAsync(StatePosition position)
     {
         await WriteVersionAsync(position, StateRecord.Cleared).ConfigureAwait(false);
-        log.TrimNow(position.Version);
+        log.Trims.Trim(position.Version);
     }
 
     /// <summary>Has old versions trimmed when the activation that writes this state ends. Call it on that activation.</summary>
@@ -178,5 +178,5 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
 
     /// <summary>Parts are forgotten with their version.</summary>
     private void Trim(long before, long latest, RegisterValue record) =>
-        log.Trim(before, latest, StateRecord.PartsOf(record)?.Places[0] ?? latest);
+        log.Trims.OnWritten(before, latest, StateRecord.PartsOf(record)?.Places[0] ?? latest, record.Bytes.Length);
 }

@@ -179,6 +179,7 @@ internal sealed class AcceptorEngine
                 replies[i] = Learned.Instance;
                 if (SlotKey.TryParse(key, out var below))
                     trims.Add(below);
+                KeepDecisionAtFloor(key);
                 continue;
             }
             var state = _touched.GetValueOrDefault(key) ?? _memory.Read(key, (message as Learn)?.Proposal);
@@ -232,10 +233,24 @@ internal sealed class AcceptorEngine
     /// <summary>
     /// Whether the store holds enough of the next state, or will with this batch: a decision for what was accepted need not be written
     /// again, for any quorum can find it out. The registers of identity are read by the node itself, which has no other node to ask yet.
-    /// Those of grains are read when a node is down, and two votes of the fast round would cost each activation a classic round.
+    /// Those of grains are read when a node is down, and two votes of the fast round would cost each activation a classic round. An owner
+    /// may write again at once, so its decision waits for its trim.
     /// </summary>
     private bool IsKept(RegisterKey key, AcceptorState state, AcceptorState next) =>
-        next.Chosen is { } chosen && state.Accepted?.Proposal == chosen && !NodeKeys.AreOfIdentity(key) && !SlotKey.IsOfGrain(key);
+        next.Chosen is { } chosen
+        && state.Accepted?.Proposal == chosen
+        && !NodeKeys.AreOfIdentity(key)
+        && (!SlotKey.IsOfGrain(key) || state.Accepted.Ballot == Ballot.Owner);
+
+    /// <summary>Stores the decision of the version that a grain's trim leaves, if only the memory has it.</summary>
+    private void KeepDecisionAtFloor(RegisterKey key)
+    {
+        if (!SlotKey.IsOfGrain(key))
+            return;
+        var state = _touched.GetValueOrDefault(key) ?? _memory.Read(key);
+        if (state.Chosen is not null && state != TrimmedSlot.State && (_touched.ContainsKey(key) || _memory.Store.Read(key).Chosen is null))
+            _changes[key] = state;
+    }
 
     /// <summary>How far the store has come.</summary>
     public StoreMark Mark => new(_start.Incarnation, _memory.Store.Sequence, Before: _start.Sequence);

@@ -58,22 +58,22 @@ public sealed class ActivationCostTests
     public async Task Two_fast_votes_take_a_classic_round_without_a_timeout_and_only_once()
     {
         _nodes.LosesDecisions = true;
-        await WriteAsync("n1", 1, 3);
+        await WriteAsync("n1", 1, 1);
         (_nodes.LosesDecisions, _nodes.Down) = (false, "n2");
-        var cost = await ActivateAsync("n3", 3);
+        var cost = await ActivateAsync("n3", 1);
         Assert.Equal((4, TimeSpan.Zero, 2), (cost.Trips, cost.Waited, cost.Rows));
-        Assert.Equal(1, (await ActivateAsync("n3", 3)).Trips);
+        Assert.Equal(1, (await ActivateAsync("n3", 1)).Trips);
     }
 
     [Fact]
     public async Task Three_fast_votes_take_one_round_trip_and_the_decision_is_stored()
     {
         _nodes.LosesDecisions = true;
-        await WriteAsync("n1", 1, 3);
+        await WriteAsync("n1", 1, 1);
         _nodes.LosesDecisions = false;
-        Assert.Equal(1, (await ActivateAsync("n3", 3)).Trips);
+        Assert.Equal(1, (await ActivateAsync("n3", 1)).Trips);
         _nodes.Down = "n2";
-        Assert.Equal(1, (await ActivateAsync("n3", 3)).Trips);
+        Assert.Equal(1, (await ActivateAsync("n3", 1)).Trips);
     }
 
     [Fact]

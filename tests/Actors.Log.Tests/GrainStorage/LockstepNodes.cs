@@ -21,7 +21,7 @@ internal sealed class LockstepNodes
 
     public LockstepNodes(int nodes = 3, int acceptors = 3)
     {
-        _layout = new ClusterLayout(Enumerable.Range(1, nodes).Select(number => $"n{number}"), acceptors, format: ReadLast.Format);
+        _layout = new ClusterLayout(Enumerable.Range(1, nodes).Select(number => $"n{number}"), acceptors, format: FormatRange.Present.Max);
         _stores = [.. _layout.Nodes.Select(_ => new MemoryDisk().Open())];
         Restart();
     }
@@ -163,7 +163,7 @@ internal sealed class LockstepNodes
             CallAsync(caller => engine.ReadLast(caller, log, Timeout, nodes._now));
 
         public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
-            CallAsync(caller => engine.Propose(caller, key.Key, proposal, Timeout, nodes._now));
+            CallAsync(caller => engine.Propose(caller, key.Key, proposal, Timeout, nodes._now, key));
 
         public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
             CallAsync(caller => engine.Read(caller, key, Timeout, nodes._now));

@@ -1,0 +1,115 @@
+namespace Actors.Log.GrainStorage;
+
+/// <summary>Makes the nodes forget the old slots of a grain's log, for one writer. A trim that is lost costs only space: the next one
+/// includes its slots.</summary>
+/// <param name="slots">The slots.</param>
+/// <param name="time">The clock.</param>
+internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
+{
+    /// <summary>The number of slots between two trims that go to all nodes.</summary>
+    public const int Every = 16;
+
+    /// <summary>A trim and the decision that it stores would take a third of the CPU time of a small write. So the trims of such a state
+    /// are <see cref="Interval"/> apart, unless one is due for <see cref="Every"/>.</summary>
+    private const int SmallBytesMax = 4 * 1024;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _lock = new();
+
+    // The slot that this writer has won last, the first one that it needs, and what it has trimmed.
+    private long _latest = -1,
+        _needed,
+        _floor;
+    private long? _trimmedAt;
+    private bool _waits;
+
+    /// <summary>The writer has won a slot. Unless readers ask for the last slot, it trims only now and then.</summary>
+    /// <param name="before">The slot that counted before.</param>
+    /// <param name="latest">The slot that counts now.</param>
+    /// <param name="needed">The first slot that is still needed.</param>
+    /// <param name="bytes">The size of the value.</param>
+    public void OnWritten(long before, long latest, long needed, int bytes)
+    {
+        var isDue = latest / Every > before / Every;
+        if (!slots.ReadsLast)
+        {
+            if (isDue)
+                Trim(needed);
+            return;
+        }
+        bool isRecent;
+        long floor;
+        lock (_lock)
+        {
+            var isOwn = before == _latest;
+            (_latest, _needed) = (latest, needed);
+            if (isOwn && !isDue && needed == latest && bytes <= SmallBytesMax && _trimmedAt is { } at && time.GetElapsedTime(at) < Interval)
+            {
+                if (!_waits)
+                    _ = TrimLaterAsync();
+                _waits = true;
+                return;
+            }
+            // Another writer's slot stays for one more write: that writer may still ask whether it has won.
+            floor = isOwn ? needed : Math.Min(needed, before);
+            isRecent = !isDue && latest - before == 1 && (!isOwn || floor - _floor <= 2);
+            (_floor, _trimmedAt) = (floor, isOwn ? time.GetTimestamp() : null);
+        }
+        if (floor > 0)
+            Trim(floor, isRecent);
+    }
+
+    /// <summary>Trims what was kept, for another writer or for speed. Call it after the last write. Never fails.</summary>
+    public async Task TrimRestAsync()
+    {
+        long latest,
+            needed;
+        lock (_lock)
+        {
+            if (_floor >= _needed)
+                return;
+            (latest, needed, _floor) = (_latest, _needed, _needed);
+        }
+        try
+        {
+            // A guest may have outlived its cluster. In one that was restored, an earlier slot may be the last one.
+            if (await slots.ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null)
+                Trim(needed);
+        }
+        catch (Exception)
+        {
+            // Only space is lost.
+        }
+    }
+
+    /// <summary>Trims below a slot. No caller waits for a silent node.</summary>
+    /// <param name="below">The slot.</param>
+    /// <param name="isRecent">Whether only the two slots below it are left.</param>
+    public void Trim(long below, bool isRecent = false)
+    {
+        try
+        {
+            if (isRecent)
+                slots.TrimRecent(below);
+            else
+                slots.TrimSoon(below);
+        }
+        catch (Exception)
+        {
+            // The latest slot is decided all the same.
+        }
+    }
+
+    private async Task TrimLaterAsync()
+    {
+        await Task.Delay(Interval, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        lock (_lock)
+        {
+            _waits = false;
+            if (_floor < _needed)
+                _trimmedAt = time.GetTimestamp();
+        }
+        await TrimRestAsync().ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,43 @@
+using Actors.Log.GrainStorage;
+using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Actors.Log.Tests;
+
+/// <summary>When the old versions of a state go that is written often.</summary>
+public sealed class GrainLogTrimsTests
+{
+    private readonly FakeTimeProvider _time = new();
+    private readonly MemoryRegisters _registers = new();
+    private readonly List<long> _floors = [];
+
+    [Theory]
+    [InlineData(100, new long[] { 16 })]
+    [InlineData(5000, new long[] { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19 })]
+    public async Task A_small_state_is_trimmed_every_16_writes_and_a_second_later_and_a_large_one_at_once(int bytes, long[] atOnce)
+    {
+        _registers.Fault = (call, next) =>
+        {
+            if (call.Kind == RegisterCallKind.Trim && SlotKey.TryParse(call.Key, out var floor))
+                lock (_floors)
+                    _floors.Add(floor.Slot);
+            return next();
+        };
+        var registers = new SiloRegisters { Registers = _registers, ReadsLast = true };
+        var log = new StateLog("cart", CartStorage.Grain, new CartStorage(registers, _time).Logs.Of("grains/cart"));
+        var position = log.PositionAt(new(-1, null, 0), etag: null);
+        for (var version = 0; version < 20; version++)
+            await log.WriteAsync(position, new byte[bytes]);
+
+        await Eventually.IsAsync("these trims arrive", () => Task.FromResult(Floors().SequenceEqual(atOnce)));
+        _time.Advance(TimeSpan.FromSeconds(1));
+
+        await Eventually.IsAsync("one version is left", () => Task.FromResult(_registers.Decided.Count == 1));
+    }
+
+    private long[] Floors()
+    {
+        lock (_floors)
+            return [.. _floors.Order()];
+    }
+}
