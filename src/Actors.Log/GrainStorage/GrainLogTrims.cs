@@ -2,7 +2,7 @@ namespace Actors.Log.GrainStorage;
 
 /// <summary>Makes the nodes forget the old slots of a grain's log, for one writer. A trim that is lost costs only space: the next one
 /// includes its slots.</summary>
-/// <param name="slots">The slots.</param>
+/// <param name="slots">Those of the log, as this writer reaches them.</param>
 /// <param name="time">The clock.</param>
 internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
 {
