@@ -51,9 +51,12 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     /// <param name="key">The register.</param>
     /// <param name="expected">A proposal that it probably holds: see <see cref="WireReader.Expected"/>.</param>
     public AcceptorState Read(RegisterKey key, Proposal? expected = null) =>
-        SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || (SlotKey.TrySplit(key, out var log, out var slot) && slot < FloorOf(log))
+        SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || IsTrimmed(key)
             ? TrimmedSlot.State
             : _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected) ?? store.Read(key);
+
+    /// <summary>Whether a register is a slot below the floor of its log.</summary>
+    public bool IsTrimmed(RegisterKey key) => SlotKey.TrySplit(key, out var log, out var slot) && slot < FloorOf(log);
 
     /// <summary>The last slot of a log about which its acceptors have anything to say; null if the store cannot tell.</summary>
     public LastSlot? ReadLast(ReadOnlySpan<char> log)

@@ -57,7 +57,8 @@ internal sealed class StoreInheritance
             step.WhileVoting ? Join(step.Registers)
             // A decision that it has learned meanwhile, or long ago, says more than what the old acceptors held.
             : _awaited is not null ? [.. step.Registers.Where(register => _memory.Read(register.Key).Chosen is null)]
-            : step.Registers;
+            // After a new beginning, a source that has missed a trim gives slots again. No later trim would delete them.
+            : [.. step.Registers.Where(register => !_memory.IsTrimmed(register.Key))];
         _memory.Keep(store =>
         {
             foreach (var below in step.Floors)

@@ -23,7 +23,8 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     private (Guid Backup, StoreHold Hold, ITimer End)? _frozen;
 
     /// <summary>Whether this class answers an endpoint.</summary>
-    public static bool Answers(string path) => path is Wire.Hold or Wire.Release or Wire.FrozenPage || RestoreNode.Answers(path);
+    public static bool Answers(string path) =>
+        path is Wire.Hold or Wire.Release or Wire.FrozenPage or Wire.EndBackup || RestoreNode.Answers(path);
 
     /// <summary>The nodes and acceptors of the registers.</summary>
     public ClusterLayout Layout => registers().Layout;
@@ -47,6 +48,9 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
                 return await Require(IdOf(asked)).ReleaseAsync() ? [] : throw Refused("It was held for too short a time.");
             case Wire.FrozenPage:
                 return ReadPage(WireJson.Read(asked, WireJson.Default.FrozenPageRequest));
+            case Wire.EndBackup:
+                End(IdOf(asked));
+                return [];
         }
         try
         {

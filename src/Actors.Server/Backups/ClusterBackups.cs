@@ -41,14 +41,14 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
                 cancellationToken
             );
             if (sources.Count >= BackupPages.SourcesMin(layout))
-                return _backup = new BackupState(backup, layout, [.. sources.Keys]);
+                return _backup = new BackupState(backup, layout) { Sources = [.. sources.Keys] };
             if (patience >= PatienceMax)
                 throw TooFew([.. problems, .. late]);
             await Task.Delay(patience, time, cancellationToken);
         }
     }
 
-    /// <summary>Reads a part of a backup: see <see cref="BackupPages.Merge"/>.</summary>
+    /// <summary>Reads a part of a backup: see <see cref="BackupPages.Merge"/> and <see cref="FloorFilter"/>.</summary>
     /// <param name="id">The id of the backup.</param>
     /// <param name="after">The key after which the part begins; null for the first.</param>
     /// <param name="cancellationToken">Ends the call.</param>
@@ -58,7 +58,37 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
     {
         if (_backup is not { } backup || backup.Id != id)
             return null;
-        var request = JsonSerializer.SerializeToUtf8Bytes(new FrozenPageRequest(id, after?.Value), WireJson.Default.FrozenPageRequest);
+        var filter = new FloorFilter(after, await MergeAsync(backup, after, cancellationToken));
+        if (backup.Floors is { } last)
+            filter.Take(last.After, last.Page);
+        while (filter.After is { } from)
+        {
+            var floors = await MergeAsync(backup, from, cancellationToken);
+            filter.Take(from, floors);
+            backup.Floors = new(from, floors);
+        }
+        return filter.Page;
+    }
+
+    /// <summary>The caller has stored the whole backup. Only the caller knows that: its disk may refuse the last page. The nodes release
+    /// their frozen states, which keep deleted data on their disks. One that misses this does so after
+    /// <see cref="BackupNode.KeptFor"/>.</summary>
+    /// <returns>Whether it is the backup that this node makes.</returns>
+    public async Task<bool> EndAsync(Guid id, CancellationToken cancellationToken)
+    {
+        if (_backup is not { } backup || backup.Id != id || Interlocked.CompareExchange(ref _backup, null, backup) != backup)
+            return false;
+        own.Metrics?.OnBackup();
+        await requests.AskAsync(backup.Layout.Nodes, Wire.EndBackup, Encode(id), PatienceMax, cancellationToken);
+        return true;
+    }
+
+    private async Task<StorePage> MergeAsync(BackupState backup, RegisterKey? after, CancellationToken cancellationToken)
+    {
+        var request = JsonSerializer.SerializeToUtf8Bytes(
+            new FrozenPageRequest(backup.Id, after?.Value),
+            WireJson.Default.FrozenPageRequest
+        );
         var (answers, problems) = await requests.AskAsync(
             backup.Sources,
             Wire.FrozenPage,
@@ -68,19 +98,10 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         );
         if (answers.Count < BackupPages.SourcesMin(backup.Layout))
             throw TooFew(problems);
+        // A caller that goes back may get lower floors now.
         if (answers.Count < backup.Sources.Count)
-            _backup = backup with { Sources = [.. answers.Keys] };
+            (backup.Sources, backup.Floors) = ([.. answers.Keys], null);
         return BackupPages.Merge(backup.Layout, answers.ToDictionary(answer => answer.Key, answer => PageCodec.Decode(answer.Value)));
-    }
-
-    /// <summary>The caller has stored the whole backup. Only the caller knows that: its disk may refuse the last page.</summary>
-    /// <returns>Whether it is the backup that this node makes.</returns>
-    public bool End(Guid id)
-    {
-        if (_backup?.Id != id)
-            return false;
-        own.Metrics?.OnBackup();
-        return true;
     }
 
     private static byte[] Encode(Guid id) => JsonSerializer.SerializeToUtf8Bytes(id, WireJson.Default.Guid);
@@ -92,5 +113,13 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
 /// <summary>A backup that this node makes from the frozen states of the nodes.</summary>
 /// <param name="Id">Its id.</param>
 /// <param name="Layout">The layout of the frozen nodes.</param>
-/// <param name="Sources">The nodes whose states it contains. A node that was missing once stays out.</param>
-internal sealed record BackupState(Guid Id, ClusterLayout Layout, IReadOnlyCollection<string> Sources);
+internal sealed record BackupState(Guid Id, ClusterLayout Layout)
+{
+    /// <summary>The nodes whose states it contains. A node that was missing once stays out.</summary>
+    public required IReadOnlyCollection<string> Sources { get; set; }
+
+    /// <summary>The floors that were last read for a <see cref="FloorFilter"/>. They mostly serve the next page too.</summary>
+    public FloorPage? Floors { get; set; }
+
+    internal sealed record FloorPage(RegisterKey After, StorePage Page);
+}

@@ -103,7 +103,7 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
         );
 
     public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) =>
-        UnlessRefused(() => Task.FromResult(node.Backups.End(backup)));
+        UnlessRefused(() => node.Backups.EndAsync(backup, cancellationToken));
 
     public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken) =>
         UnlessRefused(async () =>

@@ -21,7 +21,8 @@ internal static class Wire
     /// <summary>POST, this node's part in a backup: see <see cref="BackupNode"/>.</summary>
     public const string Hold = "v1/backup/hold",
         Release = "v1/backup/release",
-        FrozenPage = "v1/backup/page";
+        FrozenPage = "v1/backup/page",
+        EndBackup = "v1/backup/end";
 
     /// <summary>POST, this node's part in restoring a backup: see <see cref="BackupNode"/>.</summary>
     public const string FindRestore = "v1/restore/find",

@@ -79,6 +79,19 @@ public sealed class InheritanceSweepTests
         Assert.Equal(new Chosen(TrimmedSlot.Proposal), reply);
     }
 
+    /// <summary>It has the floor from an earlier attempt, and n2 has missed the trim.</summary>
+    [Fact]
+    public void It_inherits_no_slot_below_a_floor_that_it_has()
+    {
+        var (trimmed, floor) = (new SlotKey("a", 3), new SlotKey("a", 4));
+        Accept("n2", trimmed.Key, Proposal());
+        Accept("n2", floor.Key, Proposal());
+        _new.Trim(floor);
+        Run(new InheritanceSweep(Replacing("n3", Three), "n3", null), 10, "n1", "n2");
+        Assert.Same(AcceptorState.Initial, _new.Read(trimmed.Key));
+        Assert.NotNull(_new.Read(floor.Key).Accepted);
+    }
+
     [Fact]
     public void It_waits_for_as_many_sources_as_no_chosen_value_can_hide_from()
     {
