@@ -18,8 +18,11 @@ internal sealed class AppendCursor(string log, Func<SystemKey, Proposal, Cancell
     /// none.</summary>
     public SystemKey? Won { get; set; }
 
+    /// <inheritdoc cref="SlotKey.Generation"/>
+    public long? Generation { get; init; }
+
     /// <summary>Proposes slot by slot until a proposal of this call wins.</summary>
-    /// <param name="propose">The proposal for <see cref="Next"/>, with a new id; null gives up.</param>
+    /// <param name="propose">The proposal for <see cref="Next"/>, with an id that no other writer uses; null gives up.</param>
     /// <param name="learn">Gets the proposal and the winner of <see cref="Next"/>. If it throws, the writer stays at that slot.</param>
     /// <param name="findEnd">Finds the end of the log after <see cref="Next"/> turned out to be trimmed. Without it,
     /// <paramref name="learn"/> gets <see cref="TrimmedSlot.Proposal"/> as the winner.</param>
@@ -36,7 +39,7 @@ internal sealed class AppendCursor(string log, Func<SystemKey, Proposal, Cancell
     {
         while (propose() is { } own)
         {
-            var key = new SystemKey(new SlotKey(log, Next), Won);
+            var key = new SystemKey(new SlotKey(log, Next) { Generation = Generation }, Won);
             var winner = await decide(key, own, cancellationToken).ConfigureAwait(false);
             if (findEnd is not null && winner == TrimmedSlot.Proposal)
             {

@@ -6,8 +6,11 @@ using Actors.Protocol.Register;
 namespace Actors.Log;
 
 /// <summary>The slots of a log, as registers.</summary>
+/// <param name="registers">The registers.</param>
+/// <param name="log">The name of the log.</param>
+/// <param name="life">For a log that may be purged: the life that all reads and trims must be of.</param>
 /// <exception cref="ArgumentException">The registers cannot hold logs: see <see cref="ILogRegisters"/>.</exception>
-internal sealed class LogSlots(IRegisters registers, string log)
+internal sealed class LogSlots(IRegisters registers, string log, LogLife? life = null)
 {
     private readonly ILogRegisters _registers =
         registers as ILogRegisters
@@ -33,7 +36,16 @@ internal sealed class LogSlots(IRegisters registers, string log)
 
     public string Name { get; } = new SlotKey(log, 0).Log;
 
+    /// <inheritdoc cref="LogLife.Generation"/>
+    public long? Generation => life?.Generation;
+
     public RegisterKey Key(long slot) => new SlotKey(Name, slot).Key;
+
+    /// <summary>A slot, in the life that was read.</summary>
+    public SlotKey SlotAt(long slot) => new(Name, slot) { Generation = Generation };
+
+    /// <summary>The slots of a log in the same registers.</summary>
+    public LogSlots Of(string name, LogLife? itsLife = null) => new(registers, name, itsLife);
 
     /// <summary>Gets a slot decided.</summary>
     public Task<Outcome> ProposeAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
@@ -167,25 +179,31 @@ internal sealed class LogSlots(IRegisters registers, string log)
     /// <summary>Gets a slot decided, and returns the winner.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     public Task<Proposal> DecideAsync(long slot, Proposal proposal, CancellationToken cancellationToken) =>
-        DecideAsync(new SystemKey(new SlotKey(Name, slot)), proposal, cancellationToken);
+        DecideAsync(new SystemKey(SlotAt(slot)), proposal, cancellationToken);
 
     /// <inheritdoc cref="DecideAsync(long, Proposal, CancellationToken)"/>
     public async Task<Proposal> DecideAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
         (await ProposeAsync(key, proposal, cancellationToken).ConfigureAwait(false)).Winner(key.Key)!;
 
     /// <summary>Makes all nodes forget the slots below one at some time.</summary>
-    public void TrimSoon(long below) => _registers.TrimSoon(new SlotKey(Name, below));
+    public void TrimSoon(long below) => _registers.TrimSoon(SlotAt(below));
 
     /// <inheritdoc cref="ILogRegisters.TrimRecent"/>
-    public void TrimRecent(long below) => _registers.TrimRecent(new SlotKey(Name, below));
+    public void TrimRecent(long below) => _registers.TrimRecent(SlotAt(below));
 
     /// <summary>Makes all nodes that answer forget the slots below one.</summary>
     public Task TrimAsync(long below, CancellationToken cancellationToken) =>
-        below <= 0 ? Task.CompletedTask : _registers.TrimAsync(new SlotKey(Name, below), cancellationToken);
+        below <= 0 ? Task.CompletedTask : _registers.TrimAsync(SlotAt(below), cancellationToken);
 
-    private Task<Outcome> ReadLastAsync(CancellationToken cancellationToken) =>
-        _registers.ReadLastAsync(new SlotKey(Name, 0), cancellationToken);
+    private async Task<Outcome> ReadLastAsync(CancellationToken cancellationToken) =>
+        InLife(await _registers.ReadLastAsync(new SlotKey(Name, 0), cancellationToken).ConfigureAwait(false));
 
     private async Task<Proposal?> ReadAsync(RegisterKey key, CancellationToken cancellationToken) =>
-        (await _registers.ReadAsync(key, cancellationToken).ConfigureAwait(false)).Winner(key);
+        InLife(await _registers.ReadAsync(key, cancellationToken).ConfigureAwait(false)).Winner(key);
+
+    private Outcome InLife(Outcome read)
+    {
+        life?.OnRead(read);
+        return read;
+    }
 }

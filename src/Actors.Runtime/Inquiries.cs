@@ -14,7 +14,7 @@ internal sealed class Inquiries(NodeRules rules, Func<string, AcceptorRequest, C
 
     /// <summary>What one acceptor of a register holds, null if it does not answer.</summary>
     public async Task<AcceptorState?> InspectAsync(string node, RegisterKey key, CancellationToken cancellationToken) =>
-        StateOf(await AskAsync(node, new RegisterMessage(key, new Read()), cancellationToken).ConfigureAwait(false));
+        StateOf(await AskAsync(node, RegisterMessage.Inspect(key), cancellationToken).ConfigureAwait(false));
 
     /// <summary>Whether a node votes, as far as this one sees.</summary>
     public async Task<bool> VotesAsync(string node) =>
@@ -24,11 +24,25 @@ internal sealed class Inquiries(NodeRules rules, Func<string, AcceptorRequest, C
     /// <returns>How many nodes have; the others keep them until the log is trimmed again.</returns>
     public async Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken)
     {
-        var replies = await Task.WhenAll(
-                rules.Layout.Nodes.Select(node => AskAsync(node, new RegisterMessage(below.Key, new Trim()), cancellationToken))
-            )
+        var replies = await Task.WhenAll(rules.Layout.Nodes.Select(node => AskAsync(node, RegisterMessage.Trim(below), cancellationToken)))
             .ConfigureAwait(false);
         return replies.Count(reply => reply is Learned);
+    }
+
+    /// <summary>The generation of each node of one epoch: see <see cref="PurgeList"/>. Null for a node that does not answer, inherits, or
+    /// cannot purge.</summary>
+    public async Task<IReadOnlyDictionary<string, long?>> GenerationsAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var layout = rules.Layout;
+            var replies = await Task.WhenAll(
+                    layout.Nodes.Select(node => AskAsync(node, new(Sample, new ReadGeneration()), cancellationToken))
+                )
+                .ConfigureAwait(false);
+            if (rules.Layout.Epoch == layout.Epoch)
+                return layout.Nodes.Zip(replies).ToDictionary(each => each.First, each => (each.Second as OtherGeneration)?.Generation);
+        }
     }
 
     /// <summary>What an acceptor holds, by its reply; null if that does not tell.</summary>

@@ -206,7 +206,7 @@ internal sealed class PaxosNode : IDisposable
     /// <summary>Has this node's acceptor alone forget the slots of a log below one, all of which must be decided: see <see cref="Trim"/>.
     /// Not a vote.</summary>
     /// <exception cref="StoreException">It may have forgotten them or not.</exception>
-    public Task ForgetAsync(SlotKey below) => ProcessOwnAsync(null, new RegisterMessage(below.Key, new Trim()));
+    public Task ForgetAsync(SlotKey below) => ProcessOwnAsync(null, RegisterMessage.Trim(below));
 
     /// <summary>
     /// Moves to a later epoch of the cluster: first the acceptors, durably, then all that is under way, which begins anew. Callers notice
@@ -320,7 +320,7 @@ internal sealed class PaxosNode : IDisposable
         Inquiries.StateOf(
             (
                 await _acceptors
-                    .ProcessAsync(_rules.Request(null, new RegisterMessage(key, new Read())) with { From = INodeObserver.Onlooker })
+                    .ProcessAsync(_rules.Request(null, RegisterMessage.Inspect(key)) with { From = INodeObserver.Onlooker })
                     .ConfigureAwait(false)
             ).Replies[0]
         )!;

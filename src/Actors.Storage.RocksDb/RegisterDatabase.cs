@@ -149,6 +149,19 @@ internal sealed class RegisterDatabase : IDisposable
         }
     }
 
+    /// <summary>Deletes the floor of a log and all its slots, also any below the floor: without it, they would count again.</summary>
+    /// <exception cref="StoreException">The slots cannot be read.</exception>
+    internal void DeleteLog(WriteBatch batch, string log)
+    {
+        var first = new SlotKey(log, 0);
+        using var records = _database.Iterate(_database.Registers, first: Utf8(first));
+        for (records.SeekBack(Utf8(new SlotKey(log, SlotKey.SlotMax))); records.IsValid; records.Previous())
+            if (SlotKey.TrySplit(RegisterKey.FromUtf8(records.Key), out var name, out _) && name.SequenceEqual(log))
+                batch.Delete(records.Key);
+        RequireReadable(records);
+        batch.Delete(Encoding.UTF8.GetBytes(first.FloorKey.Value));
+    }
+
     /// <summary>Deletes existing slots of a log below one, from a key on. It searches for existing slots, because slot numbers may have
     /// large gaps. It does not delete a range of keys, because other registers may have names between them.</summary>
     /// <param name="from">The key at which to begin.</param>

@@ -206,13 +206,17 @@ public sealed class RocksDbRegisterStore : IRegisterStore
                 Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
                 RegisterDatabase.Delete(writes, first, below);
             }
-            if (counts)
-                writes.Put(StoreSequence.Key, StoreSequence.ToRecord(Sequence + 1, _record), database.Meta);
-            database.Write(writes, durable);
-            if (counts)
-                Sequence++;
-            return 0;
+            return Commit(database, writes, durable, counts);
         });
+    }
+
+    /// <returns>The sequence afterwards.</returns>
+    private long Commit(RegisterDatabase database, WriteBatch writes, bool durable, bool counts)
+    {
+        if (counts)
+            writes.Put(StoreSequence.Key, StoreSequence.ToRecord(Sequence + 1, _record), database.Meta);
+        database.Write(writes, durable);
+        return counts ? ++Sequence : Sequence;
     }
 
     /// <inheritdoc/>
@@ -229,6 +233,22 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             return 0;
         });
     }
+
+    bool IRegisterStore.CanPurge => true;
+
+    void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
+        Change(database =>
+        {
+            using var writes = new WriteBatch();
+            foreach (var log in logs)
+            {
+                _sweep!.Cancel(log, writes);
+                database.DeleteLog(writes, log);
+            }
+            foreach (var (key, state) in records)
+                Put(writes, key, state);
+            return Commit(database, writes, durable: true, counts: true);
+        });
 
     /// <inheritdoc/>
     public long RaiseIncarnation() =>

@@ -28,6 +28,9 @@ internal sealed class SlotSweep : IDisposable
     private readonly CancellationTokenSource _stopping = new();
     private bool _isRunning;
 
+    // The log whose slots are being deleted; null once it is purged.
+    private string? _swept;
+
     /// <param name="database">The open database. Deletions that an earlier opening has left are done now.</param>
     /// <exception cref="StoreException">The marks cannot be read.</exception>
     public SlotSweep(RegisterDatabase database)
@@ -59,6 +62,20 @@ internal sealed class SlotSweep : IDisposable
                 writes.Put(SweepMark.Key(below.Log), SweepMark.ToRecord(first), _database.Meta);
             _database.Write(writes, durable: false);
             Begin(first, below);
+        }
+    }
+
+    /// <summary>Ends the deletions in a log that is about to be purged: they would reach the slots of its next life.</summary>
+    /// <param name="log">The log.</param>
+    /// <param name="writes">The batch that purges it.</param>
+    public void Cancel(string log, WriteBatch writes)
+    {
+        lock (_lock)
+        {
+            if (_ranges.Remove(log))
+                writes.Delete(SweepMark.Key(log), _database.Meta);
+            if (_swept == log)
+                _swept = null;
         }
     }
 
@@ -107,7 +124,10 @@ internal sealed class SlotSweep : IDisposable
         lock (_lock)
         {
             foreach (var range in _ranges.Values)
+            {
+                _swept = range.Below.Log;
                 return range;
+            }
             _isRunning = false;
             return null;
         }
@@ -119,8 +139,11 @@ internal sealed class SlotSweep : IDisposable
         for (byte[]? next = RegisterDatabase.Utf8(first); next is { } from; )
         {
             await Task.Delay(Pause, _stopping.Token).ConfigureAwait(false);
-            (next, var count) = _database.DeleteSlots(from, below, PieceMax);
-            deleted += count;
+            lock (_lock)
+            {
+                (next, var count) = _swept is null ? (null, 0) : _database.DeleteSlots(from, below, PieceMax);
+                deleted += count;
+            }
         }
         if (deleted >= CompactedMin)
             _database.Compact(first, below);
@@ -131,6 +154,8 @@ internal sealed class SlotSweep : IDisposable
     {
         lock (_lock)
         {
+            if (_swept is null)
+                return;
             if (_ranges[below.Log].Below != below)
             {
                 _ranges[below.Log] = (below, _ranges[below.Log].Below);

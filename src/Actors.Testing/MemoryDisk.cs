@@ -136,10 +136,23 @@ public sealed class MemoryDisk
                 ? Enumerable.Range(0, (int)count).Select(i => new SlotKey(below.Log, first + i))
                 : SlotsOf(below.Log).Where(slot => slot.Slot < below.Slot);
             foreach (var key in slots.Select(slot => slot.Key))
-            {
-                _view.TryRemove(key, out _);
-                disk._durable.TryRemove(key, out _);
-            }
+                Delete(key);
+        }
+
+        bool IRegisterStore.CanPurge => true;
+
+        void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records)
+        {
+            if (disk.FailsWrites)
+                throw new StoreException("The disk does not write.");
+            Sync();
+            var purged = logs.ToHashSet();
+            var slots = _view.Keys.Where(key => SlotKey.TryParse(key, out var slot) && purged.Contains(slot.Log));
+            foreach (var key in slots.Concat(logs.Select(log => new SlotKey(log, 0).FloorKey)))
+                Delete(key);
+            foreach (var log in logs)
+                disk._lastSlots.TryRemove(log, out _);
+            Write(records, durable: true);
         }
 
         public void Reopen()
@@ -151,6 +164,12 @@ public sealed class MemoryDisk
         public long RaiseIncarnation() => Interlocked.Increment(ref disk._incarnation);
 
         public void Dispose() { }
+
+        private void Delete(RegisterKey key)
+        {
+            _view.TryRemove(key, out _);
+            disk._durable.TryRemove(key, out _);
+        }
 
         private bool Holds(RegisterKey key) => Read(key).Held is not null;
 

@@ -123,7 +123,7 @@ internal sealed class FakeNodes
         var request = BatchCodec.DecodeRequest(batch, new ClusterLayout(_acceptors.Keys, 3, _epoch));
         _batches.Add((node, endpoint, request));
         var replies = new List<AcceptorReply>();
-        foreach (var (key, message) in request.Messages)
+        foreach (var (key, message, _) in request.Messages)
         {
             var step = Acceptor.Handle(StateOf(node, key), message);
             if (step.Next is { } next)

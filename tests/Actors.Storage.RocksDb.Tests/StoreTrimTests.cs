@@ -40,6 +40,31 @@ public sealed class StoreTrimTests : IDisposable
     }
 
     [Theory]
+    [InlineData(2, false)]
+    [InlineData(5000, false)]
+    [InlineData(5000, true)]
+    public async Task A_purge_takes_all_slots_and_the_floor_and_no_earlier_trim_reaches_the_next_life(int floor, bool reopens)
+    {
+        IRegisterStore store = _store;
+        var (below, neighbour) = (new SlotKey("orders", floor), Slot(1, "orders/0000000000000001"));
+        store.Write(
+            [.. Enumerable.Range(0, floor + 2).Select(slot => KeyValuePair.Create(Slot(slot), Accepted(1))), new(neighbour, Accepted(1))],
+            durable: true
+        );
+        store.Trim(below);
+
+        store.Purge(["orders"], [new(Key(1), Accepted(3))]);
+        store.Write([new(Slot(0), Accepted(2)), new(Slot(floor - 1), Accepted(2))], durable: true);
+        if (reopens)
+            _store.Reopen();
+        await _store.Sweeping;
+
+        RegisterKey[] left = [Slot(0), Slot(floor - 1), neighbour, Key(1)];
+        Assert.Equal(left.Order(), store.ReadPage(null, int.MaxValue).Registers.Select(row => row.Key));
+        Assert.Equal(3, store.Sequence);
+    }
+
+    [Theory]
     [InlineData(2)]
     [InlineData(5000)]
     public async Task A_write_takes_trims_along(int floor)

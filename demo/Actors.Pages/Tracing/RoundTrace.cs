@@ -57,19 +57,19 @@ internal sealed class RoundTrace : INodeObserver, IDisposable
         CancellationToken cancellationToken
     )
     {
-        foreach (var (key, message) in request.Messages)
+        foreach (var (key, message, _) in request.Messages)
             Add(key, message, new MessageSent(to, message));
         try
         {
             var sending = IsCut(request.From, to) ? LoseAsync(cancellationToken) : send(to, request, cancellationToken);
             var answer = await sending.WaitAsync(cancellationToken).ConfigureAwait(false);
-            foreach (var ((key, message), reply) in request.Messages.Zip(answer.Replies))
+            foreach (var ((key, message, _), reply) in request.Messages.Zip(answer.Replies))
                 Add(key, message, new ReplyReceived(to, reply));
             return answer;
         }
         catch
         {
-            foreach (var (key, message) in request.Messages)
+            foreach (var (key, message, _) in request.Messages)
                 Add(key, message, new MessageLost(to, message));
             throw;
         }
@@ -79,7 +79,7 @@ internal sealed class RoundTrace : INodeObserver, IDisposable
     {
         if (from == INodeObserver.Onlooker)
             return;
-        foreach (var (key, message) in messages)
+        foreach (var (key, message, _) in messages)
             Add(key, message, new MessageReceived(from, message));
     }
 
@@ -98,10 +98,12 @@ internal sealed class RoundTrace : INodeObserver, IDisposable
         throw new TimeoutException("It is cut off.");
     }
 
-    /// <summary>Leaves out messages about a whole log, which are part of no round, and hints that do not name their value.</summary>
+    /// <summary>Leaves out messages about a whole log, which are part of no round, hints that do not name their value, and replies that
+    /// say nothing of the register.</summary>
     private void Add(RegisterKey key, AcceptorMessage message, TracedEvent traced)
     {
-        if (message is not (Trim or ReadLast or Confirm))
+        var reply = (traced as ReplySent)?.Reply ?? (traced as ReplyReceived)?.Reply;
+        if (message is not (Trim or ReadLast or ReadGeneration or Confirm) && reply is not (NotReady or OtherGeneration))
             Add(key, traced);
     }
 

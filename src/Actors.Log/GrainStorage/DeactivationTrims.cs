@@ -6,7 +6,7 @@ namespace Actors.Log.GrainStorage;
 internal sealed class DeactivationTrims
 {
     // By name, because a grain may use a storage with any number of objects for one state.
-    private readonly ConcurrentDictionary<string, GrainLog> _logs = new(concurrencyLevel: 1, capacity: 1);
+    private readonly ConcurrentDictionary<string, StateLog> _logs = new(concurrencyLevel: 1, capacity: 1);
 
     /// <summary>Those of an activation. Call it on that activation.</summary>
     public static DeactivationTrims Of(IGrainContext activation)
@@ -19,12 +19,12 @@ internal sealed class DeactivationTrims
         return trims;
     }
 
-    public void Add(GrainLog log) => _logs[log.Name] = log;
+    public void Add(StateLog log) => _logs[log.Name] = log;
 
     private async Task RunAsync(Task deactivated)
     {
         await deactivated.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var log in _logs.Values)
-            await log.Trims.TrimRestAsync().ConfigureAwait(false);
+            await log.TrimRestAsync().ConfigureAwait(false);
     }
 }

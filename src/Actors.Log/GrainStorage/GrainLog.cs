@@ -5,6 +5,7 @@ namespace Actors.Log.GrainStorage;
 
 /// <summary>A log that belongs to a grain. It has no gaps and keeps few slots, because only the latest one counts. All calls retry until
 /// there is an answer, so a restart of nodes delays callers but causes no error.</summary>
+/// <remarks>It stands for one life of the log. Its calls throw <see cref="OtherGenerationException"/> when that may be over.</remarks>
 /// <param name="slots">Its slots.</param>
 /// <param name="timeout">How long each call asks.</param>
 /// <param name="time">The clock.</param>
@@ -15,16 +16,25 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
 
     public string Name => slots.Name;
 
+    /// <inheritdoc cref="LogLife.Generation"/>
+    public long? Generation => slots.Generation;
+
+    public TimeProvider Time => time;
+
+    /// <summary>A log in the same registers: in the life of a generation, or in the one that its first read finds.</summary>
+    public GrainLog Of(string name, long? generation = null) => new(slots.Of(name, new LogLife(generation)), timeout, time);
+
     /// <summary>A writer that proposes for the given slot first.</summary>
-    public AppendCursor CursorAt(long next) => new(Name, (key, own, _) => AskAsync(token => slots.DecideAsync(key, own, token)), next);
+    public AppendCursor CursorAt(long next) =>
+        new(Name, (key, own, _) => DecideAsync(key, own, doubts: false), next) { Generation = Generation };
 
     /// <summary>Gets a slot decided, and returns the winner.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public Task<Proposal> DecideAsync(long slot, Proposal own) => AskAsync(token => slots.DecideAsync(slot, own, token));
+    public Task<Proposal> DecideAsync(long slot, Proposal own) => DecideAsync(new SystemKey(slots.SlotAt(slot)), own, doubts: false);
 
     /// <summary>Like <see cref="CursorAt"/>, for a writer whose caller must not be told that a write has lost if it may have won.</summary>
     public AppendCursor CallersCursorAt(long next, SystemKey? won) =>
-        new(Name, (key, own, _) => DecideOrDoubtAsync(key, own), next) { Won = won };
+        new(Name, (key, own, _) => DecideAsync(key, own, doubts: true), next) { Won = won, Generation = Generation };
 
     /// <summary>The winner of a slot; null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
@@ -39,25 +49,31 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
         AskAsync(token => slots.FindLastAsync(known, GrainLogTrims.Every, token));
 
     /// <inheritdoc cref="LogSlots.ReadChunksAsync"/>
+    /// <remarks>They may be of any life, or a large state could never be read while others are purged. So check their hash.</remarks>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public Task<ReadOnlySequence<byte>?> ReadChunksAsync(long[] chunks, long bytesMax, Func<Proposal, ReadOnlyMemory<byte>?> bytesOf) =>
-        AskAsync(token => slots.ReadChunksAsync(chunks, bytesMax, bytesOf, token));
+        AskAsync(token => slots.Of(Name).ReadChunksAsync(chunks, bytesMax, bytesOf, token));
+
+    /// <inheritdoc cref="LogSlots.TrimAsync"/>
+    public Task TrimAsync(long below, CancellationToken cancellationToken) => slots.TrimAsync(below, cancellationToken);
 
     /// <summary>A slot that is trimmed does not tell who won it. A proposal that was under way for more than one attempt may have: another
     /// writer may have read it, and written over it.</summary>
-    private async Task<Proposal> DecideOrDoubtAsync(SystemKey key, Proposal own)
+    private async Task<Proposal> DecideAsync(SystemKey key, Proposal own, bool doubts)
     {
         var attempts = 0;
         var outcome = await AskAsync(async token =>
             {
                 attempts++;
                 var outcome = await slots.ProposeAsync(key, own, token).ConfigureAwait(false);
+                if (outcome.IsRefused)
+                    throw new OtherGenerationException(attempts > 1 || outcome.WentOn);
                 if (outcome.Kind != OutcomeKind.Decided)
                     outcome.Winner(key.Key);
                 return outcome;
             })
             .ConfigureAwait(false);
-        return outcome.Proposal == TrimmedSlot.Proposal && (attempts > 1 || outcome.WentOn || outcome.IsContested)
+        return doubts && outcome.Proposal == TrimmedSlot.Proposal && (attempts > 1 || outcome.WentOn || outcome.IsContested)
             ? throw new UnknownOutcomeException(
                 $"{Name}: another activation of the grain has written later versions, and version {key.Slot.Slot} is trimmed. "
                     + "It is unknown whether this write was that version.",

@@ -74,7 +74,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         try
         {
             // A guest may have outlived its cluster. In one that was restored, an earlier slot may be the last one.
-            if (await slots.ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null)
+            if (await slots.Of(slots.Name).ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null)
                 Trim(needed);
         }
         catch (Exception)

@@ -1,5 +1,3 @@
-using Actors.Protocol.Register;
-
 namespace Actors.Log.GrainStorage;
 
 /// <summary>The logs that belong to grains: see <see cref="GrainLogNames"/>.</summary>
@@ -10,21 +8,17 @@ internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, Ti
 {
     /// <summary>The log of a grain's state.</summary>
     /// <exception cref="ArgumentException">A name is not well-formed Unicode.</exception>
-    public GrainLog StateOf(string storage, string state, GrainId grain) => Of(GrainLogNames.Of(new(grain, state, storage)));
+    public StateLog StateOf(GrainStateId id, bool keepsName = false) => new(id, Of(GrainLogNames.Of(id)), keepsName);
+
+    /// <summary>The log of a state by its own name, which may be a hash.</summary>
+    public StateLog StateOf(string log) => new(null, Of(log), keepsName: false);
 
     /// <summary>The log of a grain's fencing tokens.</summary>
-    /// <inheritdoc cref="StateOf" path="/exception"/>
+    /// <inheritdoc cref="StateOf(GrainStateId, bool)" path="/exception"/>
     public GrainLog FenceOf(GrainId grain) => Of(GrainLogNames.FenceOf(grain));
 
     /// <summary>The log with a name.</summary>
-    public GrainLog Of(string name) => new(new LogSlots(registers(), name), timeout, time);
-
-    /// <summary>Stores the name of a state if its log has only a hash of it, so that lists can place it.</summary>
-    /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public Task NameAsync(StateLog log, GrainStateId id) =>
-        GrainLogNames.NameLogOf(log.Name) is { } names && GrainLogNames.NameRecordOf(id) is { } name
-            ? Of(names).DecideAsync(0, new Proposal(ProposalId.New(), name))
-            : Task.CompletedTask;
+    public GrainLog Of(string name) => new(new LogSlots(registers(), name, new LogLife()), timeout, time);
 
     /// <summary>The state in a hashed log; null if its name is not stored.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>

@@ -8,19 +8,23 @@ namespace Actors.Log.GrainStorage;
 /// The versions of one grain's state. A writer starts behind the version that it has read, and proposes slot by slot until it wins one or
 /// meets another writer's version. So it replaces only what it has read, and the log has no gaps.
 /// </summary>
-/// <param name="state">The name of the state.</param>
-/// <param name="grain">The grain.</param>
+/// <param name="id">The state; null if the caller knows only the log.</param>
 /// <param name="log">The log.</param>
-internal sealed class StateLog(string state, GrainId grain, GrainLog log)
+/// <param name="keepsName">Whether the log must stay when this writer clears the state: a deposed activation of a fenced grain, or a move
+/// from another storage, would take a purged log for one that was never written.</param>
+internal sealed partial class StateLog(GrainStateId? id, GrainLog log, bool keepsName)
 {
     /// <summary>The greatest size of a state: 16 MiB.</summary>
     public const int StateBytesMax = 16 * 1024 * 1024;
 
+    // The life that was read last.
+    private GrainLog _life = log;
+
     /// <inheritdoc cref="GrainLog.Name"/>
-    public string Name => log.Name;
+    public string Name => _life.Name;
 
     /// <summary>Whether this log has the versions of the given state.</summary>
-    public bool IsOf(string stateName, GrainId grainId) => state == stateName && grain == grainId;
+    public bool IsOf(string stateName, GrainId grainId) => id?.State == stateName && id.Value.Grain == grainId;
 
     /// <summary>The latest version.</summary>
     /// <param name="known">A slot that was decided; 0 if none is known.</param>
@@ -29,15 +33,25 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     {
         while (true)
         {
-            var (end, last) = await log.FindLastAsync(known).ConfigureAwait(false);
-            var version = -1L;
-            if (last is not null && !StateRecord.IsPart(last, out version))
-                return new StateVersion(end - 1, last, end);
-            if (version < 0)
-                return new StateVersion(-1, null, end);
-            // A trimmed version means that there is a later one by now.
-            if (await log.ReadAsync(version).ConfigureAwait(false) is { } record && record != TrimmedSlot.Proposal)
-                return new StateVersion(version, record, end);
+            var life = _life;
+            try
+            {
+                var (end, last) = await life.FindLastAsync(known).ConfigureAwait(false);
+                var slot = end - 1;
+                if (last is null)
+                    slot = -1;
+                else if (StateRecord.IsPart(last, out var version))
+                    (slot, last) = version < 0 ? (-1, null) : (version, await life.ReadAsync(version).ConfigureAwait(false));
+                // A trimmed version means that there is a later one by now.
+                if (slot >= 0 && (last is null || last == TrimmedSlot.Proposal))
+                    continue;
+                await RequireAliveAsync(life, StateRecord.GenerationOf(last), writes: false).ConfigureAwait(false);
+                return new StateVersion(life, slot, last, end);
+            }
+            catch (OtherGenerationException)
+            {
+                _life = life.Of(Name);
+            }
         }
     }
 
@@ -46,13 +60,13 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<StateVersion> FindAsync(string etag)
     {
-        if (StateETag.VersionOf(etag) is not { } slot || await log.ReadAsync(slot).ConfigureAwait(false) is not { } record)
+        var life = _life = _life.Of(Name);
+        if (StateETag.VersionOf(etag) is not { } slot || await life.ReadAsync(slot).ConfigureAwait(false) is not { } record)
             throw Foreign(etag);
         if (record == TrimmedSlot.Proposal)
             throw Stale(etag, slot + 1, null);
-        return StateRecord.IsState(record) && !StateRecord.IsPart(record, out _) && StateETag.Of(slot, record.Id) == etag
-            ? new StateVersion(slot, record, slot + 1)
-            : throw Foreign(etag);
+        var version = new StateVersion(life, slot, record, slot + 1);
+        return version.ETag == etag && !StateRecord.IsPart(record, out _) ? version : throw Foreign(etag);
     }
 
     /// <summary>The bytes of a version, or of a later one if there is one by now and parts of this one are gone.</summary>
@@ -67,116 +81,65 @@ internal sealed class StateLog(string state, GrainId grain, GrainLog log)
                 return (latest, null);
             if (StateRecord.PartsOf(latest.Record.Value) is not { } parts)
                 return (latest, latest.Record.Value.Bytes);
-            var bytes = await log.ReadChunksAsync(parts.Places, StateBytesMax, StateRecord.BytesOf).ConfigureAwait(false);
+            var bytes = await _life.ReadChunksAsync(parts.Places, StateBytesMax, StateRecord.BytesOf).ConfigureAwait(false);
             if (bytes is { } state && Blocks.Sha256Of(state) == parts.Sha256)
                 return (latest, state.ToArray());
             var later = await FindAsync(latest.Slot).ConfigureAwait(false);
-            if (later.Slot == latest.Slot)
+            if (later.ETag == latest.ETag)
                 throw new InvalidDataException(
-                    $"The state in log '{log.Name}' cannot be read: some of its parts are lost or were changed. Restore it from a backup."
+                    $"The state in log '{Name}' cannot be read: some of its parts are lost or were changed. Restore it from a backup."
                 );
             latest = later;
         }
     }
 
-    /// <summary>Writes the latest version once more. From then on, no activation that has read it before can write.</summary>
+    /// <summary>Stores the name of the state if its log has only a hash of it, so that lists can place it. It is purged with the log, so it
+    /// is written in the same generation.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public async Task<StateVersion> TakeAsync(StateVersion latest)
-    {
-        var cursor = log.CursorAt(latest.End);
-        var before = latest.Slot;
-        await cursor
-            .AppendAsync(
-                propose: () => new Proposal(ProposalId.New(), latest.Record?.Value ?? StateRecord.Cleared),
-                learn: (_, winner) =>
-                {
-                    if (!StateRecord.IsPart(winner, out long _))
-                        (before, latest) = (latest.Slot, new StateVersion(cursor.Next, winner, cursor.Next + 1));
-                },
-                findEnd: async () => (latest = await FindAsync(cursor.Next).ConfigureAwait(false)).End
-            )
-            .ConfigureAwait(false);
-        Trim(before, latest.Slot, latest.Record!.Value);
-        return latest with { Won = cursor.Won };
-    }
+    /// <exception cref="OtherGenerationException">That life may be over.</exception>
+    public Task NameAsync(GrainLog life) =>
+        GrainLogNames.NameLogOf(Name) is { } names && id is not null && GrainLogNames.NameRecordOf(id.Value) is { } name
+            ? life.Of(names, life.Generation).DecideAsync(0, new Proposal(ProposalId.New(), name))
+            : Task.CompletedTask;
 
     /// <summary>The position of an activation that has read a version.</summary>
-    public StatePosition PositionAt(StateVersion read, string? etag) => new(this, etag, read.Slot, log.CallersCursorAt(read.End, read.Won));
-
-    /// <summary>Writes a state.</summary>
-    /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
-    /// <exception cref="RegisterException">The outcome is unknown. The next call finds it out.</exception>
-    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state) =>
-        StateRecord.Whole(state) is { } whole ? WriteVersionAsync(position, whole) : WritePartsAsync(position, state);
-
-    /// <summary>Notes that the state was cleared.</summary>
-    /// <inheritdoc cref="WriteAsync" path="/exception"/>
-    public async Task ClearAsync(StatePosition position)
-    {
-        await WriteVersionAsync(position, StateRecord.Cleared).ConfigureAwait(false);
-        log.Trims.Trim(position.Version);
-    }
+    public StatePosition PositionAt(StateVersion read, string? etag) => new(this, read, etag);
 
     /// <summary>Has old versions trimmed when the activation that writes this state ends. Call it on that activation.</summary>
     public void TrimAtEndOf(IGrainContext? activation)
     {
-        if (activation?.GrainId == grain)
-            DeactivationTrims.Of(activation).Add(log);
+        if (activation is not null && activation.GrainId == id?.Grain)
+            DeactivationTrims.Of(activation).Add(this);
     }
+
+    /// <inheritdoc cref="GrainLogTrims.TrimRestAsync"/>
+    public Task TrimRestAsync() => _life.Trims.TrimRestAsync();
 
     public InconsistentStateException Stale(string? etag, long stored, Proposal? winner) =>
         new(
-            $"{log.Name}: version {etag ?? "none"} was read, and there is a version "
-                + $"{stored} or later that another activation of the grain has written.",
+            stored < 0
+                ? $"{Name}: version {etag ?? "none"} was read, and the state has been cleared since."
+                : $"{Name}: version {etag ?? "none"} was read, and there is a version "
+                    + $"{stored} or later that another activation of the grain has written.",
             winner is null ? "" : StateETag.Of(stored, winner.Id),
             etag!
         );
 
     private InconsistentStateException Foreign(string etag) =>
-        new($"{log.Name}: no state here has the ETag '{etag}'. Read the state before it is written.", "", etag);
+        new($"{Name}: no state here has the ETag '{etag}'. Read the state before it is written.", "", etag);
 
-    private async Task WritePartsAsync(StatePosition position, ReadOnlyMemory<byte> state)
+    /// <summary>A log that is closed for a later generation than was read ends there if that generation's list has it. Once the list is
+    /// decided, a new life may have begun on other nodes. A writer gets it decided at once, so it waits for no collector.</summary>
+    /// <exception cref="OtherGenerationException">The list is decided. A read in its generation shows the rest.</exception>
+    private static async ValueTask RequireAliveAsync(GrainLog life, long? closedFor, bool writes)
     {
-        var places = new List<long>();
-        for (var rest = state; !rest.IsEmpty; rest = rest[Math.Min(rest.Length, StateRecord.PartBytesMax)..])
-        {
-            var part = rest[..Math.Min(rest.Length, StateRecord.PartBytesMax)];
-            await AppendAsync(position, () => StateRecord.Part(position.Version, part), isVersion: false).ConfigureAwait(false);
-            places.Add(position.Cursor.Next - 1);
-        }
-        await WriteVersionAsync(position, StateRecord.List(new([.. places], Blocks.Sha256Of(new(state))))).ConfigureAwait(false);
+        if (closedFor is not { } generation || generation <= life.Generation)
+            return;
+        var (lists, slot) = (life.Of(PurgeList.Log), PurgeList.SlotOf(generation).Slot);
+        var list = writes
+            ? await lists.DecideAsync(slot, PurgeList.Empty).ConfigureAwait(false)
+            : await lists.ReadAsync(slot).ConfigureAwait(false);
+        if (list == TrimmedSlot.Proposal || (list is not null && PurgeList.Is(list.Value)))
+            throw new OtherGenerationException();
     }
-
-    private async Task WriteVersionAsync(StatePosition position, RegisterValue record)
-    {
-        var before = position.Version;
-        var won = await AppendAsync(position, () => record, isVersion: true).ConfigureAwait(false);
-        position.ETag = StateRecord.IsState(won) ? StateETag.Of(position.Version, won.Id) : null;
-        Trim(before, position.Version, record);
-    }
-
-    /// <summary>Writes a record into the next slot that no version takes.</summary>
-    private Task<Proposal> AppendAsync(StatePosition position, Func<RegisterValue> record, bool isVersion) =>
-        position.Cursor.AppendAsync(
-            propose: () =>
-            {
-                var own = new Proposal(ProposalId.New(), record());
-                // Before it is sent, because it may win from then on.
-                if (isVersion)
-                    position.Open.Add(own.Id);
-                return own;
-            },
-            learn: (own, winner) =>
-            {
-                if (position.Open.Contains(winner.Id))
-                    position.Version = position.Cursor.Next;
-                else if (winner.Id != own.Id && !StateRecord.IsPart(winner, out _))
-                    throw Stale(position.ETag, position.Cursor.Next, winner);
-                position.Open.Clear();
-            }
-        )!;
-
-    /// <summary>Parts are forgotten with their version.</summary>
-    private void Trim(long before, long latest, RegisterValue record) =>
-        log.Trims.OnWritten(before, latest, StateRecord.PartsOf(record)?.Places[0] ?? latest, record.Bytes.Length);
 }

@@ -1,44 +1,78 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Actors.Protocol.Register;
 
 namespace Actors.Log.GrainStorage;
 
 /// <summary>Where an activation stands in the log of its state.</summary>
-/// <param name="log">The log.</param>
-/// <param name="etag">The ETag that the activation has had since; null for none.</param>
-/// <param name="version">The slot of the last version that the activation has read or written; -1 for none.</param>
-/// <param name="cursor">Where it writes next. No slot between the two has a version.</param>
-internal sealed class StatePosition(StateLog log, string? etag, long version, AppendCursor cursor)
+internal sealed class StatePosition
 {
-    public StateLog Log => log;
+    /// <param name="log">The log.</param>
+    /// <param name="read">The version that the activation has read.</param>
+    /// <param name="etag">Its ETag; null for none.</param>
+    public StatePosition(StateLog log, StateVersion read, string? etag)
+    {
+        (Log, ETag) = (log, etag);
+        MoveTo(read);
+    }
 
-    /// <inheritdoc cref="StatePosition" path="/param[@name='etag']"/>
-    public string? ETag { get; set; } = etag;
+    public StateLog Log { get; }
 
-    /// <inheritdoc cref="StatePosition" path="/param[@name='version']"/>
-    public long Version { get; set; } = version;
+    /// <summary>The life of the log that the other members speak of.</summary>
+    public GrainLog Life { get; private set; }
 
-    /// <inheritdoc cref="StatePosition" path="/param[@name='cursor']"/>
-    public AppendCursor Cursor => cursor;
+    /// <summary>The ETag that the activation has; null for none.</summary>
+    public string? ETag { get; set; }
+
+    /// <summary>The slot of the last version that the activation has read or written; -1 for none.</summary>
+    public long Version { get; private set; }
+
+    /// <summary>The id of that version; null for none.</summary>
+    public ProposalId? VersionId { get; private set; }
+
+    /// <summary>The generation for which that version closes the log; null if it does not.</summary>
+    public long? ClosedFor { get; private set; }
+
+    /// <summary>When it came to that version.</summary>
+    public long Since { get; private set; }
+
+    /// <summary>Where it writes next. No slot between this and <see cref="Version"/> has a version.</summary>
+    public AppendCursor Cursor { get; private set; }
 
     /// <summary>All versions that the activation has proposed for the next slot, with unknown outcome. If one of them has won, the
     /// activation recognises it as its own.</summary>
     public HashSet<ProposalId> Open { get; } = [];
+
+    /// <summary>Goes on behind a version that was read.</summary>
+    [MemberNotNull(nameof(Life), nameof(Cursor))]
+    public void MoveTo(StateVersion read)
+    {
+        (Life, Cursor) = (read.Life, read.Life.CallersCursorAt(read.End, read.Won));
+        OnVersion(read.Slot, read.Record);
+    }
+
+    /// <summary>The activation has read or written a version.</summary>
+    public void OnVersion(long slot, Proposal? record) =>
+        (Version, VersionId, ClosedFor, Since) = (slot, record?.Id, StateRecord.GenerationOf(record), Life.Time.GetTimestamp());
 }
 
 /// <summary>The latest version of a state.</summary>
+/// <param name="Life">The life of the log in which it was read.</param>
 /// <param name="Slot">Its slot; -1 if there is none.</param>
 /// <param name="Record">What it holds; null if there is none.</param>
 /// <param name="End">The first undecided slot. Between the two are only the parts of writes that were not finished.</param>
-internal sealed record StateVersion(long Slot, Proposal? Record, long End)
+internal sealed record StateVersion(GrainLog Life, long Slot, Proposal? Record, long End)
 {
     /// <summary>The key under which the caller has written it; null if it has only read it.</summary>
     public SystemKey? Won { get; init; }
+
+    /// <summary>Its ETag; null if it has no state.</summary>
+    public string? ETag => StateRecord.IsState(Record) ? StateETag.Of(Slot, Record.Id) : null;
 }
 
 /// <summary>
-/// Names one version of a grain's state: its number, and a part of the id of the proposal that won it. Numbers have no gaps. So a cluster
-/// that was restored from a backup gives numbers again that it gave after the backup, and the id tells these versions apart.
+/// Names one version of a grain's state: its number, and a part of the id of the proposal that won it. Numbers have no gaps. So they
+/// are given again after a restore, and after a purge of the log, and the id tells these versions apart.
 /// </summary>
 internal static class StateETag
 {

@@ -25,6 +25,28 @@ internal static class StateRecord
     /// <summary>Says that the state was cleared.</summary>
     public static RegisterValue Cleared { get; } = new(ReadOnlyMemory<byte>.Empty, ClearedType);
 
+    /// <summary>Says that the state was cleared, and that its log must not be purged.</summary>
+    public static RegisterValue Kept { get; } = new("kept"u8.ToArray(), ClearedType);
+
+    /// <summary>Follows the version that has cleared a state, and ends its log if the <see cref="PurgeList"/> of a generation has it.
+    /// Otherwise it only says once more that the state was cleared.</summary>
+    public static RegisterValue Closed(long generation)
+    {
+        var bytes = new byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(bytes, generation);
+        return new(bytes, ClearedType);
+    }
+
+    /// <summary>The generation in a version that is <see cref="Closed"/>; null for any other.</summary>
+    public static long? GenerationOf(Proposal? version) =>
+        version?.Value is { ContentType: ClearedType, Bytes: { Length: sizeof(long) } bytes }
+        && BinaryPrimitives.ReadInt64BigEndian(bytes.Span) is > 0 and <= SlotKey.SlotMax and var generation
+            ? generation
+            : null;
+
+    /// <summary>Whether a log that ends with this version may be purged.</summary>
+    public static bool MayBePurged(Proposal? version) => version?.Value.ContentType == ClearedType && !Kept.Equals(version.Value);
+
     /// <summary>Whether a version has a state.</summary>
     public static bool IsState([NotNullWhen(true)] Proposal? version) => version?.Value.ContentType == StateType;
 

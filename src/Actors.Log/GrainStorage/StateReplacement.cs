@@ -7,7 +7,7 @@ namespace Actors.Log.GrainStorage;
 internal static class StateReplacement
 {
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public static async Task<StateChangeResult> MakeAsync(GrainLogs logs, StateLog log, StateChange change)
+    public static async Task<StateChangeResult> MakeAsync(StateLog log, StateChange change)
     {
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         var isSame = false;
@@ -20,7 +20,7 @@ internal static class StateReplacement
         {
             // A damaged state needs a new version most.
         }
-        var etag = ETagOf(latest);
+        var etag = latest.ETag;
         if (etag != change.ETag && !change.IsDryRun && (!isSame || change.IsStrict))
             return Conflict(change, etag);
         var outcome =
@@ -30,7 +30,6 @@ internal static class StateReplacement
             : StateChangeOutcome.Replaced;
         if (isSame || change.IsDryRun)
             return new(outcome, etag);
-        await logs.NameAsync(log, change.Id).ConfigureAwait(false);
         var position = log.PositionAt(latest, etag);
         try
         {
@@ -39,12 +38,9 @@ internal static class StateReplacement
         }
         catch (InconsistentStateException)
         {
-            return Conflict(change, ETagOf(await log.FindAsync(Math.Max(0, latest.Slot)).ConfigureAwait(false)));
+            return Conflict(change, (await log.FindAsync(Math.Max(0, latest.Slot)).ConfigureAwait(false)).ETag);
         }
     }
-
-    private static string? ETagOf(StateVersion version) =>
-        StateRecord.IsState(version.Record) ? StateETag.Of(version.Slot, version.Record.Id) : null;
 
     private static StateChangeResult Conflict(StateChange change, string? etag) =>
         new(

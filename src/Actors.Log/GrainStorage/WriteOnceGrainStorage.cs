@@ -27,6 +27,11 @@ internal sealed class WriteOnceGrainStorage(
     private readonly ConditionalWeakTable<object, StatePosition> _positions = [];
     private readonly ConcurrentDictionary<(GrainType, string State), Type> _classes = new();
 
+    public string Name => name;
+
+    /// <summary>Whether states come from another storage. Then a cleared state keeps its log, or the old state would come again.</summary>
+    public bool IsMoving { get; init; }
+
     /// <inheritdoc cref="StateCodec.BytesMax"/>
     public int BytesMax => codec.BytesMax;
 
@@ -40,7 +45,7 @@ internal sealed class WriteOnceGrainStorage(
         var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
         // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
         if (StateRecord.IsState(latest.Record))
-            await logs.NameAsync(log, new(grainId, stateName, name)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await log.NameAsync(latest.Life).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // An activation whose fence was taken over must not take the state back when it reads it again.
         if (fence is not null && !_positions.TryGetValue(grainState, out _))
             latest = await log.TakeAsync(latest).ConfigureAwait(false);
@@ -50,7 +55,7 @@ internal sealed class WriteOnceGrainStorage(
         if (state is { } bytes)
             (grainState.State, grainState.ETag, grainState.RecordExists) = (
                 Decode<T>(new(grainId, stateName, name), log, latest, bytes),
-                StateETag.Of(latest.Slot, latest.Record!.Id),
+                latest.ETag,
                 true
             );
         else
@@ -69,8 +74,6 @@ internal sealed class WriteOnceGrainStorage(
             var log = LogOf(stateName, grainId, grainState);
             log.TrimAtEndOf(callers?.GrainContext);
             var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
-            if (position.ETag is null)
-                await logs.NameAsync(log, new(grainId, stateName, name)).ConfigureAwait(false);
             await log.WriteAsync(position, state).ConfigureAwait(false);
             (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
         }
@@ -103,7 +106,7 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <inheritdoc cref="StateReplacement.MakeAsync"/>
     public Task<StateChangeResult> ChangeAsync(StateChange change) =>
-        StateReplacement.MakeAsync(logs, NewLog(change.Id.State, change.Id.Grain), change);
+        StateReplacement.MakeAsync(NewLog(change.Id.State, change.Id.Grain), change);
 
     /// <summary>Whether an activation has used this object here.</summary>
     public bool Knows(object grainState) => _positions.TryGetValue(grainState, out _);
@@ -132,7 +135,6 @@ internal sealed class WriteOnceGrainStorage(
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         if (latest.Record is not null)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
-        await logs.NameAsync(log, new(grainId, stateName, name)).ConfigureAwait(false);
         await log.WriteAsync(log.PositionAt(latest, etag: null), bytes).ConfigureAwait(false);
     }
 
@@ -195,5 +197,6 @@ internal sealed class WriteOnceGrainStorage(
     private StateLog LogOf(string stateName, GrainId grainId, object grainState) =>
         _positions.TryGetValue(grainState, out var known) && known.Log.IsOf(stateName, grainId) ? known.Log : NewLog(stateName, grainId);
 
-    private StateLog NewLog(string stateName, GrainId grainId) => new(stateName, grainId, logs.StateOf(name, stateName, grainId));
+    private StateLog NewLog(string stateName, GrainId grainId) =>
+        logs.StateOf(new(grainId, stateName, name), keepsName: IsMoving || fenceOfCaller() is not null);
 }

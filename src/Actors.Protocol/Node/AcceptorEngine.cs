@@ -32,6 +32,7 @@ internal sealed class AcceptorEngine
     {
         (_start, _memory, Epoch) = (start, new AcceptorMemory(store), epoch);
         (Inheritance, Restore) = (new StoreInheritance(this, _memory, awaited), new StoreRestore(this, _memory));
+        Purges = new StorePurges(_memory);
     }
 
     /// <summary>With other rules than <see cref="Acceptor"/>'s: for the simulation, which shows what goes wrong.</summary>
@@ -56,6 +57,9 @@ internal sealed class AcceptorEngine
 
     /// <summary>Takes what the store inherits from those of other nodes.</summary>
     public StoreInheritance Inheritance { get; }
+
+    /// <summary>Deletes the logs of cleared states.</summary>
+    public StorePurges Purges { get; }
 
     /// <summary>Takes a backup.</summary>
     public StoreRestore Restore { get; }
@@ -83,6 +87,7 @@ internal sealed class AcceptorEngine
             {
                 _memory.Reopen();
                 Inheritance.OnReopened();
+                Purges.OnReopened();
             }
             RequireAllSeen();
             var result = Answer(messages);
@@ -163,6 +168,7 @@ internal sealed class AcceptorEngine
 
     private AcceptorResult Answer(IReadOnlyList<RegisterMessage> messages)
     {
+        ApplyLists(messages);
         _touched.Clear();
         _changes.Clear();
         var replies = new AcceptorReply[messages.Count];
@@ -171,8 +177,8 @@ internal sealed class AcceptorEngine
         var durable = false;
         for (var i = 0; i < replies.Length; i++)
         {
-            var (key, message) = messages[i];
-            if (message is ReadLast)
+            var (key, message, _) = messages[i];
+            if ((replies[i] = AnswerOfGeneration(messages[i])!) is not null || message is ReadLast)
                 continue;
             if (message is Trim)
             {
@@ -207,9 +213,24 @@ internal sealed class AcceptorEngine
         // They ask the store, so they come after the write.
         for (var i = 0; i < replies.Length; i++)
             if (messages[i].Message is ReadLast read)
-                replies[i] = AnswerLast(messages[i].Key, read);
+                replies[i] ??= AnswerLast(messages[i].Key, read);
         return new AcceptorResult(replies, Mark, chosen, violations);
     }
+
+    /// <summary>Comes first in a batch, so that all its messages meet one generation.</summary>
+    private void ApplyLists(IReadOnlyList<RegisterMessage> messages)
+    {
+        for (var i = 0; i < messages.Count; i++)
+            if (messages[i] is { Message: Learn learn, Key: var key } && PurgeList.GenerationOf(key) is { } generation)
+                Purges.Apply(generation, learn.Proposal);
+    }
+
+    /// <summary>The reply to a message that asks for the generation or means another one; null for any other message. No purge may begin
+    /// while a store inherits: its sources would move on, and it would miss their lists.</summary>
+    private AcceptorReply? AnswerOfGeneration(RegisterMessage message) =>
+        message.Message is not ReadGeneration && Purges.Admits(message) ? null
+        : message.Message is ReadGeneration && !(Inheritance.IsOver && _memory.Store.CanPurge) ? new NotReady()
+        : new OtherGeneration(Purges.Generation);
 
     /// <summary>The reply speaks of all later slots, so a store that has yet to inherit any register must not give it.</summary>
     private AcceptorReply AnswerLast(RegisterKey key, ReadLast read) =>

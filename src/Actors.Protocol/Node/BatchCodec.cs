@@ -7,7 +7,8 @@ namespace Actors.Protocol.Node;
 /// <summary>
 /// The binary form of a request and its answer: the format of the sender's layout (<see cref="FormatRange"/>), for a request the
 /// fingerprint of that layout, the other members of the record, the count of messages or replies, then each of these as in
-/// <see cref="PaxosCodec"/>. An answer has the format of its request, but begins with <see cref="FormatRange.First"/>.
+/// <see cref="PaxosCodec"/>, with a generation after each key that <see cref="PurgeList.Covers"/>. An answer has the format of its request,
+/// but begins with <see cref="FormatRange.First"/>.
 /// </summary>
 internal static class BatchCodec
 {
@@ -68,6 +69,8 @@ internal static class BatchCodec
         for (var i = 0; i < messages.Count; i++)
         {
             PaxosCodec.Write(output, messages[i].Key);
+            if (HasGeneration(layout, messages[i].Key))
+                output.WriteNumber(messages[i].Generation);
             PaxosCodec.Write(
                 output,
                 messages[i].Message is Learn { IsHeld: true, Proposal: var held } && held.Value.Bytes.Length >= confirmedFrom
@@ -111,7 +114,11 @@ internal static class BatchCodec
         var heard = ReadMarks(ref input, layout.Nodes.Count);
         var messages = new RegisterMessage[ReadCount(ref input, CountMax, MessageBytesMin)];
         for (var i = 0; i < messages.Length; i++)
-            messages[i] = new RegisterMessage(PaxosCodec.ReadKey(ref input), PaxosCodec.ReadMessage(ref input));
+        {
+            var key = PaxosCodec.ReadKey(ref input);
+            var generation = HasGeneration(layout, key) ? input.ReadNumber() : 0;
+            messages[i] = new RegisterMessage(key, PaxosCodec.ReadMessage(ref input), generation);
+        }
         RequireEnd(input);
         return new AcceptorRequest(from, seen, heard, messages) { Epoch = layout.Epoch };
     }
@@ -145,6 +152,8 @@ internal static class BatchCodec
         RequireEnd(input);
         return new AcceptorAnswer(mark, heard, replies);
     }
+
+    private static bool HasGeneration(ClusterLayout layout, RegisterKey key) => layout.Format >= PurgeList.Format && PurgeList.Covers(key);
 
     private static void Write(ArrayBufferWriter<byte> output, StoreMark mark)
     {

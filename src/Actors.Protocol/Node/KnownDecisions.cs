@@ -3,7 +3,7 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node;
 
 /// <summary>The latest decisions that a process has learned, in up to 32 MiB. A decision never changes, so it answers every later
-/// caller.</summary>
+/// caller. Slots that may be purged and decided anew are left out, and so are the lists of purges, which hold erased names.</summary>
 internal class KnownDecisions
 {
     private const int BytesMax = 16 * 1024 * 1024;
@@ -19,7 +19,7 @@ internal class KnownDecisions
     /// <summary>Remembers the winner of a register.</summary>
     public virtual void Add(RegisterKey key, Proposal winner)
     {
-        if (!_recent.IsYoung(key))
+        if (!PurgeList.Covers(key) && PurgeList.GenerationOf(key) is null && !_recent.IsYoung(key))
             _recent.Set(key, winner);
     }
 }

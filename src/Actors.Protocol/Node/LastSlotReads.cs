@@ -9,8 +9,16 @@ namespace Actors.Protocol.Node;
 /// <param name="peers">The nodes.</param>
 /// <param name="rounds">Notices silent nodes.</param>
 /// <param name="timers">Where reads wait.</param>
+/// <param name="generation">That in which to ask.</param>
 /// <param name="onEnded">Gets the caller, the first slot of the log, and the outcome.</param>
-internal sealed class LastSlotReads(string self, Peers peers, Rounds rounds, Timers timers, Action<Caller, SlotKey, Outcome> onEnded)
+internal sealed class LastSlotReads(
+    string self,
+    Peers peers,
+    Rounds rounds,
+    Timers timers,
+    KnownGeneration generation,
+    Action<Caller, SlotKey, Outcome> onEnded
+)
 {
     /// <summary>In a larger cluster, reading the latest slots one by one takes fewer messages.</summary>
     private const int NodesMax = 16;
@@ -29,12 +37,15 @@ internal sealed class LastSlotReads(string self, Peers peers, Rounds rounds, Tim
             onEnded(caller, log, Outcome.NoLastSlot);
             return;
         }
-        var read = new LastSlotRead(caller, log, new LastSlotSearch(layout, log.Log), layout.Nodes.Count, deadline);
+        var read = new LastSlotRead(caller, log, new LastSlotSearch(layout, log.Log), layout.Nodes.Count, deadline)
+        {
+            Generation = generation.Of(key),
+        };
         rounds.SuspectSilent(read, now);
         var values = layout.Nodes.Count - layout.Quorums.Acceptors + Copies;
         foreach (var peer in peers.All.OrderBy(peer => (peer.Suspected, peer.Node != self, peer.RoundTrips.Distance)))
         {
-            var message = new RegisterMessage(key, values-- > 0 && !peer.Suspected ? OfValue : OfDigest);
+            var message = new RegisterMessage(key, values-- > 0 && !peer.Suspected ? OfValue : OfDigest, read.Generation);
             peers.Post(peer.Index, new Envelope(read, peer.Index, message, now), suspectsToo: false, now);
         }
         Wait(read, now);
@@ -44,7 +55,12 @@ internal sealed class LastSlotReads(string self, Peers peers, Rounds rounds, Tim
     public void OnReply(LastSlotRead read, int node, AcceptorReply? reply, TimeSpan now)
     {
         read.OnOver(node);
-        if (reply is LastSlot last && read.Search.Handle(node, last) is { } outcome)
+        if (reply is OtherGeneration other && other.Generation > read.Generation)
+        {
+            read.Close();
+            Begin(read.Caller, read.Log, read.Deadline, now);
+        }
+        else if (reply is LastSlot last && read.Search.Handle(node, last) is { } outcome)
         {
             Teach(read, outcome, now);
             End(read, outcome);
@@ -90,13 +106,17 @@ internal sealed class LastSlotReads(string self, Peers peers, Rounds rounds, Tim
             return;
         var key = new SlotKey(read.Log.Log, outcome.Slot).Key;
         foreach (var node in peers.Layout.AcceptorsOf(key))
-            peers.Hint([node], new(key, new Learn(winner) { IsHeld = read.Search.HasVoted(node, outcome.Slot, winner) }), now);
+            peers.Hint(
+                [node],
+                new(key, new Learn(winner) { IsHeld = read.Search.HasVoted(node, outcome.Slot, winner) }, read.Generation),
+                now
+            );
     }
 
     private void End(LastSlotRead read, Outcome outcome)
     {
         read.Close();
-        onEnded(read.Caller, read.Log, outcome);
+        onEnded(read.Caller, read.Log, read.Generation == 0 ? outcome : outcome with { Generation = read.Generation });
     }
 }
 
@@ -111,6 +131,9 @@ internal sealed class LastSlotRead(Caller caller, SlotKey log, LastSlotSearch se
     public SlotKey Log => log;
     public LastSlotSearch Search => search;
     public TimeSpan Deadline => deadline;
+
+    /// <inheritdoc cref="Operation.Generation"/>
+    public long Generation { get; init; }
 
     /// <summary>A node has replied, or its batch has failed.</summary>
     public void OnOver(int node) => _over |= 1u << node;

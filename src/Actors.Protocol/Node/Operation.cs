@@ -18,6 +18,15 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     public Proposer Proposer => proposer;
     public List<Waiter> Waiters => waiters;
 
+    /// <summary>The generation that its messages name: see <see cref="PurgeList"/>.</summary>
+    public long Generation { get; init; }
+
+    /// <summary>The same, if its callers have named it. Otherwise it begins again whenever the nodes are in a later one.</summary>
+    public long? Bound { get; init; }
+
+    /// <summary>Whether it has ended because an acceptor is in a later generation.</summary>
+    public bool IsRefused { get; set; }
+
     /// <summary>The classic rounds begun so far.</summary>
     public int Rounds { get; set; }
 
@@ -28,7 +37,7 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     public AcceptorMessage? Latest { get; private set; }
 
     /// <summary>Whether the outcome is also right for another caller: see <see cref="ProposerEngine"/>.</summary>
-    public bool Admits(Proposal? other) => !Done && (own is not null || (other is null && !HasLeft));
+    public bool Admits(Proposal? other, long? bound) => !Done && bound == Bound && (own is not null || (other is null && !HasLeft));
 
     /// <summary>The winner that it has found; null before, and if there is none.</summary>
     public Proposal? Decided { get; set; }
@@ -62,5 +71,11 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     public override bool Awaits(AcceptorMessage message) => !Done && ReferenceEquals(Latest, message);
 
     public Outcome Outcome(OutcomeKind kind, Proposal? proposal) =>
-        new(kind, proposal, Answered, Rounds) { IsContested = _isContested, WentOn = _wentOn };
+        new(kind, proposal, Answered, Rounds)
+        {
+            IsContested = _isContested,
+            WentOn = _wentOn,
+            Generation = Generation,
+            IsRefused = IsRefused,
+        };
 }

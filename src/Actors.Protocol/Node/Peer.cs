@@ -33,10 +33,17 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
             _nextProbe = _nextProbe,
             _answeredAt = _answeredAt,
         };
-        foreach (var (operation, acceptor, (key, message), postedAt) in _queue)
+        foreach (var (operation, acceptor, hint, postedAt) in _queue)
             if (operation is null)
                 // Its store may be another one now, which has no votes of the old epoch.
-                moved.Enqueue(new(null, acceptor, new(key, message is Learn learn ? learn with { IsHeld = false } : message), postedAt));
+                moved.Enqueue(
+                    new(
+                        null,
+                        acceptor,
+                        hint.Message is Learn learn ? hint with { Message = learn with { IsHeld = false } } : hint,
+                        postedAt
+                    )
+                );
         return moved;
     }
 

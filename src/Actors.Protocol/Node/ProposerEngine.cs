@@ -22,6 +22,7 @@ internal sealed class ProposerEngine
     private readonly Watches _watches;
     private readonly Peers _peers;
     private readonly Rounds _rounds;
+    private readonly KnownGeneration _generation;
     private readonly LastSlotReads _lastSlots;
     private Effects _effects = new();
     private TimeSpan _now;
@@ -46,7 +47,8 @@ internal sealed class ProposerEngine
         (_ids, _options, _decided) = (ids, options, decided ?? new KnownDecisions());
         _peers = new Peers(layout, marks ?? new StoreMarks(layout), options, _timers);
         _rounds = new Rounds(_peers, _timers, options, random);
-        _lastSlots = new LastSlotReads(ids.Node, _peers, _rounds, _timers, TellLast);
+        _generation = new KnownGeneration(_peers);
+        _lastSlots = new LastSlotReads(ids.Node, _peers, _rounds, _timers, _generation, TellLast);
         _watches = new Watches(_timers, random, options.WaitProbeMax);
     }
 
@@ -71,7 +73,7 @@ internal sealed class ProposerEngine
             Close(operation);
         _peers.Move(next, marks);
         foreach (var operation in operations)
-            Open(operation.Key, operation.Own, operation.Waiters);
+            Open(operation.Key, operation.Own, operation.Waiters, operation.Bound);
     }
 
     /// <summary>What to do since the last call; null if nothing. Messages to one node that several calls want sent travel
@@ -92,7 +94,14 @@ internal sealed class ProposerEngine
     public void Propose(Caller caller, RegisterKey key, Proposal proposal, TimeSpan timeout, TimeSpan now, SystemKey? slot = null)
     {
         _now = now;
-        Join(key, proposal, new Waiter(caller, now, now + timeout), slot?.Key == key && slot.TakeOwnership(_ids) ? slot : null);
+        var given = slot?.Key == key ? slot : null;
+        Join(
+            key,
+            proposal,
+            new Waiter(caller, now, now + timeout),
+            given?.Slot.Generation,
+            given?.TakeOwnership(_ids) == true ? given : null
+        );
     }
 
     /// <summary>Tells the register's value, or that it was undecided at some moment after this call.</summary>
@@ -143,6 +152,13 @@ internal sealed class ProposerEngine
         );
         _peers.OnAnswer(batch, replies.Count, now);
         for (var i = 0; i < replies.Count; i++)
+            if (
+                replies[i] is OtherGeneration other
+                && _generation.OnReply(batch.Messages[i], other) is { } list
+                && !_open.ContainsKey(list)
+            )
+                Join(list, null, new Waiter(ListRead.Instance, now, now + _options.NoQuorumAfter));
+        for (var i = 0; i < replies.Count; i++)
             if (batch.Envelopes[i] is { Operation: Operation { Done: false } operation, Acceptor: var acceptor })
                 _rounds.OnReply(operation, acceptor, replies[i], now);
             else if (batch.Envelopes[i].Operation is LastSlotRead { Done: false } read)
@@ -184,7 +200,7 @@ internal sealed class ProposerEngine
     public void Trim(SlotKey below, TimeSpan now)
     {
         _now = now;
-        _peers.Hint([.. Enumerable.Range(0, _peers.All.Count)], new RegisterMessage(below.Key, new Trim()), now);
+        _peers.Hint([.. Enumerable.Range(0, _peers.All.Count)], RegisterMessage.Trim(below), now);
     }
 
     /// <summary>Like <see cref="Trim"/>, for a log that is trimmed with each slot: only the acceptors of the two slots below the floor are
@@ -197,7 +213,7 @@ internal sealed class ProposerEngine
             _peers.All.Count == _peers.Layout.Quorums.Acceptors
                 ? _peers.Layout.AcceptorsOf(below.Key)
                 : [.. AcceptorsOf(below.Slot - 1).Union(AcceptorsOf(below.Slot - 2))];
-        _peers.Hint(nodes, new RegisterMessage(below.Key, new Trim()), now);
+        _peers.Hint(nodes, RegisterMessage.Trim(below), now);
     }
 
     /// <summary>Time has passed.</summary>
@@ -217,25 +233,29 @@ internal sealed class ProposerEngine
         }
     }
 
-    private void Join(RegisterKey key, Proposal? own, Waiter waiter, SystemKey? owned = null)
+    private void Join(RegisterKey key, Proposal? own, Waiter waiter, long? bound = null, SystemKey? owned = null)
     {
         if (TellKnown(waiter.Caller, key))
             return;
         // A read whose messages were sent is not joined: it may report "undecided" for a moment before this caller came.
-        if (_open.TryGetValue(key, out var operation) && operation.Admits(own))
+        if (_open.TryGetValue(key, out var operation) && operation.Admits(own, bound))
         {
             operation.Waiters.Add(waiter);
             if (waiter.NextCheck(_options.NoQuorumAfter, _now) is var check && check < operation.Due)
                 _timers.Set(operation, check);
             return;
         }
-        Open(key, own, new List<Waiter>(1) { waiter }, owned);
+        Open(key, own, new List<Waiter>(1) { waiter }, bound, owned);
     }
 
-    private void Open(RegisterKey key, Proposal? own, List<Waiter> waiters, SystemKey? owned = null)
+    private void Open(RegisterKey key, Proposal? own, List<Waiter> waiters, long? bound, SystemKey? owned = null)
     {
         var proposer = new Proposer(_peers.Layout.Quorums, _ids.Next(), own);
-        var operation = new Operation(key, own, proposer, _peers.Layout.AcceptorsOf(key), waiters);
+        var operation = new Operation(key, own, proposer, _peers.Layout.AcceptorsOf(key), waiters)
+        {
+            Generation = bound ?? _generation.Of(key),
+            Bound = bound,
+        };
         _open[key] = operation;
         _rounds.Begin(operation, owned, _now);
     }
@@ -267,6 +287,8 @@ internal sealed class ProposerEngine
             if (operation.Failure is { } failure)
                 foreach (var waiter in operation.Waiters)
                     Fail(waiter.Caller, failure);
+            else if (operation is { IsRefused: true, Bound: null })
+                Open(operation.Key, operation.Own, operation.Waiters, bound: null);
             else
                 Tell(operation);
             if (operation.Decided is { } proposal)
@@ -284,7 +306,8 @@ internal sealed class ProposerEngine
     private void Spread(RegisterKey key, Proposal proposal)
     {
         _decided.Add(key, proposal);
-        if (_open.TryGetValue(key, out var operation) && !operation.Done)
+        // The decision may be of another life of the log than the operation means, unless it is the operation's own proposal.
+        if (_open.TryGetValue(key, out var operation) && !operation.Done && (!PurgeList.Covers(key) || operation.Own == proposal))
         {
             operation.Decided = proposal;
             Close(operation);
@@ -318,7 +341,13 @@ internal sealed class ProposerEngine
 
     private void Tell(Operation operation)
     {
-        var outcome = operation.Outcome(operation.Decided is null ? OutcomeKind.Undecided : OutcomeKind.Decided, operation.Decided);
+        if (operation.Decided is { } winner)
+            _generation.OnDecided(operation.Key, winner, _now);
+        var kind =
+            operation.IsRefused ? OutcomeKind.Unknown
+            : operation.Decided is null ? OutcomeKind.Undecided
+            : OutcomeKind.Decided;
+        var outcome = operation.Outcome(kind, operation.Decided);
         foreach (var waiter in operation.Waiters)
             Tell(waiter.Caller, outcome);
     }
@@ -327,12 +356,14 @@ internal sealed class ProposerEngine
     {
         if (caller is WatchRead { Watch: var watch })
             _watches.LookLater(watch, _now);
-        else
+        else if (caller is not ListRead)
             _effects.Failures.Add((caller, failure));
     }
 
     private void Tell(Caller caller, Outcome outcome)
     {
+        if (caller is ListRead)
+            return;
         if (caller is not WatchRead { Watch: var watch })
             _effects.Completions.Add((caller, outcome));
         else if (outcome.Kind == OutcomeKind.Decided)

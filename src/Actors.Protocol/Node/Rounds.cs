@@ -41,6 +41,14 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     /// <summary>An acceptor has replied to a message of an operation.</summary>
     public void OnReply(Operation operation, int acceptor, AcceptorReply reply, TimeSpan now)
     {
+        if (reply is OtherGeneration other)
+        {
+            // An acceptor that lags behind is as good as silent.
+            operation.IsRefused = other.Generation > operation.Generation;
+            if (operation.IsRefused)
+                End(operation);
+            return;
+        }
         operation.NoteAnswer(acceptor, reply);
         Advance(operation, acceptor, reply, now);
         if (reply is Report)
@@ -123,7 +131,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             var learn = new Learn(chosen) { IsHeld = operation.Proposer.HasVoted(i) };
             if (!learn.IsHeld)
                 operation.Straggler = (i, learn);
-            peers.Hint(operation.Acceptors.AsSpan(i, 1), new RegisterMessage(operation.Key, learn), now);
+            peers.Hint(operation.Acceptors.AsSpan(i, 1), new RegisterMessage(operation.Key, learn, operation.Generation), now);
         }
     }
 
@@ -144,7 +152,12 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         // Skipping the suspects would leave no quorum, so they are asked too: the suspicion may be wrong.
         var all = peers.Reachable(operation) < peers.Layout.Quorums.Classic;
         for (var i = 0; i < operation.Acceptors.Length; i++)
-            peers.Post(operation.Acceptors[i], new Envelope(operation, i, new RegisterMessage(operation.Key, message), now), all, now);
+            peers.Post(
+                operation.Acceptors[i],
+                new Envelope(operation, i, new(operation.Key, message, operation.Generation), now),
+                all,
+                now
+            );
     }
 
     /// <summary>Skips those of the nodes that are asked which have owed an answer for long.</summary>

@@ -31,6 +31,9 @@ internal sealed record Trim : AcceptorMessage;
 /// <summary>Report what you hold, without a promise.</summary>
 internal sealed record Read : AcceptorMessage;
 
+/// <summary>Report your generation, if you can purge: see <see cref="PurgeList"/>.</summary>
+internal sealed record ReadGeneration : AcceptorMessage;
+
 /// <summary>Report the last slot that you hold of the log of the slot that receives this, without a promise. It goes to all nodes, because
 /// each slot has its own acceptors.</summary>
 /// <param name="WithValue">Whether the reply has the value, or only its <see cref="ValueDigest"/>.</param>

@@ -41,6 +41,11 @@ internal sealed record Learned : AcceptorReply
     internal static readonly Learned Instance = new();
 }
 
+/// <summary>The acceptor has done nothing, because it may have another life of the log than the message means: see
+/// <see cref="PurgeList"/>. Also the answer to <see cref="ReadGeneration"/>.</summary>
+/// <param name="Generation">The last generation whose list its store has applied.</param>
+internal sealed record OtherGeneration(long Generation) : AcceptorReply;
+
 /// <summary>The acceptor has yet to inherit the register, and says nothing about it until then. To the proposer it is as if the node were
 /// silent, but that there is nothing to wait for.</summary>
 internal sealed record NotReady : AcceptorReply;

@@ -22,6 +22,12 @@ public sealed record Outcome(OutcomeKind Kind, Proposal? Proposal, int Answered,
     /// -1 for none.</summary>
     internal long Slot { get; init; } = -1;
 
+    /// <summary>The generation in which the nodes were asked: see <see cref="PurgeList"/>. 0 for a register that is never purged.</summary>
+    internal long Generation { get; init; }
+
+    /// <summary>Whether the outcome is unknown because the log may have been purged since that generation.</summary>
+    internal bool IsRefused { get; init; }
+
     /// <summary>A read of the last slot has found out nothing.</summary>
     internal static Outcome NoLastSlot { get; } = new(OutcomeKind.Unknown, null, 0, 0);
 }

@@ -27,7 +27,8 @@ internal static class PaxosCodec
         TrimKind = 5,
         ConfirmKind = 6,
         ReadLastKind = 7,
-        ReadLastDigestKind = 8;
+        ReadLastDigestKind = 8,
+        ReadGenerationKind = 9;
     private const byte PromiseKind = 1,
         AcceptedKind = 2,
         NackKind = 3,
@@ -35,7 +36,8 @@ internal static class PaxosCodec
         ChosenKind = 5,
         LearnedKind = 6,
         NotReadyKind = 7,
-        LastSlotKind = 8;
+        LastSlotKind = 8,
+        OtherGenerationKind = 9;
     private const byte OpenState = 1,
         ChosenState = 2;
 
@@ -98,6 +100,9 @@ internal static class PaxosCodec
             case ReadLast last:
                 output.WriteByte(last.WithValue ? ReadLastKind : ReadLastDigestKind);
                 break;
+            case ReadGeneration:
+                output.WriteByte(ReadGenerationKind);
+                break;
             default:
                 throw new ArgumentException($"Unknown message {message.GetType().Name}.", nameof(message));
         }
@@ -115,6 +120,7 @@ internal static class PaxosCodec
             ConfirmKind => new Confirm(ReadId(ref input)),
             ReadLastKind => new ReadLast(WithValue: true),
             ReadLastDigestKind => new ReadLast(WithValue: false),
+            ReadGenerationKind => new ReadGeneration(),
             var kind => throw new InvalidDataException($"Unknown kind of message: {kind}."),
         };
 
@@ -158,6 +164,10 @@ internal static class PaxosCodec
                 output.WriteNumber(last.Slot + 1);
                 Write(output, last.State);
                 break;
+            case OtherGeneration other:
+                output.WriteByte(OtherGenerationKind);
+                output.WriteNumber(other.Generation);
+                break;
             default:
                 throw new ArgumentException($"Unknown reply {reply.GetType().Name}.", nameof(reply));
         }
@@ -175,6 +185,7 @@ internal static class PaxosCodec
             LearnedKind => Learned.Instance,
             NotReadyKind => new NotReady(),
             LastSlotKind => new LastSlot(ReadSlot(ref input), ReadState(ref input)),
+            OtherGenerationKind => new OtherGeneration(ReadSlot(ref input) + 1),
             var kind => throw new InvalidDataException($"Unknown kind of reply: {kind}."),
         };
 

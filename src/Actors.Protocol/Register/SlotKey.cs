@@ -38,6 +38,10 @@ public readonly record struct SlotKey
     /// <summary>The position in the log, 0 for the first.</summary>
     public long Slot { get; }
 
+    /// <summary>The life of the log in which a write or trim is meant: see <see cref="PurgeList"/>. Null if the caller knows of no
+    /// lives.</summary>
+    internal long? Generation { get; init; }
+
     /// <summary>The register.</summary>
     public RegisterKey Key => new(string.Create(CultureInfo.InvariantCulture, $"{Prefix}{Log}/{Slot:D16}"));
 

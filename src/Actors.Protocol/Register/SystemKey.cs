@@ -17,7 +17,7 @@ public sealed class SystemKey
     internal SystemKey(SlotKey slot, SystemKey? won = null)
     {
         (Slot, Key) = (slot, slot.Key);
-        if (won is not null && won.Slot.Slot + 1 == slot.Slot && won.Slot.Log == slot.Log)
+        if (won is not null && won.Slot.Slot + 1 == slot.Slot && won.Slot.Log == slot.Log && won.Slot.Generation == slot.Generation)
             _ownedAt = Interlocked.Exchange(ref won._usedAt, Nowhere);
     }
 

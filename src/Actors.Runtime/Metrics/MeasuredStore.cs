@@ -53,6 +53,11 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public void Trim(SlotKey below) => store.Trim(below);
 
+    bool IRegisterStore.CanPurge => store.CanPurge;
+
+    void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
+        store.Purge(logs, records);
+
     public void Reopen() => store.Reopen();
 
     public long RaiseIncarnation() => store.RaiseIncarnation();

@@ -80,7 +80,10 @@ public static class GrainStorageSiloBuilderExtensions
             ActivatorUtilities.CreateInstance<StateCodec>(services, name, options.GrainStorageSerializer, options.StateBytesMax),
             () => callers.GrainContext?.GetComponent<ActivationFence>(),
             callers
-        );
+        )
+        {
+            IsMoving = options.MoveFrom is not null,
+        };
         return options.MoveFrom is { } other
             ? ActivatorUtilities.CreateInstance<MovingGrainStorage>(
                 services,

@@ -156,7 +156,7 @@ internal sealed partial class AcceptorEndpoint(
     /// <summary>Identity registers bind nodes to their stores, so a client must not write them.</summary>
     private static void RequireNoIdentity(AcceptorRequest request, RegisterKey? but = null)
     {
-        foreach (var (key, message) in request.Messages)
+        foreach (var (key, message, _) in request.Messages)
             if (message is not Read && key != but && KeySpace.KindOfAny(key) == KeyKind.Identity)
                 throw new ArgumentException(
                     $"'{request.From}' sends {message.GetType().Name} for register "

@@ -25,13 +25,21 @@ internal sealed class CartStorage(IRegisters registers, TimeProvider? time = nul
 
     public StateProblems Problems { get; init; } = new(TimeProvider.System);
 
-    public WriteOnceGrainStorage Open(string name = "registers", int stateBytesMax = 1024 * 1024, ActivationFence? fence = null) =>
+    public WriteOnceGrainStorage Open(
+        string name = "registers",
+        int stateBytesMax = 1024 * 1024,
+        ActivationFence? fence = null,
+        bool isMoving = false
+    ) =>
         new(
             name,
             Logs,
             new(name, new JsonStates(), stateBytesMax, Activators, Problems, TimeProvider.System, NullLogger<StateCodec>.Instance),
             () => fence
-        );
+        )
+        {
+            IsMoving = isMoving,
+        };
 
     private sealed class JsonStates : IGrainStorageSerializer
     {

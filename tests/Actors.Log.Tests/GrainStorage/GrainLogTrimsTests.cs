@@ -1,4 +1,3 @@
-using Actors.Log.GrainStorage;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
 
@@ -24,8 +23,8 @@ public sealed class GrainLogTrimsTests
             return next();
         };
         var registers = new SiloRegisters { Registers = _registers, ReadsLast = true };
-        var log = new StateLog("cart", CartStorage.Grain, new CartStorage(registers, _time).Logs.Of("grains/cart"));
-        var position = log.PositionAt(new(-1, null, 0), etag: null);
+        var log = new CartStorage(registers, _time).Logs.StateOf("grains/cart");
+        var position = log.PositionAt(await log.FindAsync(0), etag: null);
         for (var version = 0; version < 20; version++)
             await log.WriteAsync(position, new byte[bytes]);
 

@@ -15,6 +15,7 @@ internal sealed class LockstepNodes
     private readonly ClusterLayout _layout;
     private readonly IRegisterStore[] _stores;
     private readonly List<Silo> _silos = [];
+    private readonly List<(int Node, RegisterMessage Message)> _sent = [];
     private AcceptorEngine[] _acceptors = [];
     private TimeSpan _now;
     private int _starts;
@@ -37,6 +38,25 @@ internal sealed class LockstepNodes
 
     /// <summary>The slots of all logs on each node.</summary>
     public IEnumerable<int> Slots => _stores.Select(store => RowsOf(store).Count(row => SlotKey.TryParse(row.Key, out _)));
+
+    /// <summary>The keys of the rows on all nodes.</summary>
+    public IEnumerable<string> Keys => _stores.SelectMany(RowsOf).Select(row => row.Key.Value);
+
+    /// <summary>All messages that were sent so far, also to a node that was down.</summary>
+    public IReadOnlyList<(int Node, RegisterMessage Message)> Sent => [.. _sent];
+
+    /// <summary>The generation of each node that is up.</summary>
+    public IReadOnlyDictionary<string, long?> Generations =>
+        _layout
+            .Nodes.Zip(_acceptors)
+            .ToDictionary(each => each.First, each => each.First == Down ? null : (long?)each.Second.Purges.Generation);
+
+    /// <summary>Messages arrive once more.</summary>
+    public void Repeat(IEnumerable<(int Node, RegisterMessage Message)> messages)
+    {
+        foreach (var (node, message) in messages)
+            _acceptors[node].Process([message], default);
+    }
 
     /// <summary>All processes forget what they have in memory.</summary>
     public void Restart() =>
@@ -115,6 +135,7 @@ internal sealed class LockstepNodes
     private void Deliver(Silo from, Batch batch, Cost cost)
     {
         cost.Messages += batch.Messages.Count;
+        _sent.AddRange(batch.Messages.Select(message => (batch.NodeIndex, message)));
         if (batch.Node == Down)
         {
             if (Refuses)
@@ -123,7 +144,7 @@ internal sealed class LockstepNodes
         }
         RegisterMessage[] messages =
         [
-            .. batch.Messages.Select(each => LosesDecisions && each.Message is Learn ? new(each.Key, new Read()) : each),
+            .. batch.Messages.Select(each => LosesDecisions && each.Message is Learn ? each with { Message = new Read() } : each),
         ];
         var request = BatchCodec.Encode(new AcceptorRequest(from.Name, default, messages), _layout);
         var result = _acceptors[batch.NodeIndex].Process(BatchCodec.DecodeRequest(request, _layout).Messages, default);
@@ -177,7 +198,11 @@ internal sealed class LockstepNodes
 
         public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-        public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken) => throw new NotSupportedException();
+        public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken)
+        {
+            TrimSoon(below);
+            return Task.FromResult(0);
+        }
 
         private Task<Outcome> CallAsync(Action<Caller> call)
         {

@@ -63,7 +63,7 @@ public sealed class OwnedWritesTests
     {
         var (storage, cart) = (_silo.Open(), new GrainState<Cart>());
         await WriteAsync(storage, cart);
-        var log = _silo.Logs.StateOf("registers", "cart", CartStorage.Grain).Name;
+        var log = _silo.Logs.StateOf(new GrainStateId(CartStorage.Grain, "cart", "registers")).Name;
         Assert.True(_registers.TryDecide(new SlotKey(log, 1).Key, new Proposal(ProposalId.New(), StateRecord.Part(0, new byte[1]))));
         await WriteAsync(storage, cart);
         Assert.Equal([false, true, false], _owned);

@@ -52,13 +52,8 @@ public sealed class NodeDownWritesTests
         ILogRegisters RegistersOf(string silo) => (ILogRegisters)nodes.Services(silo).GetRequiredService<IRegisters>();
     }
 
-    private static StateLog LogOf(IRegisters registers, string key)
-    {
-        var grain = GrainId.Create("cart", key);
-        return new(
-            "cart",
-            grain,
-            new GrainLogs(() => registers, TimeSpan.FromMinutes(1), TimeProvider.System).StateOf("Default", "cart", grain)
+    private static StateLog LogOf(IRegisters registers, string key) =>
+        new GrainLogs(() => registers, TimeSpan.FromMinutes(1), TimeProvider.System).StateOf(
+            new GrainStateId(GrainId.Create("cart", key), "cart", "Default")
         );
-    }
 }

@@ -63,7 +63,7 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
     /// <summary>One state; null if there is none. Linearizable.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<StoredState?> FindAsync(GrainStateId id, bool withBytes) =>
-        await LoadAsync(id, await LogOf(id).FindAsync(0).ConfigureAwait(false), withBytes).ConfigureAwait(false);
+        await LoadAsync(id, await logs.StateOf(id).FindAsync(0).ConfigureAwait(false), withBytes).ConfigureAwait(false);
 
     /// <summary>The latest version in the log of a row; null if that has no state of the query.</summary>
     private async Task<Head?> ConfirmAsync(StateQuery query, RegisterKey key, Proposal? winner)
@@ -73,11 +73,12 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
         var id = GrainLogNames.Parse(last.Log) ?? await logs.FindNameAsync(last.Log).ConfigureAwait(false);
         if (id is { } named ? !query.Selects(named) : GrainLogNames.NameLogOf(last.Log) is null)
             return null;
-        winner ??= await logs.Of(last.Log).ReadAsync(last.Slot).ConfigureAwait(false);
+        var log = logs.Of(last.Log);
+        winner ??= await log.ReadAsync(last.Slot).ConfigureAwait(false);
         var version =
             winner is not null && winner != TrimmedSlot.Proposal && !StateRecord.IsPart(winner, out _)
-                ? new StateVersion(last.Slot, winner, last.Slot + 1)
-                : await new StateLog("", default, logs.Of(last.Log)).FindAsync(Math.Max(0, last.Slot - 1)).ConfigureAwait(false);
+                ? new StateVersion(log, last.Slot, winner, last.Slot + 1)
+                : await logs.StateOf(last.Log).FindAsync(Math.Max(0, last.Slot - 1)).ConfigureAwait(false);
         return StateRecord.IsState(version.Record) ? new(last.Log, id, version) : null;
     }
 
@@ -90,13 +91,13 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
         var etag = StateETag.Of(version.Slot, record.Id);
         if (
             !withBytes
-            && await logs.StateOf(id.Storage, id.State, id.Grain).ReadAsync(lastPlace).ConfigureAwait(false) is { } part
+            && await logs.Of(version.Life.Name).ReadAsync(lastPlace).ConfigureAwait(false) is { } part
             && StateRecord.BytesOf(part) is { } lastBytes
         )
             return new(id, etag, ((places.Length - 1) * StateRecord.PartBytesMax) + lastBytes.Length, null);
         try
         {
-            var (loaded, state) = await LogOf(id).LoadAsync(version).ConfigureAwait(false);
+            var (loaded, state) = await logs.StateOf(id).LoadAsync(version).ConfigureAwait(false);
             return state is { } bytes ? Describe(id, loaded, bytes, withBytes) : null;
         }
         catch (InvalidDataException)
@@ -107,8 +108,6 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
 
     private static StoredState Describe(GrainStateId id, StateVersion version, ReadOnlyMemory<byte> bytes, bool withBytes) =>
         new(id, StateETag.Of(version.Slot, version.Record!.Id), bytes.Length, withBytes ? bytes : default(ReadOnlyMemory<byte>?));
-
-    private StateLog LogOf(GrainStateId id) => new(id.State, id.Grain, logs.StateOf(id.Storage, id.State, id.Grain));
 
     /// <summary>The latest version of a state, which has no id if its name is hashed and not stored.</summary>
     private sealed record Head(string Log, GrainStateId? Id, StateVersion Version);

@@ -65,6 +65,9 @@ internal static class NodeKeys
     /// <summary>A local record of each store: see <see cref="RestoreRecord"/>.</summary>
     public static RegisterKey OwnRestore { get; } = new($"{Node}/restore");
 
+    /// <summary>A local record of each store: the last generation whose <see cref="PurgeList"/> it has applied.</summary>
+    public static RegisterKey OwnPurges { get; } = new($"{Node}/purges");
+
     /// <summary>A local record: the store took part in the setup of the cluster, so its vote on its own binding counts.</summary>
     public static RegisterKey Founder(string node) => new($"{Node}{node}/founder");
 

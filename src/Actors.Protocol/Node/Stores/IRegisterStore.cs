@@ -95,6 +95,15 @@ public interface IRegisterStore : IDisposable
     /// <exception cref="StoreException">The store is unreadable or damaged.</exception>
     internal long? FindLastSlot(SlotKey floor) => null;
 
+    /// <summary>Whether it has <see cref="Purge"/>. Nothing is purged in a cluster with a store that has not.</summary>
+    internal bool CanPurge => false;
+
+    /// <summary>Deletes all slots of some logs and their floors, and writes records, in one durable <see cref="Write"/>. Deletions that an
+    /// earlier <see cref="Trim"/> has left for later must not reach the slots that are written afterwards.</summary>
+    /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
+    internal void Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
+        throw new StoreException($"{GetType().Name} cannot purge logs, which this cluster does. Use RocksDbRegisterStore.");
+
     /// <summary>Forgets all memory and reads the state back from disk.</summary>
     /// <exception cref="StoreException">The state cannot be read. The store stays closed; try again.</exception>
     void Reopen();

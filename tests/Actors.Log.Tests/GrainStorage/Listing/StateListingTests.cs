@@ -64,7 +64,10 @@ public sealed class StateListingTests
         await SetAsync(named);
         await SetAsync(Id($"user/{LongKey}"));
         foreach (var id in new[] { earlier, cleared })
-            await LogOf(id).WriteAsync(LogOf(id).PositionAt(new(-1, null, 0), null), "{}"u8.ToArray());
+        {
+            var nameless = _logs.StateOf(GrainLogNames.Of(id));
+            await nameless.WriteAsync(nameless.PositionAt(await nameless.FindAsync(0), null), "{}"u8.ToArray());
+        }
         await LogOf(cleared).ClearAsync(LogOf(cleared).PositionAt(await LogOf(cleared).FindAsync(0), null));
 
         foreach (
@@ -175,9 +178,9 @@ public sealed class StateListingTests
 
     private static GrainStateId Id(string grain) => new(GrainId.Parse(grain), "items");
 
-    private StateLog LogOf(GrainStateId id) => new(id.State, id.Grain, _logs.StateOf(id.Storage, id.State, id.Grain));
+    private StateLog LogOf(GrainStateId id) => _logs.StateOf(id);
 
-    private Task<StateChangeResult> ChangeAsync(StateChange change) => StateReplacement.MakeAsync(_logs, LogOf(change.Id), change);
+    private Task<StateChangeResult> ChangeAsync(StateChange change) => StateReplacement.MakeAsync(LogOf(change.Id), change);
 
     private async Task SetAsync(GrainStateId id, string value = "{}") =>
         Assert.Null((await ChangeAsync(new(id, Encoding.UTF8.GetBytes(value), (await _listing.FindAsync(id, false))?.ETag))).Refusal);

@@ -1,0 +1,36 @@
+using Actors.Protocol.Register;
+
+namespace Actors.Log;
+
+/// <summary>One life of a log that may be purged: see <see cref="PurgeList"/>. The first answer to a read tells which one it is. What was
+/// read in two generations may be of two lives, and must not be put together.</summary>
+/// <param name="generation">Null until there is an answer.</param>
+internal sealed class LogLife(long? generation = null)
+{
+    private const long Unknown = -1;
+
+    private long _generation = generation ?? Unknown;
+
+    /// <summary>The generation that names it; null if nothing was read yet.</summary>
+    public long? Generation => Volatile.Read(ref _generation) is not Unknown and var known ? known : null;
+
+    /// <summary>A read has ended.</summary>
+    /// <exception cref="OtherGenerationException">It was answered in another generation than the first one.</exception>
+    public void OnRead(Outcome outcome)
+    {
+        if (
+            outcome.Kind is OutcomeKind.Decided or OutcomeKind.Undecided
+            && Interlocked.CompareExchange(ref _generation, outcome.Generation, Unknown) is not Unknown and var first
+            && first != outcome.Generation
+        )
+            throw new OtherGenerationException();
+    }
+}
+
+/// <summary>A log may have been purged since it was read. Its reader or writer must read it again.</summary>
+/// <param name="wentOn">Whether a proposal was under way for more than one round.</param>
+internal sealed class OtherGenerationException(bool wentOn = false) : Exception("The log may have been purged since it was read.")
+{
+    /// <inheritdoc cref="OtherGenerationException" path="/param[@name='wentOn']"/>
+    public bool WentOn => wentOn;
+}

@@ -1,0 +1,311 @@
+using Actors.Log.GrainStorage;
+using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
+using Orleans.Storage;
+
+namespace Actors.Log.Tests;
+
+/// <summary>The log of a cleared state goes, and its grain can be written again at any moment.</summary>
+public sealed class PurgeTests
+{
+    private readonly FakeTimeProvider _time = new();
+    private LockstepNodes _nodes = new();
+    private GrainId _grain = CartStorage.Grain;
+
+    public static MatrixTheoryData<int, string, bool> Writers => new([3, 7], ["", "n2"], [false, true]);
+
+    private string Log => GrainLogNames.Of(new GrainStateId(_grain, "cart", "registers"));
+
+    [Theory]
+    [InlineData(3, 3, 1, 1)]
+    [InlineData(3, 3, 500, 200_000)]
+    [InlineData(7, 3, 1, 1)]
+    [InlineData(5, 5, 500, 1)]
+    public async Task No_row_of_a_cleared_state_stays(int nodes, int acceptors, int keyLength, int stateLength)
+    {
+        (_nodes, _grain) = (new(nodes, acceptors), GrainId.Create("cart", new string('k', keyLength)));
+        var cart = await ActivateAsync("n1");
+        await cart.WriteAsync(new string('a', stateLength));
+        Assert.Contains(_nodes.Keys, key => key.Contains("/grain", StringComparison.Ordinal));
+        await cart.ClearAsync();
+
+        Assert.Equal(1, await PurgeAsync());
+
+        Assert.Equal(["log-floor/system/purges", "node//purges"], _nodes.Keys.Distinct().Order());
+        Assert.Null((await ActivateAsync("guest")).Text);
+    }
+
+    [Theory]
+    [MemberData(nameof(Writers))]
+    public async Task The_activation_that_has_cleared_writes_again_with_a_new_ETag(int nodes, string down, bool isLater)
+    {
+        _nodes = new(nodes);
+        var cart = await ActivateAsync("n1");
+        await cart.WriteAsync("first");
+        var first = cart.State.ETag;
+        await cart.ClearAsync();
+        await PurgeAsync();
+        // A collector takes longer than this for two lists.
+        _time.Advance(PurgeCollector.Interval);
+        if (isLater)
+            _nodes.Restart();
+        _nodes.Down = down;
+
+        await cart.WriteAsync("second");
+
+        Assert.Equal(("second", cart.State.ETag), await ActivateAsync("n3") is var read ? (read.Text, read.State.ETag) : default);
+        Assert.Equal(0, StateETag.VersionOf(cart.State.ETag));
+        Assert.NotEqual(first, cart.State.ETag);
+    }
+
+    [Fact]
+    public async Task A_write_that_two_generations_overtake_is_not_made_twice()
+    {
+        var cart = await ActivateAsync("n1");
+        await WriteAndClearAsync();
+        await PurgeAsync();
+
+        await Assert.ThrowsAsync<UnknownOutcomeException>(() => cart.WriteAsync("late"));
+
+        Assert.Null((await ActivateAsync("n3")).Text);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_old_activation_writes_nothing(bool isWrittenAgain)
+    {
+        var old = await ActivateAsync("guest");
+        await old.WriteAsync("old");
+        await (await ActivateAsync("n1")).ClearAsync();
+        await PurgeAsync();
+        if (isWrittenAgain)
+            await (await ActivateAsync("n1")).WriteAsync("new");
+
+        await Assert.ThrowsAsync<InconsistentStateException>(() => old.WriteAsync("stale"));
+
+        Assert.Equal(isWrittenAgain ? "new" : null, (await ActivateAsync("n3")).Text);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Late_messages_reach_no_later_life(bool restarts)
+    {
+        await WriteAndClearAsync();
+        await PurgeAsync();
+        var late = _nodes.Sent;
+        if (restarts)
+            _nodes.Restart();
+
+        _nodes.Repeat(late);
+        Assert.DoesNotContain(_nodes.Keys, key => key.Contains(Log, StringComparison.Ordinal));
+        await (await ActivateAsync("n1")).WriteAsync("new");
+        _nodes.Repeat(late);
+
+        Assert.Equal("new", (await ActivateAsync("n3")).Text);
+    }
+
+    [Theory]
+    [MemberData(nameof(Writers))]
+    public async Task A_writer_waits_for_no_collector_that_has_stopped(int nodes, string down, bool isListed)
+    {
+        _nodes = new(nodes);
+        var cart = await WriteAndClearAsync();
+        var logs = new CartStorage(_nodes.Start("n1"), _time).Logs;
+        await _nodes.RunAsync(async () =>
+        {
+            var cleared = await logs.StateOf(Log).FindAsync(0);
+            await cleared.Life.DecideAsync(cleared.End, new(ProposalId.New(), StateRecord.Closed(1)));
+        });
+        _nodes.Down = down;
+        if (isListed)
+            await _nodes.RunAsync(() => logs.Of(PurgeList.Log).DecideAsync(0, new(ProposalId.New(), PurgeList.Encode([Log])!)));
+
+        await cart.WriteAsync("again");
+
+        Assert.Equal(isListed, StateETag.VersionOf(cart.State.ETag) == 0);
+        _nodes.Down = null;
+        Assert.Equal("again", (await ActivateAsync("n2")).Text);
+        Assert.All(_nodes.Generations.Values, generation => Assert.Equal(1, generation));
+    }
+
+    [Fact]
+    public async Task A_purge_waits_while_a_node_is_down()
+    {
+        _nodes.Down = "n2";
+        await WriteAndClearAsync();
+
+        Assert.Equal(["n2"], (await Assert.ThrowsAsync<PurgeWaitsException>(() => PurgeAsync())).Nodes);
+
+        _nodes.Down = null;
+        Assert.Equal(1, await PurgeAsync());
+    }
+
+    [Fact]
+    public async Task A_state_that_is_written_again_before_the_collector_comes_stays()
+    {
+        var cart = await WriteAndClearAsync();
+
+        // Its second question to the nodes follows its read, and comes before it closes the log.
+        Assert.Equal(0, await PurgeAsync(question => question == 2 ? cart.WriteAtOnceAsync("again") : Task.CompletedTask));
+
+        Assert.Equal("again", (await ActivateAsync("n3")).Text);
+    }
+
+    /// <summary>After a start, a node no longer knows which logs it has purged, and refuses all writers of earlier generations.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(200_000)]
+    public async Task Other_activations_go_on_after_a_purge_and_a_restart(int length)
+    {
+        var other = await ActivateAsync("n1");
+        await other.WriteAsync("a");
+        _grain = GrainId.Create("cart", "18");
+        await WriteAndClearAsync();
+        await PurgeAsync();
+        Assert.Equal(1, (await other.WriteAsync("b")).Trips);
+        _nodes.Restart();
+
+        await other.WriteAsync(new string('c', length));
+
+        _grain = CartStorage.Grain;
+        Assert.Equal(new string('c', length), (await ActivateAsync("n3")).Text);
+        await other.WriteAsync("d");
+        Assert.Equal(1, (await other.WriteAsync("e")).Trips);
+    }
+
+    [Fact]
+    public async Task A_wrapper_with_the_members_of_an_earlier_release_writes_in_a_later_life()
+    {
+        await WriteAndClearAsync();
+        await PurgeAsync();
+        var cart = new Activation(this, new CartStorage(new WrappedRegisters(_nodes.Start("guest")), _time).Open());
+        await cart.ReadAsync();
+
+        await cart.WriteAsync("wrapped");
+
+        Assert.Equal("wrapped", (await ActivateAsync("n3")).Text);
+    }
+
+    [Fact]
+    public async Task A_long_name_is_stored_again_in_the_next_life()
+    {
+        _grain = GrainId.Create("cart", new string('k', 500));
+        var cart = await WriteAndClearAsync();
+        await PurgeAsync();
+        _time.Advance(PurgeCollector.Interval);
+
+        await cart.WriteAsync("again");
+
+        var logs = new CartStorage(_nodes.Start("n2"), _time).Logs;
+        await _nodes.RunAsync(async () => Assert.Equal(_grain, (await logs.FindNameAsync(Log))?.Grain));
+    }
+
+    [Fact]
+    public async Task The_tombstone_of_a_moving_storage_stays()
+    {
+        var cart = new Activation(this, new CartStorage(_nodes.Start("guest"), _time).Open(isMoving: true));
+        await cart.WriteAsync("moved");
+        await cart.ClearAsync();
+
+        Assert.Equal(0, await PurgeAsync());
+    }
+
+    [Fact]
+    public async Task The_tombstone_of_a_fenced_grain_stays_and_a_deposed_activation_writes_into_no_purged_log()
+    {
+        var deposed = await ActivateFencedAsync();
+        Assert.Equal(0, await PurgeAsync());
+        await (await ActivateFencedAsync()).WriteAsync("fenced");
+        // As an operator does, who knows of no fence.
+        await (await ActivateAsync("n1")).ClearAsync();
+        Assert.Equal(1, await PurgeAsync());
+        _time.Advance(PurgeCollector.Interval);
+
+        await Assert.ThrowsAsync<InconsistentStateException>(() => deposed.WriteAsync("deposed"));
+
+        await (await ActivateFencedAsync()).WriteAsync("current");
+        Assert.Equal("current", (await ActivateAsync("n3")).Text);
+    }
+
+    [Fact]
+    public void A_list_names_only_logs_of_states()
+    {
+        string[] logs = ["grains/Default/cart/cart%2F17", "grains/sha256/ab", "grain-names/ab"];
+        Assert.Equal(logs, PurgeList.Decode(PurgeList.Encode([.. logs, "fences/cart", "grains/own", "orders", "", new string('a', 600)])!));
+        Assert.Empty(PurgeList.Decode(PurgeList.Empty.Value)!);
+        Assert.Null(PurgeList.Decode(StateRecord.Cleared));
+    }
+
+    private async Task<Activation> ActivateAsync(string silo)
+    {
+        var cart = new Activation(this, new CartStorage(_nodes.Start(silo), _time).Open());
+        await cart.ReadAsync();
+        return cart;
+    }
+
+    private async Task<Activation> ActivateFencedAsync()
+    {
+        var silo = new CartStorage(_nodes.Start("n1"), _time);
+        var fence = new ActivationFence(new FenceLog(silo.Logs.FenceOf(_grain)));
+        await _nodes.RunAsync(() => fence.OnStart());
+        var cart = new Activation(this, silo.Open(fence: fence));
+        await cart.ReadAsync();
+        return cart;
+    }
+
+    private async Task<Activation> WriteAndClearAsync()
+    {
+        var cart = await ActivateAsync("n1");
+        await cart.WriteAsync("one");
+        await cart.WriteAsync("two");
+        await cart.ClearAsync();
+        return cart;
+    }
+
+    /// <returns>How many logs are purged.</returns>
+    private async Task<long> PurgeAsync(Func<int, Task>? onQuestion = null)
+    {
+        var questions = 0;
+        var collector = new PurgeCollector(new CartStorage(_nodes.Start("n3"), _time).Logs, AskAsync, new Hurried());
+        await _nodes.RunAsync(() => collector.TakeAsync([Log], isLast: true, CancellationToken.None));
+        return collector.Purged;
+
+        async Task<IReadOnlyDictionary<string, long?>> AskAsync(CancellationToken _)
+        {
+            await (onQuestion?.Invoke(++questions) ?? Task.CompletedTask);
+            return _nodes.Generations;
+        }
+    }
+
+    /// <summary>A clock on which the pause between two lists is always over.</summary>
+    private sealed class Hurried : TimeProvider
+    {
+        private long _now;
+
+        public override long GetTimestamp() => _now += TimestampFrequency;
+    }
+
+    private sealed class Activation(PurgeTests test, WriteOnceGrainStorage storage)
+    {
+        private readonly GrainId _grain = test._grain;
+
+        public GrainState<ActivationCostTests.Note> State { get; } = new();
+
+        public string? Text => State.RecordExists ? State.State!.Text : null;
+
+        public Task<LockstepNodes.Cost> ReadAsync() => test._nodes.RunAsync(() => storage.ReadStateAsync("cart", _grain, State));
+
+        public Task<LockstepNodes.Cost> WriteAsync(string text) => test._nodes.RunAsync(() => WriteAtOnceAsync(text));
+
+        public Task<LockstepNodes.Cost> ClearAsync() => test._nodes.RunAsync(() => storage.ClearStateAsync("cart", _grain, State));
+
+        /// <summary>Writes during another call.</summary>
+        public Task WriteAtOnceAsync(string text)
+        {
+            State.State = new() { Text = text };
+            return storage.WriteStateAsync("cart", _grain, State);
+        }
+    }
+}
