@@ -32,6 +32,7 @@ internal static class ProblemNames
         DiskNearlyFull = "disk-nearly-full",
         StateRefused = "state-refused",
         StateUnreadable = "state-unreadable",
+        SweepBehind = "sweep-behind",
         MachineStopped = "machine-stopped",
         MachineWithoutSnapshots = "machine-without-snapshots",
         NodeNotVoting = "node-not-voting",

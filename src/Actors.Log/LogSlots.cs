@@ -192,8 +192,9 @@ internal sealed class LogSlots(IRegisters registers, string log, LogLife? life =
     public void TrimRecent(long below) => _registers.TrimRecent(SlotAt(below));
 
     /// <summary>Makes all nodes that answer forget the slots below one.</summary>
-    public Task TrimAsync(long below, CancellationToken cancellationToken) =>
-        below <= 0 ? Task.CompletedTask : _registers.TrimAsync(SlotAt(below), cancellationToken);
+    /// <returns>How many have; 0 if there is no such slot.</returns>
+    public Task<int> TrimAsync(long below, CancellationToken cancellationToken) =>
+        below <= 0 ? Task.FromResult(0) : _registers.TrimAsync(SlotAt(below), cancellationToken);
 
     private async Task<Outcome> ReadLastAsync(CancellationToken cancellationToken) =>
         InLife(await _registers.ReadLastAsync(new SlotKey(Name, 0), cancellationToken).ConfigureAwait(false));

@@ -55,7 +55,7 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
         AskAsync(token => slots.Of(Name).ReadChunksAsync(chunks, bytesMax, bytesOf, token));
 
     /// <inheritdoc cref="LogSlots.TrimAsync"/>
-    public Task TrimAsync(long below, CancellationToken cancellationToken) => slots.TrimAsync(below, cancellationToken);
+    public Task<int> TrimAsync(long below, CancellationToken cancellationToken) => slots.TrimAsync(below, cancellationToken);
 
     /// <summary>A slot that is trimmed does not tell who won it. A proposal that was under way for more than one attempt may have: another
     /// writer may have read it, and written over it.</summary>

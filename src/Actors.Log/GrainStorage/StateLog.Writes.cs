@@ -164,5 +164,5 @@ internal sealed partial class StateLog
 
     /// <summary>Parts are forgotten with their version.</summary>
     private static void Trim(GrainLog life, long before, long latest, RegisterValue record) =>
-        life.Trims.OnWritten(before, latest, StateRecord.PartsOf(record)?.Places[0] ?? latest, record.Bytes.Length);
+        life.Trims.OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length);
 }

@@ -50,6 +50,10 @@ internal static class StateRecord
     /// <summary>Whether a version has a state.</summary>
     public static bool IsState([NotNullWhen(true)] Proposal? version) => version?.Value.ContentType == StateType;
 
+    /// <summary>Whether a value belongs to the log of a state. An application's own log may have such a name too.</summary>
+    public static bool IsRecord([NotNullWhen(true)] Proposal? value) =>
+        value?.Value.ContentType.StartsWith(StateType, StringComparison.Ordinal) == true;
+
     /// <summary>The version for a state; null if the state needs parts.</summary>
     public static RegisterValue? Whole(ReadOnlyMemory<byte> state) =>
         state.Length > RegisterValue.MaxBytes || Begins(state, PartMark) || Begins(state, ListMark) ? null : new(state, StateType);
@@ -91,6 +95,9 @@ internal static class StateRecord
         && TolerantJson.TryRead<StateParts>(version.Bytes.Span[ListMark.Length..], JsonSerializerOptions.Default, out var parts)
             ? parts
             : null;
+
+    /// <summary>The first slot that the version in a slot needs: that of its first part, or its own.</summary>
+    public static long FirstSlotOf(RegisterValue version, long slot) => PartsOf(version) is { Places: [var first, ..] } ? first : slot;
 
     private static bool Begins(ReadOnlyMemory<byte> bytes, byte[] mark) => bytes.Span.StartsWith(mark);
 }

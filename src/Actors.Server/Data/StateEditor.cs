@@ -90,8 +90,9 @@ internal sealed partial class StateEditor(
 
         async Task<bool> AskAsync()
         {
-            var grain = grains.GetGrain(id);
-            if (await grains.GetGrain<IManagementGrain>(0).GetActivationAddress(grain) is null)
+            var (grain, cluster) = (grains.GetGrain(id), grains.GetGrain<IManagementGrain>(0));
+            // The address may come from a cache, and the call below would activate a grain that has long been idle.
+            if (await cluster.GetActivationAddress(grain) is null || await cluster.GetGrainActivationCount((GrainReference)grain) == 0)
                 return false;
             await grain.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
             return true;

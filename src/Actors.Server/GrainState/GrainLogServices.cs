@@ -24,3 +24,6 @@ internal static class GrainLogServices
         services.TryAddSingleton<IAttributeToFactoryMapper<FenceAttribute>, FenceMapper>();
     }
 }
+
+/// <summary>Each grain storage in the registers has such a service.</summary>
+internal sealed record StorageName(string Name);

@@ -32,6 +32,7 @@ public static class GrainStorageSiloBuilderExtensions
         if (builder.Services.Any(service => service.ServiceType == typeof(IGrainStorage) && name.Equals(service.ServiceKey)))
             return builder;
         builder.Services.AddGrainLogs();
+        builder.Services.AddSingleton(new StorageName(name));
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
         builder.Services.AddSingleton<IConfigurationValidator>(services =>
             ActivatorUtilities.CreateInstance<WriteOnceGrainStorageOptionsValidator>(services, name)

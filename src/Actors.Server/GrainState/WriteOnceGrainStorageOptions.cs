@@ -24,4 +24,10 @@ public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOpt
     /// move.</summary>
     /// <remarks>Each state moves when it is first used, and the other storage gets a copy of each write.</remarks>
     public string? MoveFrom { get; set; }
+
+    /// <summary>A state that was not written for so long is cleared, 1 second to 36,500 days. Default: null, states do not
+    /// expire.</summary>
+    /// <remarks>It may be cleared later, never earlier. Reading a state does not extend its life. States that exist when the option is
+    /// first set count from then. It cannot be combined with <see cref="MoveFrom"/>.</remarks>
+    public TimeSpan? ExpireAfter { get; set; }
 }

@@ -25,5 +25,16 @@ internal sealed class WriteOnceGrainStorageOptionsValidator(
                 $"Grain storage '{name}': {nameof(WriteOnceGrainStorageOptions.MoveFrom)} is '{other}'; it must name another grain storage "
                     + "of this silo."
             );
+        if (options.Get(name).ExpireAfter is { } after && ExpiryProblem(after) is { } problem)
+            throw new OrleansConfigurationException(
+                $"Grain storage '{name}': {nameof(WriteOnceGrainStorageOptions.ExpireAfter)} is {after}; {problem}"
+            );
     }
+
+    private string? ExpiryProblem(TimeSpan after) =>
+        after < TimeSpan.FromSeconds(1) || after > TimeSpan.FromDays(36_500)
+            ? "it must be 1 second to 36,500 days. Leave it unset if states must not expire."
+        : options.Get(name).MoveFrom is { } other
+            ? $"states would not expire in '{other}'. Finish the move, and remove {nameof(WriteOnceGrainStorageOptions.MoveFrom)} first."
+        : null;
 }

@@ -12,6 +12,7 @@ using Actors.Server.Health;
 using Actors.Server.Hosting;
 using Actors.Server.Maps;
 using Actors.Server.Node;
+using Actors.Server.Sweeps;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -89,6 +90,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddGrainLogs();
         StoredData.Add(builder.Services);
         MapExpiry.Add(builder.Services);
+        SweepService.Add(builder.Services);
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();

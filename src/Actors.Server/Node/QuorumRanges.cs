@@ -23,6 +23,18 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
     /// <inheritdoc cref="Infrastructure.ILogRegisters.ReadRangeAsync"/>
     public async Task<StorePage> ReadAsync(PaxosNode node, RangeRequest request, CancellationToken cancellationToken)
     {
+        var (layout, answers) = await AskAllAsync(node, request, cancellationToken).ConfigureAwait(false);
+        return RangeMerge.Merge(layout, request.Kind, answers);
+    }
+
+    /// <summary>The answers of enough nodes of one layout, by their names.</summary>
+    /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
+    public async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> AskAllAsync(
+        PaxosNode node,
+        RangeRequest request,
+        CancellationToken cancellationToken
+    )
+    {
         var started = time.GetTimestamp();
         for (var attempt = 0; ; attempt++)
         {
@@ -34,7 +46,7 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
                 .ToList();
             var answers = await GatherAsync(node, layout, asked, cancellationToken).ConfigureAwait(false);
             if (RangeMerge.IsEnough(layout, answers.Values))
-                return RangeMerge.Merge(layout, request.Kind, answers);
+                return (layout, answers);
             if (attempt > 0 && layout == node.Layout && time.GetElapsedTime(started) >= options.Value.Proposer.NoQuorumAfter)
                 throw new NoQuorumException(
                     string.Join(" ", asked.Select(each => each.Answer.Result.Problem).OfType<string>().Prepend("Too few nodes answer.")),

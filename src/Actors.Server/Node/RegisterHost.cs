@@ -126,11 +126,15 @@ internal sealed class RegisterHost(
         CancellationToken cancellationToken = default
     ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
 
-    /// <remarks>Without a membership, the nodes stay in the first format. Then a node of an earlier release counts as down.</remarks>
+    /// <summary>Without a membership, the nodes stay in the first format. Then a node of an earlier release counts as down.</summary>
+    public bool ReadsRanges => membership is null || Format >= RangeRequest.Format;
+
     Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
-        Node is var node && membership is not null && node.Layout.Format < RangeRequest.Format
-            ? throw RangeRequest.TooEarly(node.Layout.Format)
-            : Ranges.ReadAsync(node, request, cancellationToken);
+        Ranges.ReadAsync(RequireRanges(), request, cancellationToken);
+
+    /// <summary>This node, if the cluster answers requests for ranges.</summary>
+    /// <exception cref="NotSupportedException">It has not reached their format.</exception>
+    public PaxosNode RequireRanges() => Node is var node && ReadsRanges ? node : throw RangeRequest.TooEarly(Format);
 
     /// <summary>Waits for the winner of a register on behalf of a grain call. Returns null before any response timeout; the caller then
     /// calls again.</summary>

@@ -37,6 +37,12 @@ public sealed class WriteOnceOptions
     /// leaves more of the machine to other callers. Default: 32 MiB.</summary>
     public int ListBytesPerSecond { get; set; } = 32 * 1024 * 1024;
 
+    /// <summary>The pause between two passes of the sweep, which removes cleared and overwritten grain state from all nodes, 100 ms to 1
+    /// day. Default: 1 minute.</summary>
+    /// <remarks>The sweep reads at an eighth of <see cref="ListBytesPerSecond"/>. After a pass over a large store it pauses ten times as
+    /// long as the reading took, up to an hour.</remarks>
+    public TimeSpan SweepInterval { get; set; } = TimeSpan.FromMinutes(1);
+
     /// <summary>The batching, timeouts and failure detection of the proposer.</summary>
     public ProposerOptions Proposer { get; } = new();
 }

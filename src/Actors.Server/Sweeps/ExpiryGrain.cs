@@ -1,0 +1,30 @@
+using Actors.Server.Grains;
+using Actors.Server.Node;
+using Orleans.Concurrency;
+using Orleans.GrainDirectory;
+using Orleans.Placement;
+
+namespace Actors.Server.Sweeps;
+
+/// <summary>What silos ask each other so that states expire. The string key is the silo's name; it may be a guest.</summary>
+[Alias("actors.expiry")]
+internal interface IExpiryGrain : IGrainWithStringKey
+{
+    /// <summary>The silo's time, and the number of nodes in the cluster; 0 if the silo is none of them.</summary>
+    [Alias("clock")]
+    Task<(DateTimeOffset Now, int Nodes)> ReadClockAsync();
+
+    /// <summary>Whether the silo has a grain storage of this name whose states expire.</summary>
+    [Alias("expires")]
+    Task<bool> ExpiresAsync(string storage);
+}
+
+/// <inheritdoc cref="IExpiryGrain"/>
+[NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType("actors.expiry")]
+internal sealed class ExpiryGrain(RegisterHost node, StateExpiry expiry, TimeProvider time) : PinnedGrain(node), IExpiryGrain
+{
+    public Task<(DateTimeOffset Now, int Nodes)> ReadClockAsync() =>
+        Task.FromResult((time.GetUtcNow(), RegisterHost.Nodes is var nodes && nodes.Contains(RegisterHost.Name) ? nodes.Count : 0));
+
+    public Task<bool> ExpiresAsync(string storage) => Task.FromResult(expiry.Storages.ContainsKey(storage));
+}

@@ -1,0 +1,99 @@
+using Actors.Protocol.Node;
+using Actors.Server.Hosting;
+
+namespace Actors.Server.Sweeps;
+
+/// <summary>One walk over many logs. It bounds the rate, and goes on after a log that fails.</summary>
+/// <param name="options">Has the rate of lists.</param>
+/// <param name="isUrgent">Whether a person waits for it. Then it has the whole rate.</param>
+/// <param name="time">The clock.</param>
+/// <param name="token">Ends it.</param>
+internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider time, CancellationToken token)
+{
+    /// <summary>How many logs are worked on together.</summary>
+    public const int AtOnce = 64;
+
+    /// <summary>In the background, the rate of lists is divided by this.</summary>
+    private const int Share = 8;
+
+    /// <summary>The work on one log counts like reading so many bytes.</summary>
+    private const int LogBytes = 1024;
+
+    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(100);
+
+    private readonly long _began = time.GetTimestamp();
+    private TimeSpan _paidAt;
+    private long _failed;
+
+    public CancellationToken Token => token;
+
+    /// <summary>On how many logs the work has failed.</summary>
+    public long Failed => Interlocked.Read(ref _failed);
+
+    /// <summary>Why it has failed on the last of them.</summary>
+    public string? Failure { get; private set; }
+
+    /// <summary>The time since it began.</summary>
+    public TimeSpan Elapsed => time.GetElapsedTime(_began);
+
+    /// <summary>How long it takes to read so many bytes.</summary>
+    public TimeSpan TimeOf(long bytes) => TimeSpan.FromSeconds((double)bytes * (isUrgent ? 1 : Share) / options.ListBytesPerSecond);
+
+    /// <summary>Asks until there is an answer, so a restart of nodes does not end a long pass.</summary>
+    /// <exception cref="RegisterException">There was none within the operation timeout.</exception>
+    public async Task<T> AskAsync<T>(Func<Task<T>> ask)
+    {
+        try
+        {
+            return await ask().WaitAsync(token);
+        }
+        catch (RegisterException exception)
+        {
+            return await RegisterRetry.AgainAsync(_ => ask(), options.OperationTimeout, time, exception).WaitAsync(token);
+        }
+    }
+
+    /// <summary>Waits until the rate allows for a page that was read.</summary>
+    public Task PayAsync(StorePage page) => PayAsync(page.Registers.Sum(PageCodec.SizeOf));
+
+    /// <summary>Waits until <see cref="Elapsed"/> has reached a time.</summary>
+    public Task WaitUntilAsync(TimeSpan elapsed) =>
+        elapsed - Elapsed is var left && left > TimeSpan.Zero ? Task.Delay(left, time, token) : Task.CompletedTask;
+
+    /// <summary>Works on each of some logs.</summary>
+    public async Task ForEachAsync<T>(IEnumerable<T> logs, Func<T, Task> work)
+    {
+        foreach (var some in logs.Chunk(AtOnce))
+        {
+            token.ThrowIfCancellationRequested();
+            await Task.WhenAll(some.Select(TryAsync)).WaitAsync(token);
+            await PayAsync(some.Length * LogBytes);
+        }
+
+        async Task TryAsync(T log)
+        {
+            try
+            {
+                await work(log);
+            }
+            catch (Exception exception)
+            {
+                Fail(exception.Message);
+            }
+        }
+    }
+
+    /// <summary>The work on one log has failed.</summary>
+    public void Fail(string reason)
+    {
+        Failure = reason;
+        Interlocked.Increment(ref _failed);
+    }
+
+    private Task PayAsync(int bytes)
+    {
+        var now = Elapsed;
+        _paidAt = (_paidAt > now ? _paidAt : now) + TimeOf(bytes);
+        return WaitUntilAsync(_paidAt - Burst);
+    }
+}

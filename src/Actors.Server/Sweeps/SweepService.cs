@@ -1,0 +1,29 @@
+using Actors.Infrastructure;
+using Actors.Server.Hosting;
+using Actors.Server.Singletons;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Sweeps;
+
+/// <summary>Removes in the background what is no longer needed: old slots on a node, and expired states on any silo.</summary>
+internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnceOptions> options, JobHost host) : ServingWork(host)
+{
+    public static void Add(IServiceCollection services)
+    {
+        services.TryAddSingleton<JobHost>();
+        services.AddSingleton<SweepHealth>();
+        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<SweepHealth>());
+        services.AddSingleton<Sweeper>();
+        services.AddSingleton<NodeClocks>();
+        services.AddSingleton<StateExpiry>();
+        services.AddHostedService<SweepService>();
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(
+            options.Value.Votes ? services.GetRequiredService<Sweeper>().RepeatAsync(stoppingToken) : Task.CompletedTask,
+            services.GetRequiredService<StateExpiry>().RepeatAsync(stoppingToken)
+        );
+}

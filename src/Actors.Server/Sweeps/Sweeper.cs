@@ -1,0 +1,119 @@
+using Actors.Log.GrainStorage;
+using Actors.Server.Hosting;
+using Actors.Server.Node;
+using Actors.Server.Transport;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Sweeps;
+
+/// <summary>Runs the passes that trim the stores of all nodes. In the background, the first node that votes runs them. If two nodes
+/// do, they only waste work.</summary>
+internal sealed class Sweeper(
+    RegisterHost host,
+    LiveNodes nodes,
+    SweepHealth health,
+    IOptions<WriteOnceOptions> options,
+    TimeProvider time,
+    IClearedLogs? collector = null
+)
+{
+    private const string Subject = "trims";
+
+    /// <summary>The pause is so many times as long as it takes to read the states that exist.</summary>
+    private const int PauseFactor = 10;
+
+    private static readonly TimeSpan PauseMax = TimeSpan.FromHours(1);
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private volatile CancellationTokenSource? _background;
+
+    /// <summary>Runs a whole pass on this node, at the full rate of lists. It begins after the call, and ends one in the
+    /// background.</summary>
+    /// <param name="onLogs">Is told now and then how many logs of states it has passed.</param>
+    /// <param name="cancellationToken">Ends the pass.</param>
+    /// <exception cref="RegisterException">Too few nodes answer.</exception>
+    /// <exception cref="NotSupportedException">The cluster has not reached the format of lists.</exception>
+    public async Task<SweepResult> RunAsync(Action<long>? onLogs, CancellationToken cancellationToken)
+    {
+        var turn = _turn.WaitAsync(cancellationToken);
+        await (_background?.CancelAsync() ?? Task.CompletedTask);
+        await turn;
+        try
+        {
+            return (await PassAsync(new(options.Value, isUrgent: true, time, cancellationToken), onLogs)).Result;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>Runs a pass now and then, and after a node has started.</summary>
+    public async Task RepeatAsync(CancellationToken stopping)
+    {
+        var (interval, ended) = (options.Value.SweepInterval, time.GetTimestamp());
+        var (swept, pause) = (new HashSet<SiloAddress>(), interval);
+        while (true)
+        {
+            HashSet<SiloAddress> silos = [.. host.Nodes.Select(nodes.Find).OfType<SiloAddress>()];
+            await Task.Delay(interval < SweepHealth.Settling ? interval : SweepHealth.Settling, time, stopping);
+            if (!host.ReadsRanges || (silos.IsSubsetOf(swept) && time.GetElapsedTime(ended) < pause))
+                continue;
+            var rest = await TryPassAsync(stopping);
+            (swept, pause, ended) = (silos, rest > interval ? rest : interval, time.GetTimestamp());
+        }
+    }
+
+    /// <returns>For how long a large store should be left alone.</returns>
+    private async Task<TimeSpan> TryPassAsync(CancellationToken stopping)
+    {
+        // Never disposed, because a caller may be about to cancel it.
+        var displaced = _background = new CancellationTokenSource();
+        if (!await _turn.WaitAsync(0, stopping))
+            return TimeSpan.Zero;
+        try
+        {
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(displaced.Token, stopping);
+            if (!await HasTurnAsync().WaitAsync(either.Token))
+            {
+                health.Forget(Subject);
+                return TimeSpan.Zero;
+            }
+            var pass = new Pass(options.Value, isUrgent: false, time, either.Token);
+            var (result, liveBytes) = await PassAsync(pass, onLogs: null);
+            var rest = PauseFactor * pass.TimeOf(liveBytes);
+            return result.Failed > 0 || result.Missed.Any(node => nodes.Find(node) is not null) ? TimeSpan.Zero
+                : rest < PauseMax ? rest
+                : PauseMax;
+        }
+        catch (Exception)
+        {
+            // The pass has reported it.
+            return TimeSpan.Zero;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<bool> HasTurnAsync()
+    {
+        var node = host.Node;
+        if (node.NotVotingReason is not null)
+            return false;
+        foreach (var earlier in node.Layout.Nodes.TakeWhile(name => name != node.Name))
+            if (nodes.Find(earlier) is not null && await node.VotesAsync(earlier))
+                return false;
+        return true;
+    }
+
+    private async Task<(SweepResult Result, long LiveBytes)> PassAsync(Pass pass, Action<long>? onLogs)
+    {
+        var timeout = options.Value.OperationTimeout;
+        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), collector, pass, grace: timeout, onLogs);
+        var result = await health.WatchAsync(Subject, pass, trims.RunAsync);
+        health.Count("trimmed", result.Trimmed);
+        return (result, trims.LiveBytes);
+    }
+}

@@ -1,0 +1,182 @@
+using Actors.Log.GrainStorage;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Listing;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+
+namespace Actors.Server.Sweeps;
+
+/// <summary>One pass over the stores of all nodes. It makes up for trims that a node has missed, or that a writer has never sent.</summary>
+/// <param name="host">The node that runs it.</param>
+/// <param name="logs">Reads and trims the logs of states.</param>
+/// <param name="collector">Gets the logs of cleared states.</param>
+/// <param name="pass">Bounds the rate.</param>
+/// <param name="grace">For how long a writer may ask whether it has won a slot.</param>
+/// <param name="onLogs">Is told how many logs of states it has passed.</param>
+internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? collector, Pass pass, TimeSpan grace, Action<long>? onLogs)
+{
+    private const string States = KeySpace.Log + GrainLogNames.States,
+        FloorsOfStates = KeySpace.LogFloor + GrainLogNames.States;
+
+    private const int ClearedMax = 4096;
+
+    private readonly SortedSet<string> _missed = new(StringComparer.Ordinal);
+
+    // States whose old versions wait until the tombstones are trimmed, and when the last of them was seen.
+    private readonly List<(string Log, long Needed)> _overwritten = [];
+    private TimeSpan _seenAt;
+    private long _logs,
+        _trimmed;
+
+    /// <summary>The most states that wait in memory. If there are more, their part of the stores is read again.</summary>
+    public int WaitingMax { get; init; } = 100_000;
+
+    /// <summary>The bytes of the states that exist. Each pass reads them, however little it has to do.</summary>
+    public long LiveBytes { get; private set; }
+
+    /// <exception cref="RegisterException">Too few nodes answer.</exception>
+    public async Task<SweepResult> RunAsync()
+    {
+        // A node that has just returned is still suspected, and no page would wait for it.
+        await Task.WhenAll(host.Nodes.Select(host.Node.VotesAsync)).WaitAsync(pass.Token);
+        await TrimClearedAsync();
+        await LevelFloorsAsync();
+        await TrimOverwrittenAsync();
+        return new(_logs, _trimmed, pass.Failed, [.. _missed]);
+    }
+
+    private async Task TrimClearedAsync()
+    {
+        var cleared = new List<HeldLog>();
+        await foreach (var log in ReadStatesAsync(after: null))
+        {
+            if (++_logs % ClearedMax == 0)
+                onLogs?.Invoke(_logs);
+            if (log.Cleared is null)
+            {
+                LiveBytes += log.Bytes;
+                Remember(log);
+                continue;
+            }
+            cleared.Add(log);
+            if (cleared.Count == ClearedMax)
+                await HandOverAsync(isLast: false);
+        }
+        await HandOverAsync(isLast: true);
+        onLogs?.Invoke(_logs);
+
+        async Task HandOverAsync(bool isLast)
+        {
+            await pass.ForEachAsync(cleared.Where(log => log.HasOldSlots), log => TrimStateAsync(log.Name, log.Needed));
+            if (collector is not null)
+                await collector.TakeAsync([.. cleared.Select(log => log.Cleared!)], isLast, pass.Token);
+            cleared.Clear();
+        }
+    }
+
+    private void Remember(HeldLog log)
+    {
+        if (!log.HasOldSlots || _overwritten.Count == WaitingMax)
+            return;
+        _overwritten.Add((log.Name, log.Needed));
+        _seenAt = pass.Elapsed;
+    }
+
+    private async Task TrimOverwrittenAsync()
+    {
+        while (_overwritten is [.., var (last, _)])
+        {
+            // A writer whose version is trimmed while it asks cannot learn that it has won.
+            await pass.WaitUntilAsync(_seenAt + grace);
+            await pass.ForEachAsync(_overwritten, each => TrimStateAsync(each.Log, each.Needed));
+            if (_overwritten.Count < WaitingMax)
+                return;
+            _overwritten.Clear();
+            await foreach (var log in ReadStatesAsync(new SlotKey(last, SlotKey.SlotMax).Key))
+            {
+                Remember(log);
+                if (_overwritten.Count == WaitingMax)
+                    break;
+            }
+        }
+    }
+
+    /// <summary>Trims below a slot, but only what a read proves to be overwritten.</summary>
+    private async Task TrimStateAsync(string name, long below)
+    {
+        var latest = await logs.StateOf(name).FindAsync(below);
+        if (StateRecord.IsRecord(latest.Record) && StateRecord.FirstSlotOf(latest.Record.Value, latest.Slot) is > 0 and var needed)
+            OnTrimmed(await latest.Life.TrimAsync(Math.Min(below, needed), pass.Token));
+    }
+
+    /// <summary>Only the owner of any other log knows what it needs. So each node gets the highest floor that a node has.</summary>
+    private async Task LevelFloorsAsync()
+    {
+        RegisterKey? after = null;
+        do
+        {
+            var (_, answers) = await ReadAsync(KeySpace.LogFloor, after);
+            StorePage[] pages = [.. answers.Values.Where(answer => !answer.Inherits).Select(answer => answer.Page)];
+            var uneven =
+                from row in StorePage.ByKey(pages)
+                where !IsOfState(row.Key)
+                let floors = Array.ConvertAll(row.States, floor => TrimmedSlot.FloorOf(floor ?? AcceptorState.Initial))
+                where floors.Min() < floors.Max()
+                select new SlotKey(row.Key.Value[KeySpace.LogFloor.Length..], floors.Max());
+            await pass.ForEachAsync(uneven, async below => OnTrimmed(await host.TrimAsync(below, pass.Token)));
+            after = StorePage.EndOf(pages);
+            if (after is { } upto && IsOfState(upto))
+                after = RangeRequest.Past(FloorsOfStates);
+        } while (after is not null);
+
+        static bool IsOfState(RegisterKey floor) => floor.Value.StartsWith(FloorsOfStates, StringComparison.Ordinal);
+    }
+
+    private void OnTrimmed(int nodes)
+    {
+        if (nodes < host.Nodes.Count - _missed.Count)
+            pass.Fail($"Only {nodes} of {host.Nodes.Count} nodes have answered a trim.");
+        else
+            Interlocked.Increment(ref _trimmed);
+    }
+
+    private async IAsyncEnumerable<HeldLog> ReadStatesAsync(RegisterKey? after)
+    {
+        HeldLog? log = null;
+        do
+        {
+            var (layout, answers) = await ReadAsync(States, after);
+            var page = RangeMerge.Merge(layout, RangeKind.Rows, answers);
+            foreach (var (key, row) in page.Registers)
+            {
+                if (!SlotKey.TryParse(key, out var slot))
+                    continue;
+                if (log is not null && log.Name != slot.Log)
+                    yield return log;
+                if (log?.Name != slot.Log)
+                    log = new(slot);
+                log.Add(slot, row);
+            }
+            after = page.Upto;
+        } while (after is not null);
+        if (log is not null)
+            yield return log;
+    }
+
+    private async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> ReadAsync(string prefix, RegisterKey? after)
+    {
+        var request = new RangeRequest(RangeKind.Rows, prefix, after, int.MaxValue);
+        var (layout, answers) = await pass.AskAsync(() => host.Ranges.AskAllAsync(host.RequireRanges(), request, pass.Token));
+        _missed.UnionWith(layout.Nodes.Where(node => answers.GetValueOrDefault(node) is not { Inherits: false }));
+        await pass.PayAsync(answers.Values.Select(answer => answer.Page).MaxBy(page => page.Registers.Count)!);
+        return (layout, answers);
+    }
+}
+
+/// <summary>What a pass of the sweep did.</summary>
+/// <param name="Logs">How many logs of states it has seen.</param>
+/// <param name="Trimmed">How many logs it has trimmed.</param>
+/// <param name="Failed">How many it has left to the next pass.</param>
+/// <param name="Missed">The nodes that have not shown it all of their stores. They may still hold old slots.</param>
+internal sealed record SweepResult(long Logs, long Trimmed, long Failed, IReadOnlyList<string> Missed);

@@ -1,0 +1,137 @@
+using Actors.Log.GrainStorage;
+using Actors.Server.Sweeps;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Orleans.Storage;
+using static Actors.Server.Tests.SweptCluster;
+
+namespace Actors.Server.Tests;
+
+[Collection<OnSweptCluster>]
+public sealed class ExpiryTests(SweptCluster cluster)
+{
+    private static readonly TimeSpan Year = TimeSpan.FromDays(365);
+
+    private static CancellationToken End => TestContext.Current.CancellationToken;
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_state_expires_from_its_first_sight_on_and_a_write_begins_anew()
+    {
+        var (idle, busy) = (await cluster.WriteAsync(Expiring, "idle", "1"), await cluster.WriteAsync(Expiring, "busy", "1"));
+        var (hashed, large) = (await cluster.WriteAsync(Expiring, new('h', 500), "1"), await cluster.WriteAsync(Expiring, "large"));
+        await large.WriteAsync(new('x', 100_000));
+        Activation[] kept = [await cluster.WriteAsync(Kept, "idle", "1"), await cluster.WriteAsync(Kept, new('h', 500), "1")];
+        await ExpireAsync();
+
+        Advance(0.6 * ExpireAfter);
+        await ExpireAsync("n2");
+        Assert.Equal("1", await idle.StoredAsync());
+        Assert.Equal([0, 1], cluster.SlotsOf(idle.Log));
+        await busy.WriteAsync("2");
+        await ExpireAsync();
+        Advance(0.6 * ExpireAfter);
+        await ExpireAsync("n3");
+
+        Assert.All(await Task.WhenAll(idle.StoredAsync(), hashed.StoredAsync(), large.StoredAsync()), Assert.Null);
+        Assert.Equal("2", await busy.StoredAsync());
+        Assert.All(kept, each => Assert.Equal([0], cluster.SlotsOf(each.Log)));
+        await Assert.ThrowsAsync<InconsistentStateException>(() => idle.WriteAsync("unconfirmed"));
+        Assert.Null(await idle.ReadAsync());
+        await idle.WriteAsync("confirmed");
+        await ExpireAsync();
+        Assert.Equal("confirmed", await idle.StoredAsync());
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_note_clears_only_its_own_version()
+    {
+        var state = await cluster.WriteAsync(Expiring, "raced", "1");
+        var etag = (await cluster.Get<IGrainStates>().FindAsync<Wishes>(state.Id, End))!.ETag;
+        await state.WriteAsync("2");
+        // As if the write had come between the page and the clear.
+        var note = new ExpiryNote(etag, DateTimeOffset.UnixEpoch).ToRecord(version: 1);
+        await (await cluster.Get<GrainLogs>().StateOf(state.Log).FindAsync(0)).Life.DecideAsync(
+            2,
+            new(Protocol.Register.ProposalId.New(), note)
+        );
+
+        await ExpireAsync();
+
+        Assert.Equal("2", await state.StoredAsync());
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task One_wrong_clock_expires_nothing_even_if_its_node_runs_the_pass()
+    {
+        var (state, clock) = (await cluster.WriteAsync(Expiring, "wrong-clock", "1"), cluster.Clock("n2"));
+        var right = clock.Ahead;
+        foreach (var wrong in new[] { -Year, Year, TimeSpan.Zero })
+        {
+            clock.Ahead = right + wrong;
+            await ExpireAsync("n2");
+            Assert.Equal("1", await state.StoredAsync());
+        }
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_note_from_the_future_is_made_anew()
+    {
+        var state = await cluster.WriteAsync(Expiring, "future", "1");
+        var etag = (await cluster.Get<IGrainStates>().FindAsync<Wishes>(state.Id, End))!.ETag;
+        var note = new ExpiryNote(etag, DateTimeOffset.MaxValue).ToRecord(version: 0);
+        await (await cluster.Get<GrainLogs>().StateOf(state.Log).FindAsync(0)).Life.DecideAsync(
+            1,
+            new(Protocol.Register.ProposalId.New(), note)
+        );
+
+        await ExpireAsync();
+        Advance(ExpireAfter);
+        await ExpireAsync();
+
+        Assert.Null(await state.StoredAsync());
+    }
+
+    [Theory]
+    [InlineData(3, new[] { 10, 11, 99 }, 11, 11)]
+    [InlineData(3, new[] { 10, 99 }, 10, 99)]
+    [InlineData(5, new[] { 0, 10, 11, 12 }, 10, 11)]
+    [InlineData(1, new[] { 10 }, 10, 10)]
+    [InlineData(3, new[] { 10 }, null, null)]
+    [InlineData(0, new int[0], null, null)]
+    public void The_time_is_bounded_by_majorities(int nodes, int[] clocks, int? earliest, int? latest)
+    {
+        var agreed = AgreedTime.Of(clocks.Select(clock => DateTimeOffset.FromUnixTimeSeconds(clock)), nodes);
+        Assert.Equal((earliest, latest), ((int?)agreed?.Earliest.ToUnixTimeSeconds(), (int?)agreed?.Latest.ToUnixTimeSeconds()));
+    }
+
+    [Theory]
+    [InlineData("30.00:00:00", null, null)]
+    [InlineData("00:00:00", null, "ExpireAfter is 00:00:00; it must be 1 second to")]
+    [InlineData("-1.00:00:00", null, "it must be 1 second to")]
+    [InlineData("40000.00:00:00", null, "it must be 1 second to")]
+    [InlineData("a month", null, "ExpireAfter is 'a month', which is no time")]
+    [InlineData("1.00:00:00", "old", "states would not expire in 'old'")]
+    public void The_setting_is_checked(string expireAfter, string? moveFrom, string? problem)
+    {
+        using var host = NodeSet.Build(
+            builder => builder.UseOrleans(silo => silo.UseLocalhostClustering().AddWriteOnceGrainStorage("old")),
+            [
+                new("Orleans:GrainStorage:carts:ProviderType", "WriteOnce"),
+                new("Orleans:GrainStorage:carts:ExpireAfter", expireAfter),
+                new("Orleans:GrainStorage:carts:MoveFrom", moveFrom),
+            ]
+        );
+        var validator = ActivatorUtilities.CreateInstance<GrainState.WriteOnceGrainStorageOptionsValidator>(host.Services, "carts");
+        var refusal = Record.Exception(validator.ValidateConfiguration)?.Message;
+        Assert.True(problem is null ? refusal is null : refusal?.Contains(problem, StringComparison.Ordinal), refusal);
+    }
+
+    private void Advance(TimeSpan time)
+    {
+        foreach (var node in cluster.Silos.Nodes)
+            cluster.Clock(node).Ahead += time;
+    }
+
+    private Task ExpireAsync(string node = "n1") =>
+        Eventually.IsAsync("a pass has failed on no state", () => cluster.Get<StateExpiry>(node).RunAsync(Expiring, End));
+}

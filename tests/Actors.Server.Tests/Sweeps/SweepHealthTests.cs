@@ -1,0 +1,70 @@
+using Actors.Infrastructure;
+using Actors.Protocol.Node;
+using Actors.Protocol.Register;
+using Actors.Server.Hosting;
+using Actors.Server.Sweeps;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
+using Orleans.Configuration;
+
+namespace Actors.Server.Tests;
+
+public sealed class SweepHealthTests
+{
+    private readonly FakeTimeProvider _time = new();
+    private readonly SweepHealth _health;
+
+    public SweepHealthTests() => _health = new(Options.Create(new SiloOptions()), _time, NullLogger<SweepHealth>.Instance);
+
+    private static CancellationToken End => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Passes_that_keep_failing_are_a_problem_until_one_succeeds()
+    {
+        await Assert.ThrowsAsync<IOException>(() => _health.WatchAsync<int>("trims", NewPass(), () => throw new IOException("First.")));
+        Assert.Empty(await _health.FindProblemsAsync(End));
+
+        _time.Advance(TimeSpan.FromMinutes(5));
+        var (pass, done) = (NewPass(), new List<int>());
+        await _health.WatchAsync("trims", pass, async () =>
+        {
+            await pass.ForEachAsync([1, 2], async log =>
+                done.Add(log == 1 ? throw new IOException("Second.") : await Task.FromResult(log))
+            );
+            return 0;
+        });
+        var problem = Assert.Single(await _health.FindProblemsAsync(End));
+        Assert.Equal((ProblemNames.SweepBehind, "trims", 2), (problem.Kind, problem.Subject, Assert.Single(done)));
+        Assert.EndsWith("Second.", problem.Detail);
+
+        await _health.WatchAsync("trims", NewPass(), () => Task.FromResult(0));
+        Assert.Empty(await _health.FindProblemsAsync(End));
+    }
+
+    [Fact]
+    public async Task A_pass_that_does_not_end_is_a_problem()
+    {
+        var end = new TaskCompletionSource<int>();
+        var running = _health.WatchAsync("trims", NewPass(), () => end.Task);
+        _time.Advance(TimeSpan.FromHours(13));
+        Assert.Contains("13 hours", Assert.Single(await _health.FindProblemsAsync(End)).Detail);
+        end.SetResult(0);
+        await running;
+        Assert.Empty(await _health.FindProblemsAsync(End));
+    }
+
+    [Fact]
+    public async Task A_pass_keeps_to_an_eighth_of_the_rate_of_lists()
+    {
+        var row = AcceptorState.Initial with { Chosen = new(ProposalId.New(), new(new byte[60_000], "text/plain")) };
+        var paying = NewPass(bytesPerSecond: 80_000).PayAsync(new StorePage([new(new RegisterKey("a"), row)], null));
+        _time.Advance(TimeSpan.FromSeconds(5));
+        Assert.False(paying.IsCompleted);
+        _time.Advance(TimeSpan.FromSeconds(1));
+        await paying;
+    }
+
+    private Pass NewPass(int bytesPerSecond = int.MaxValue) =>
+        new(new WriteOnceOptions { ListBytesPerSecond = bytesPerSecond }, isUrgent: false, _time, End);
+}
