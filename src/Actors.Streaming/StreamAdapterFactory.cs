@@ -167,7 +167,9 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         );
         var overdue = new OverdueEvents(log, cache, Failures, agents.MaxEventDeliveryTime, _serializer, _time, logger);
         _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time);
-        PullingAgent.TakeOver(_services, Name, cache);
+        var agent = PullingAgent.TakeOver(_services, Name, cache);
+        if (queueId == _mapper.GetAllQueues().First())
+            ActivatorUtilities.CreateInstance<DeadAgents>(_services, agent).RunAsync(cache.Ended).Ignore();
         return cache;
     }
 

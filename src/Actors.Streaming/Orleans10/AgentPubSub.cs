@@ -24,6 +24,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     private readonly EventCache _cache;
     private readonly IStreamPubSub? _explicit;
     private readonly ImplicitSubscribers? _implicit;
+    private readonly Departures _departures;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
@@ -34,6 +35,8 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     public AgentPubSub(PullingAgent agent, IServiceProvider services, TimeProvider time, ILogger<AgentPubSub> logger)
     {
         (_agent, _cache, _time, _logger) = (agent, agent.Cache, time, logger);
+        _departures = new(agent, time);
+        _departures.RunAsync(_cache.Ended).Ignore();
         var type = services.GetOptionsByName<StreamPubSubOptions>(agent.Provider).PubSubType;
         _explicit = type switch
         {
@@ -56,11 +59,8 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     }
 
     /// <summary>Until the agent has ended, its silo takes no other queue, and does not stop.</summary>
-    public async Task UnregisterProducer(QualifiedStreamId streamId, GrainId streamProducer)
-    {
-        var leaving = _agent.Leaving[streamId] = LeaveAsync(streamId);
-        await leaving.WaitAsync(Patience, _time).ConfigureAwait(Quietly);
-    }
+    public async Task UnregisterProducer(QualifiedStreamId streamId, GrainId streamProducer) =>
+        await _departures.LeaveAsync(streamId).WaitAsync(Patience, _time).ConfigureAwait(Quietly);
 
     /// <summary>The agent has found no route to a client. It stops delivering to it, whether this succeeds or not.</summary>
     public async Task UnregisterConsumer(GuidId subscriptionId, QualifiedStreamId streamId)
@@ -128,6 +128,8 @@ internal sealed partial class AgentPubSub : IStreamPubSub
         var call = Call();
         await ((Task)call).WaitAsync(Patience, _time).ConfigureAwait(Quietly);
         gate.Release();
+        await ((Task)call).ConfigureAwait(Quietly);
+        _departures.OnListed(stream);
         // Streams whose names differ only in the place of a slash share their list.
         return
         [
@@ -146,12 +148,6 @@ internal sealed partial class AgentPubSub : IStreamPubSub
                 _agent.AddSubscriber(stream, each);
             else
                 LogImpossible(stream, each.Subscriber.Type, each.Problem);
-    }
-
-    private async Task LeaveAsync(QualifiedStreamId stream)
-    {
-        await _agent.PubSub.UnregisterProducer(stream, _agent.Id).ConfigureAwait(Quietly | ConfigureAwaitOptions.ForceYielding);
-        _agent.Leaving.Remove(stream);
     }
 
     /// <summary>The client may be back by then. Otherwise the agent tries once more to remove it.</summary>

@@ -1,5 +1,7 @@
+using System.Collections;
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
 using Orleans.Internal;
 using Orleans.Streams;
 using static Actors.Streaming.Orleans10.Internals;
@@ -16,6 +18,7 @@ internal sealed class PullingAgent
     private static readonly Type Type = TypeOf("PersistentStreamPullingAgent");
 
     private static readonly FieldInfo PubSubField = FieldOf(Type, "pubSub"),
+        StreamsField = FieldOf(Type, "pubSubCache"),
         BackoffField = FieldOf(Type, "deliveryBackoffProvider");
 
     private static readonly MethodInfo Add = MethodOf(
@@ -47,6 +50,9 @@ internal sealed class PullingAgent
     /// <summary>The pauses between attempts, as the application has them.</summary>
     public IBackoffProvider Backoff { get; }
 
+    /// <summary>How often the stored lists of streams are rid of agents that no longer deliver them.</summary>
+    public required TimeSpan TidyingPeriod { get; init; }
+
     /// <summary>Calls that remove it from the producers of a stream. A later run must not overtake them.</summary>
     public Dictionary<StreamId, Task> Leaving { get; } = [];
 
@@ -55,13 +61,16 @@ internal sealed class PullingAgent
     public static void Require() => _ = (Add, ImplicitSubscribers.Table);
 
     /// <summary>Takes over the agent that calls. Orleans asks for a cache in its turn, before it reads.</summary>
-    public static void TakeOver(IServiceProvider services, string provider, EventCache cache)
+    public static PullingAgent TakeOver(IServiceProvider services, string provider, EventCache cache)
     {
+        var inactivity = services.GetOptionsByName<StreamPullingAgentOptions>(provider).StreamInactivityPeriod;
+        var period = TimeSpan.FromSeconds(Math.Clamp(inactivity.TotalSeconds / 10, 0.1, 180));
         var context = services.GetRequiredService<IGrainContextAccessor>().GrainContext!;
-        var agent = Of(context) ?? new(context, provider, cache);
+        var agent = Of(context) ?? new(context, provider, cache) { TidyingPeriod = period };
         agent.Cache = cache;
         context.SetComponent(agent);
         PubSubField.SetValue(context, ActivatorUtilities.CreateInstance<AgentPubSub>(services, agent));
+        return agent;
     }
 
     /// <summary>Null if it is no agent of our queues.</summary>
@@ -69,6 +78,9 @@ internal sealed class PullingAgent
 
     /// <summary>The part of a pause after a failed call that the agent does not make itself.</summary>
     public TimeSpan RestOfPause(int attempts) => Backoff.Next(attempts - 1) - OwnPauseMax;
+
+    /// <summary>Whether it follows the subscriptions of a stream. Call it in its turn.</summary>
+    public bool Knows(QualifiedStreamId stream) => ((IDictionary)StreamsField.GetValue(_agent)!).Contains(stream);
 
     /// <summary>Has it ask a subscriber where to begin, and deliver to it. It ignores a stream that it does not know. Call it in its
     /// turn.</summary>
