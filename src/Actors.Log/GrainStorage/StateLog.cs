@@ -117,8 +117,8 @@ internal sealed partial class StateLog(GrainStateId? id, GrainLog log, bool keep
 
     public InconsistentStateException Stale(string? etag, long stored, Proposal? winner) =>
         new(
-            stored < 0
-                ? $"{Name}: version {etag ?? "none"} was read, and the state has been cleared since."
+            stored < 0 || (etag is not null && StateRecord.MayBePurged(winner))
+                ? $"{Name}: version {etag ?? "none"} was read, and the state has been cleared or has expired since."
                 : $"{Name}: version {etag ?? "none"} was read, and there is a version "
                     + $"{stored} or later that another activation of the grain has written.",
             winner is null ? "" : StateETag.Of(stored, winner.Id),

@@ -68,6 +68,9 @@ internal sealed record StateVersion(GrainLog Life, long Slot, Proposal? Record, 
 
     /// <summary>Its ETag; null if it has no state.</summary>
     public string? ETag => StateRecord.IsState(Record) ? StateETag.Of(Slot, Record.Id) : null;
+
+    /// <summary>Whether a clear has nothing to remove: no state, and no parts of an unfinished write.</summary>
+    public bool IsClear => !StateRecord.IsState(Record) && End == Slot + 1;
 }
 
 /// <summary>

@@ -14,7 +14,9 @@ internal static class StateReplacement
         try
         {
             (latest, var state) = await log.LoadAsync(latest).ConfigureAwait(false);
-            isSame = state is { } stored ? change.Bytes is { } bytes && stored.Span.SequenceEqual(bytes) : change.Bytes is null;
+            isSame = state is { } stored
+                ? change.Bytes is { } bytes && stored.Span.SequenceEqual(bytes)
+                : change.Bytes is null && latest.IsClear;
         }
         catch (InvalidDataException)
         {

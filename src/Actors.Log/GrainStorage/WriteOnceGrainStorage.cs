@@ -90,8 +90,7 @@ internal sealed class WriteOnceGrainStorage(
         var log = LogOf(stateName, grainId, grainState);
         var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
         var isClear =
-            position is { ETag: null, Open.Count: 0 }
-            && !StateRecord.IsState((await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).Record);
+            position is { ETag: null, Open.Count: 0 } && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsClear;
         if (!isClear)
             await log.ClearAsync(position).ConfigureAwait(false);
         codec.Problems.OnWritten(new(grainId, stateName, name));

@@ -77,6 +77,20 @@ public sealed class LargeStateTests
         await Assert.ThrowsAsync<InconsistentStateException>(() => WriteAsync(late, new string('x', MiB / 2)));
     }
 
+    [Fact(Timeout = 600_000)]
+    public async Task A_clear_removes_the_parts_of_a_first_write_that_was_not_finished()
+    {
+        var left = 2;
+        RegisterFault dies = (_, _) => throw new InvalidOperationException("The silo is gone.");
+        _registers.Fault = dies.When(call => call.Kind == RegisterCallKind.Propose && left-- == 0);
+        await Assert.ThrowsAsync<InvalidOperationException>(async () => await WriteAsync(await ReadAsync(), new string('x', MiB / 2)));
+
+        await _storage.ClearStateAsync("cart", CartStorage.Grain, await ReadAsync());
+
+        Assert.Contains(_registers.Decided.Values, record => record.Value == StateRecord.Cleared);
+        await UntilAsync(() => _registers.Decided.Count == 1);
+    }
+
     [Fact]
     public async Task Of_two_large_writes_at_once_one_wins()
     {
