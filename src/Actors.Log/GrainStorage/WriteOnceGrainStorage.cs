@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
 using Orleans.Storage;
 
 namespace Actors.Log.GrainStorage;
@@ -24,7 +23,7 @@ internal sealed class WriteOnceGrainStorage(
     IGrainContextAccessor? callers = null
 ) : IGrainStorage
 {
-    private readonly ConditionalWeakTable<object, StatePosition> _positions = [];
+    private readonly StatePositions _positions = new();
     private readonly ConcurrentDictionary<(GrainType, string State), Type> _classes = new();
 
     public string Name => name;
@@ -42,6 +41,8 @@ internal sealed class WriteOnceGrainStorage(
         var (log, fence) = (LogOf(stateName, grainId, grainState), fenceOfCaller());
         if (fence is not null)
             log.TrimAtEndOf(callers?.GrainContext);
+        else if (callers?.GrainContext is { } activation && activation.GrainId == grainId)
+            _positions.KeepFor(activation, grainState);
         var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
         // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
         if (StateRecord.IsState(latest.Record))
