@@ -64,9 +64,9 @@ internal sealed class ProposerLoop : IDisposable
         SystemKey? slot = null
     )
     {
-        var caller = new TaskCaller(_node, CallKind.Propose, _time.GetTimestamp());
+        var caller = NewCaller(CallKind.Propose);
         Run((engine, now) => engine.Propose(caller, key, proposal, timeout, now, slot));
-        return CompletionAsync(caller, cancellationToken);
+        return caller.Task.WaitAsync(cancellationToken);
     }
 
     /// <inheritdoc cref="ProposerEngine.Read"/>
@@ -74,33 +74,34 @@ internal sealed class ProposerLoop : IDisposable
     /// <exception cref="InvariantException">The acceptors contradict each other, so the value of the register is unknown.</exception>
     public Task<Outcome> ReadAsync(RegisterKey key, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var caller = new TaskCaller(_node, CallKind.Read, _time.GetTimestamp());
+        var caller = NewCaller(CallKind.Read);
         Run((engine, now) => engine.Read(caller, key, timeout, now));
-        return CompletionAsync(caller, cancellationToken);
+        return caller.Task.WaitAsync(cancellationToken);
     }
 
     /// <inheritdoc cref="ProposerEngine.ReadLast"/>
     /// <exception cref="NodeStoppedException">The loop is disposed.</exception>
     public Task<Outcome> ReadLastAsync(SlotKey log, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var caller = new TaskCaller(_node, CallKind.ReadLast, _time.GetTimestamp());
+        var caller = NewCaller(CallKind.ReadLast);
         Run((engine, now) => engine.ReadLast(caller, log, timeout, now));
-        return CompletionAsync(caller, cancellationToken);
+        return caller.Task.WaitAsync(cancellationToken);
     }
 
     /// <inheritdoc cref="ProposerEngine.Wait"/>
     /// <exception cref="NodeStoppedException">The loop is disposed.</exception>
     public async Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken)
     {
-        var caller = new TaskCaller(_node, CallKind.Wait, _time.GetTimestamp());
+        var caller = NewCaller(CallKind.Wait);
         Run((engine, now) => engine.Wait(caller, key, now));
         try
         {
-            return (await CompletionAsync(caller, cancellationToken).ConfigureAwait(false)).Proposal!;
+            return (await caller.Task.WaitAsync(cancellationToken).ConfigureAwait(false)).Proposal!;
         }
         catch (OperationCanceledException)
         {
             Run((engine, _) => engine.StopWaiting(caller, key));
+            caller.Leave();
             throw;
         }
     }
@@ -145,12 +146,7 @@ internal sealed class ProposerLoop : IDisposable
         _stopping.Cancel();
     }
 
-    private async Task<Outcome> CompletionAsync(TaskCaller caller, CancellationToken cancellationToken)
-    {
-        // A stopped engine has no timer and no acceptors, so it would never complete a caller.
-        using var stop = _stopping.Token.UnsafeRegister(static caller => ((TaskCaller)caller!).Abandon(), caller);
-        return await caller.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
-    }
+    private TaskCaller NewCaller(CallKind kind) => new(_node, kind, _time.GetTimestamp(), _stopping.Token);
 
     private void OnTimer()
     {
@@ -176,7 +172,7 @@ internal sealed class ProposerLoop : IDisposable
 
     private void Run(Action<ProposerEngine, TimeSpan> call)
     {
-        // Callers learn from CompletionAsync that the loop has stopped.
+        // Callers learn by themselves that the loop has stopped.
         if (_stopping.IsCancellationRequested)
             return;
         Effects? effects;
@@ -231,18 +227,5 @@ internal sealed class ProposerLoop : IDisposable
             return;
         }
         Hear((engine, now) => engine.OnReplies(batch, answer.Replies, answer.Mark, now));
-    }
-
-    private sealed class TaskCaller(string node, CallKind kind, long started) : MeasuredCaller(kind, started)
-    {
-        private readonly TaskCompletionSource<Outcome> _source = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public Task<Outcome> Task => _source.Task;
-
-        public override void Complete(Outcome outcome) => _source.TrySetResult(outcome);
-
-        public override void Fail(InvariantException exception) => _source.TrySetException(exception);
-
-        public void Abandon() => _source.TrySetException(new NodeStoppedException(node));
     }
 }

@@ -23,8 +23,11 @@ internal sealed class RecordIterator : IDisposable
             Marshal.Copy(first, 0, _first, first.Length);
             rocksdb_readoptions_set_iterate_lower_bound(_options, _first, first.Length);
         }
-        // What is read once takes no place from what callers read again.
-        rocksdb_readoptions_set_fill_cache(_options, 0);
+        else
+        {
+            // What a scan reads once takes no place from what callers read again.
+            rocksdb_readoptions_set_fill_cache(_options, 0);
+        }
         if (frozen is not null)
             rocksdb_readoptions_set_snapshot(_options, frozen.Handle);
         _handle = rocksdb_create_iterator_cf(database, _options, family.Handle);

@@ -13,10 +13,11 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     public const int BytesMax = 8 * 1024 * 1024;
 
     private const int UndecidedMax = 256,
+        LargeBytesMin = 1024,
         FloorsMax = 32 * 1024;
 
-    /// <summary>Some of the registers with a vote and no known decision, as they are. The decision mostly follows at once, and reading a
-    /// large value back from <see cref="_recent"/> would copy it.</summary>
+    /// <summary>Some of the registers with a vote for a large value and no known decision, as they are. The decision mostly follows at
+    /// once, and reading the value back from <see cref="_recent"/> would copy it.</summary>
     private readonly Dictionary<RegisterKey, AcceptorState> _undecided = [];
 
     /// <summary>The stored floors of some logs, by their names. Each message about a slot asks for one.</summary>
@@ -82,7 +83,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
             // A backup brings floors among its registers.
             if (SlotKey.IsFloor(key))
                 _floors.Clear();
-            if (state is not { Chosen: null, Accepted: not null })
+            if (state is not { Chosen: null, ValueBytes: >= LargeBytesMin })
                 continue;
             if (_undecided.Count == UndecidedMax)
                 _undecided.Clear();

@@ -59,10 +59,10 @@ internal static class Acceptor
                 $"Ballot {ballot} carries {proposal.Id}, but it carried {pair.Proposal.Id} before: a ballot was used twice."
             );
             if (!pair.Inherited)
-                return Answer(new Accepted(ballot));
+                return Answer(Accepted.At(ballot));
         }
         // Accepting implies a promise. Otherwise a lower ballot could be accepted afterwards and hide this one.
-        return Store(state with { Promised = ballot, Accepted = new AcceptedPair(ballot, proposal) }, new Accepted(ballot));
+        return Store(state with { Promised = ballot, Accepted = new AcceptedPair(ballot, proposal) }, Accepted.At(ballot));
     }
 
     private static AcceptorStep OnLearn(AcceptorState state, Proposal proposal)

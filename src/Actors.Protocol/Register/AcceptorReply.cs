@@ -16,6 +16,14 @@ internal sealed record Accepted(Ballot Ballot) : AcceptorReply
 {
     /// <summary>The answer in every fast round.</summary>
     internal static readonly Accepted Fast = new(Ballot.Fast);
+
+    private static readonly Accepted Owner = new(Ballot.Owner);
+
+    /// <summary>The answer at a ballot. Most are at one of two, and share their objects.</summary>
+    internal static Accepted At(Ballot ballot) =>
+        ballot.IsFast ? Fast
+        : ballot == Ballot.Owner ? Owner
+        : new(ballot);
 }
 
 /// <summary>

@@ -178,7 +178,7 @@ internal static class PaxosCodec
         input.ReadByte() switch
         {
             PromiseKind => new Promise(ReadBallot(ref input), ReadPair(ref input)),
-            AcceptedKind => ReadBallot(ref input) is { IsFast: false } ballot ? new Accepted(ballot) : Accepted.Fast,
+            AcceptedKind => Accepted.At(ReadBallot(ref input)),
             NackKind => new Nack(ReadBallot(ref input), ReadBallot(ref input), ReadPair(ref input)),
             ReportKind => new Report(ReadBallot(ref input), ReadPair(ref input)),
             ChosenKind => new Chosen(ReadProposal(ref input)),
@@ -280,7 +280,8 @@ internal static class PaxosCodec
         var round = input.ReadNumber();
         if (round == 0)
             return Ballot.Fast;
-        var (node, incarnation, sequence) = (input.ReadText(ProposerId.MaxNodeBytes), input.ReadNumber(), input.ReadNumber());
+        var node = input.ReadText(ProposerId.MaxNodeBytes, usual: Ballot.Owner.Proposer.Node);
+        var (incarnation, sequence) = (input.ReadNumber(), input.ReadNumber());
         try
         {
             return new Ballot(round, new ProposerId(node, incarnation, sequence));

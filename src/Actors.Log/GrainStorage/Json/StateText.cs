@@ -10,13 +10,19 @@ namespace Actors.Log.GrainStorage.Json;
 /// <summary>The JSON of a state that is being written.</summary>
 internal sealed partial class StateText : JsonTextWriter
 {
+    private const int SpareCharsMax = 16 * 1024;
+
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+
+    /// <summary>The text of this thread's last small state. Null while it is in use, because a converter may write another state.</summary>
+    [ThreadStatic]
+    private static StringBuilder? _spare;
 
     private readonly StringBuilder _text;
     private int? _topMax;
 
     public StateText()
-        : this(new()) { }
+        : this(Interlocked.Exchange(ref _spare, null)?.Clear() ?? new()) { }
 
     private StateText(StringBuilder text)
         : base(new StringWriter(text, CultureInfo.InvariantCulture)) => _text = text;
@@ -33,7 +39,8 @@ internal sealed partial class StateText : JsonTextWriter
         _topMax = null;
     }
 
-    /// <summary>Half a surrogate pair, as of a text that was cut inside an emoji, has no form in UTF-8 and is escaped.</summary>
+    /// <summary>Ends the text. Half a surrogate pair, as of a text that was cut inside an emoji, has no form in UTF-8 and is
+    /// escaped.</summary>
     public byte[] ToUtf8()
     {
         var buffer = ArrayPool<char>.Shared.Rent(_text.Length);
@@ -49,6 +56,7 @@ internal sealed partial class StateText : JsonTextWriter
         finally
         {
             ArrayPool<char>.Shared.Return(buffer);
+            _spare = _text.Capacity <= SpareCharsMax ? _text : null;
         }
     }
 
