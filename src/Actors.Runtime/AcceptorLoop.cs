@@ -198,7 +198,7 @@ internal sealed class AcceptorLoop : IDisposable
     private void Answer(List<Request> waiting, int messages, AcceptorResult result)
     {
         if (messages > 0)
-            _metrics?.OnAcceptorBatch(messages, result.Chosen.Count);
+            _metrics?.OnAcceptorBatch(messages, result.Decided);
         var next = 0;
         foreach (var request in waiting)
         {

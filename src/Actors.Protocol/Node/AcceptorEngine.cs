@@ -174,7 +174,7 @@ internal sealed class AcceptorEngine
         var replies = new AcceptorReply[messages.Count];
         var chosen = new List<KeyValuePair<RegisterKey, Proposal>>();
         var (trims, violations) = (new List<SlotKey>(), new List<string>());
-        var durable = false;
+        var (durable, decided) = (false, 0);
         for (var i = 0; i < replies.Length; i++)
         {
             var (key, message, _) = messages[i];
@@ -204,6 +204,7 @@ internal sealed class AcceptorEngine
             if (isAwaited || !IsKept(key, state, next))
                 _changes[key] = next;
             durable |= step.MustBeDurable;
+            decided += CountsAsDecided(key, next) && !CountsAsDecided(key, state) ? 1 : 0;
             if (next.Chosen is { } value)
                 chosen.Add(new(key, value));
         }
@@ -214,7 +215,7 @@ internal sealed class AcceptorEngine
         for (var i = 0; i < replies.Length; i++)
             if (messages[i].Message is ReadLast read)
                 replies[i] ??= AnswerLast(messages[i].Key, read);
-        return new AcceptorResult(replies, Mark, chosen, violations);
+        return new AcceptorResult(replies, Mark, chosen, violations) { Decided = decided };
     }
 
     /// <summary>Comes first in a batch, so that all its messages meet one generation.</summary>
@@ -263,6 +264,10 @@ internal sealed class AcceptorEngine
         && !NodeKeys.AreOfIdentity(key)
         && (!SlotKey.IsOfGrain(key) || state.Accepted.Ballot == Ballot.Owner);
 
+    /// <summary>Under load, no hint follows a vote for the owner of a grain's slot.</summary>
+    private static bool CountsAsDecided(RegisterKey key, AcceptorState state) =>
+        state.Chosen is not null || (state.Accepted?.Ballot == Ballot.Owner && SlotKey.IsOfGrain(key));
+
     /// <summary>Stores the decision of the version that a grain's trim leaves, if only the memory has it.</summary>
     private void KeepDecisionAtFloor(RegisterKey key)
     {
@@ -295,4 +300,8 @@ internal sealed record AcceptorResult(
     StoreMark Mark,
     IReadOnlyList<KeyValuePair<RegisterKey, Proposal>> Chosen,
     IReadOnlyList<string> Violations
-);
+)
+{
+    /// <summary>By how many registers the node's count of decisions rises. For metrics only.</summary>
+    public int Decided { get; init; }
+}

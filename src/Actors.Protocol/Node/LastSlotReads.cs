@@ -99,10 +99,11 @@ internal sealed class LastSlotReads(
 
     private bool ExpectsReplies(LastSlotRead read) => peers.All.Any(peer => !peer.Suspected && read.Expects(peer.Index));
 
-    /// <summary>Tells the acceptors a decision that none of them knew, so that the next read does not need them all.</summary>
+    /// <summary>Tells the acceptors a decision that none of them knew, so that the next read does not need them all. For an owner's
+    /// votes, a majority suffices anyway.</summary>
     private void Teach(LastSlotRead read, Outcome outcome, TimeSpan now)
     {
-        if (outcome.Proposal is not { } winner || read.Search.IsLearned(outcome.Slot, winner))
+        if (outcome.Proposal is not { } winner || read.Search.IsLearned(outcome.Slot, winner) || read.Search.IsOwned(outcome.Slot))
             return;
         var key = new SlotKey(read.Log.Log, outcome.Slot).Key;
         foreach (var node in peers.Layout.AcceptorsOf(key))

@@ -49,6 +49,9 @@ internal sealed class LastSlotSearch(ClusterLayout layout, string log)
     public bool IsLearned(long slot, Proposal proposal) =>
         _replies.Any(reply => reply?.Slot == slot && ValueDigest.Shows(reply.State.Chosen, proposal));
 
+    /// <summary>Whether a node has shown a vote for the owner of a slot.</summary>
+    public bool IsOwned(long slot) => _replies.Any(reply => reply?.Slot == slot && reply.State.Accepted?.Ballot == Ballot.Owner);
+
     /// <summary>Whether a node has shown that it has accepted a proposal for a slot. An inherited pair is no vote.</summary>
     public bool HasVoted(int node, long slot, Proposal proposal) =>
         _replies[node] is { State.Accepted: { Inherited: false } pair } reply
@@ -69,5 +72,5 @@ internal sealed class LastSlotSearch(ClusterLayout layout, string log)
                 >= layout.Quorums.SizeAt(ballot)
         );
 
-    private int[] AcceptorsOf(long slot) => layout.AcceptorsOf(new SlotKey(log, slot).Key);
+    private int[] AcceptorsOf(long slot) => layout.AcceptorsOfAll ?? layout.AcceptorsOf(new SlotKey(log, slot).Key);
 }

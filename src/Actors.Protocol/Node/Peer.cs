@@ -13,12 +13,17 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     private TimeSpan _nextProbe;
     private TimeSpan? _answeredAt;
     private long _queuedBytes;
+    private int _hints;
     private bool _isUrgent,
         _isPressing;
 
     public string Node => node;
     public int Index => index;
     public bool Suspected { get; private set; }
+
+    /// <summary>Whether a hint queues. Then a batch will leave after now, because hints never become stale.</summary>
+    public bool HasHint => _hints > 0;
+
     public RoundTrips RoundTrips { get; private init; } = new(options);
 
     /// <summary>The same node in the next epoch. Its speed, its last answer and the decisions that it has not been told yet stay valid. All
@@ -64,9 +69,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>Queues a message for the next batch. A hint, which belongs to no operation, does not cause a batch.</summary>
     public void Enqueue(Envelope envelope)
     {
-        _queue.Enqueue(envelope);
-        _queuedBytes += envelope.Bytes;
-        envelope.Operation?.OnQueued(envelope.Acceptor);
+        Add(envelope);
         _isUrgent |= envelope.Operation is not null;
         _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsPrepared: false } };
     }
@@ -119,9 +122,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         {
             if (envelope.IsStale)
                 continue;
-            _queue.Enqueue(envelope);
-            _queuedBytes += envelope.Bytes;
-            envelope.Operation?.OnQueued(envelope.Acceptor);
+            Add(envelope);
             _isUrgent = true;
         }
         foreach (var envelope in waiting)
@@ -150,7 +151,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
             if (!envelope.IsStale)
                 envelope.Operation?.OnDropped(envelope.Acceptor);
         _queue.Clear();
-        _queuedBytes = 0;
+        (_queuedBytes, _hints) = (0, 0);
         _isUrgent = _isPressing = false;
         return dropped;
     }
@@ -161,6 +162,14 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>For how long it has owed an answer and given none. A batch may be lost while the node answers others.</summary>
     private TimeSpan Silence(TimeSpan now) => now - (_answeredAt > _underWay[0].SentAt ? _answeredAt.Value : _underWay[0].SentAt);
 
+    private void Add(Envelope envelope)
+    {
+        _queue.Enqueue(envelope);
+        _queuedBytes += envelope.Bytes;
+        _hints += envelope.Operation is null ? 1 : 0;
+        envelope.Operation?.OnQueued(envelope.Acceptor);
+    }
+
     private Envelope[] Take()
     {
         var bytes = 0;
@@ -168,6 +177,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         {
             _queue.Dequeue();
             _queuedBytes -= envelope.Bytes;
+            _hints -= envelope.Operation is null ? 1 : 0;
             if (envelope.IsStale)
                 continue;
             _taken.Add(envelope);

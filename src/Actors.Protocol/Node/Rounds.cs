@@ -126,8 +126,15 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
 
     private void Tell(Operation operation, Proposal chosen, TimeSpan now)
     {
+        // An owner's votes prove its decision to any majority if all acceptors have one. A hint that queues anyway takes the marks along.
+        var votesTell =
+            operation.Proposer.Ballot == Ballot.Owner
+            && SlotKey.IsOfGrain(operation.Key)
+            && peers.Reachable(operation) == operation.Acceptors.Length;
         for (var i = 0; i < operation.Acceptors.Length; i++)
         {
+            if (votesTell && operation.IsAsked(i) && !operation.IsQueued(i) && peers.All[operation.Acceptors[i]].HasHint)
+                continue;
             var learn = new Learn(chosen) { IsHeld = operation.Proposer.HasVoted(i) };
             if (!learn.IsHeld)
                 operation.Straggler = (i, learn);

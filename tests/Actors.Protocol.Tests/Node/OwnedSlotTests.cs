@@ -56,6 +56,65 @@ public sealed class OwnedSlotTests
     }
 
     [Fact]
+    public void Under_load_an_owners_voters_get_no_hint_but_the_marks_and_count_the_decision()
+    {
+        var nodes = new Nodes();
+        nodes.Write();
+        nodes.IsBusy = true;
+        nodes.Write();
+        nodes.Engine.OnTimer(Ms(10));
+        var batches = nodes.Engine.TakeEffects()!.Batches;
+        Assert.Equal(3, batches.Count);
+        Assert.All(batches, batch => Assert.IsType<Trim>(Assert.Single(batch.Messages).Message));
+        Assert.All(batches, batch => Assert.Equal([2, 2, 2], batch.Heard.Select(mark => mark.Sequence)));
+        Assert.Equal(3 * 2, nodes.Decided);
+    }
+
+    [Fact]
+    public void A_hint_does_not_count_an_owners_decision_again()
+    {
+        var nodes = new Nodes();
+        for (var i = 0; i < 3; i++)
+            nodes.Write();
+        Assert.Equal(3 * 3, nodes.Decided);
+    }
+
+    /// <summary>Otherwise the next activation would need a classic round when the node is back and another one is down.</summary>
+    [Fact]
+    public void While_a_node_is_down_an_owners_voters_get_their_hints_under_load_too()
+    {
+        var nodes = new Nodes { Down = "n3", IsBusy = true };
+        nodes.Write();
+        nodes.Write();
+        Assert.Equal(["n1", "n2"], nodes.NodesToldOf(Slot(1)));
+    }
+
+    [Fact]
+    public void An_acceptor_that_was_too_slow_to_be_asked_gets_the_decision_under_load_too()
+    {
+        var nodes = new Nodes();
+        nodes.Write();
+        (nodes.Slow, nodes.IsBusy) = ("n3", true);
+        nodes.Write();
+        nodes.Write();
+        Assert.Equal(["n3"], nodes.NodesToldOf(Slot(2)));
+    }
+
+    [Fact]
+    public void Reading_an_owners_votes_takes_no_hint()
+    {
+        var nodes = new Nodes();
+        nodes.Write();
+        nodes.IsBusy = true;
+        nodes.Write();
+        var caller = new TestCaller();
+        nodes.Engine.ReadLast(caller, Slot(0), Ms(1_000), Ms(0));
+        nodes.Engine.TakeEffects()!.Batches.ForEach(nodes.Deliver);
+        Assert.Equal(nodes.Outcome!.Proposal, Assert.Single(nodes.Engine.TakeEffects()!.Completions).Outcome.Proposal);
+        Assert.Empty(nodes.NodesToldOf(Slot(1)));
+    }
+
+    [Fact]
     public void An_owner_that_meets_a_fast_vote_begins_a_classic_round_at_once()
     {
         var nodes = new Nodes { Down = "n3" };
@@ -141,6 +200,7 @@ public sealed class OwnedSlotTests
     private sealed class Nodes
     {
         private readonly List<Batch> _unsent = [];
+        private readonly List<Batch> _late = [];
         private long _next;
 
         public Nodes(int acceptors = 3, int format = Rounds.OwnersFormat, string proposer = "n1")
@@ -162,6 +222,12 @@ public sealed class OwnedSlotTests
         /// <summary>A node whose answers do not come.</summary>
         public string? Slow { get; set; }
 
+        /// <summary>Whether a hint of another log queues while each batch is under way.</summary>
+        public bool IsBusy { get; set; }
+
+        /// <summary>The sum of what the nodes count.</summary>
+        public int Decided { get; private set; }
+
         private long Syncs => Acceptors.Values.Sum(acceptor => acceptor.Mark.Sequence);
 
         public Cost Write()
@@ -176,11 +242,28 @@ public sealed class OwnedSlotTests
                 Assert.NotEmpty(batches);
                 _unsent.Clear();
                 sent.AddRange(batches.SelectMany(batch => batch.Messages).Select(item => item.Message).Where(item => item is not Learn));
+                if (IsBusy)
+                    Engine.Trim(new SlotKey("other", 1), Ms(0));
                 foreach (var batch in batches)
                     Deliver(batch);
             }
             Won = Outcome!.Proposal == own ? key : null;
             return new Cost(trips, sent.Count, Syncs - syncs, sent.OfType<Accept>().First().Ballot);
+        }
+
+        /// <summary>Lets the slow node answer, and all hints leave.</summary>
+        public string[] NodesToldOf(SlotKey slot)
+        {
+            Slow = null;
+            _late.ForEach(Deliver);
+            Engine.OnTimer(Ms(9));
+            return
+            [
+                .. (Engine.TakeEffects()?.Batches ?? [])
+                    .Where(batch => batch.Messages.Any(item => item.Key == slot.Key && item.Message is Learn))
+                    .Select(batch => batch.Node)
+                    .Order(),
+            ];
         }
 
         private bool TakeEffects(TestCaller caller)
@@ -191,12 +274,18 @@ public sealed class OwnedSlotTests
             return caller.IsTold(effects);
         }
 
-        private void Deliver(Batch batch)
+        public void Deliver(Batch batch)
         {
             if (batch.Node == Down)
                 Engine.OnFailure(batch, Ms(0));
-            else if (batch.Node != Slow)
-                Engine.OnReplies(batch, Acceptors[batch.Node].Process(batch.Messages, default).Replies, default, Ms(0));
+            else if (batch.Node == Slow)
+                _late.Add(batch);
+            else
+            {
+                var result = Acceptors[batch.Node].Process(batch.Messages, default);
+                Decided += result.Decided;
+                Engine.OnReplies(batch, result.Replies, result.Mark, Ms(0));
+            }
         }
     }
 }

@@ -93,6 +93,9 @@ internal sealed class ClusterLayout
         return acceptors;
     }
 
+    /// <summary>The acceptors if all registers have the same; else null.</summary>
+    internal int[]? AcceptorsOfAll => _everybody;
+
     /// <summary>The index of a node, -1 if the layout does not have it.</summary>
     public int IndexOf(string node)
     {
