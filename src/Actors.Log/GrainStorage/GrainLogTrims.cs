@@ -22,6 +22,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         _needed,
         _floor;
     private long? _trimmedAt;
+    private long _writtenAt;
     private bool _waits;
 
     /// <summary>The writer has won a slot. Unless readers ask for the last slot, it trims only now and then.</summary>
@@ -43,7 +44,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         lock (_lock)
         {
             var isOwn = before == _latest;
-            (_latest, _needed) = (latest, needed);
+            (_latest, _needed, _writtenAt) = (latest, needed, time.GetTimestamp());
             if (isOwn && !isDue && needed == latest && bytes <= SmallBytesMax && _trimmedAt is { } at && time.GetElapsedTime(at) < Interval)
             {
                 if (!_waits)
@@ -54,7 +55,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
             // Another writer's slot stays for one more write: that writer may still ask whether it has won.
             floor = isOwn ? needed : Math.Min(needed, before);
             isRecent = !isDue && latest - before == 1 && (!isOwn || floor - _floor <= 2);
-            (_floor, _trimmedAt) = (floor, isOwn ? time.GetTimestamp() : null);
+            (_floor, _trimmedAt) = (floor, isOwn ? _writtenAt : null);
         }
         if (floor > 0)
             Trim(floor, isRecent);
@@ -101,15 +102,22 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         }
     }
 
+    /// <summary>Waits until the writes pause. Until then they trim by themselves, which takes no read.</summary>
     private async Task TrimLaterAsync()
     {
-        await Task.Delay(Interval, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        for (TimeSpan? wait = Interval; wait is not null; wait = WaitForPause())
+            await Task.Delay(wait.Value, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        await TrimRestAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>How much longer to wait; null ends the wait.</summary>
+    private TimeSpan? WaitForPause()
+    {
         lock (_lock)
         {
-            _waits = false;
-            if (_floor < _needed)
-                _trimmedAt = time.GetTimestamp();
+            var left = Interval - time.GetElapsedTime(_writtenAt);
+            _waits = left > TimeSpan.Zero;
+            return _waits ? TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds)) : null;
         }
-        await TrimRestAsync().ConfigureAwait(false);
     }
 }

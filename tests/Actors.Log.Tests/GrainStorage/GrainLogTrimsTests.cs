@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
 
@@ -32,6 +33,35 @@ public sealed class GrainLogTrimsTests
         _time.Advance(TimeSpan.FromSeconds(1));
 
         await Eventually.IsAsync("one version is left", () => Task.FromResult(_registers.Decided.Count == 1));
+    }
+
+    [Fact]
+    public async Task A_state_that_is_written_without_pause_is_trimmed_without_a_read()
+    {
+        var registers = new SiloRegisters { Registers = _registers, ReadsLast = true };
+        var log = new CartStorage(registers, _time).Logs.StateOf("grains/cart");
+        var position = log.PositionAt(await log.FindAsync(0), etag: null);
+        var readsAt = new ConcurrentQueue<DateTimeOffset>();
+        _registers.Fault = (call, next) =>
+        {
+            if (call.Kind == RegisterCallKind.Read)
+                readsAt.Enqueue(_time.GetUtcNow());
+            return next();
+        };
+        for (var version = 0; version < 200; version++)
+        {
+            await log.WriteAsync(position, new byte[100]);
+            _time.Advance(TimeSpan.FromMilliseconds(300));
+            await Task.Yield();
+        }
+        var ended = _time.GetUtcNow();
+
+        await Eventually.IsAsync("one version is left", () =>
+        {
+            _time.Advance(TimeSpan.FromSeconds(1));
+            return Task.FromResult(_registers.Decided.Count == 1);
+        });
+        Assert.DoesNotContain(readsAt, at => at <= ended);
     }
 
     private long[] Floors()
