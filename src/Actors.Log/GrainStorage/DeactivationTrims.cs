@@ -7,6 +7,7 @@ internal sealed class DeactivationTrims
 {
     // By name, because a grain may use a storage with any number of objects for one state.
     private readonly ConcurrentDictionary<string, StateLog> _logs = new(concurrencyLevel: 1, capacity: 1);
+    private StateLog? _added;
 
     /// <summary>Those of an activation. Call it on that activation.</summary>
     public static DeactivationTrims Of(IGrainContext activation)
@@ -19,7 +20,12 @@ internal sealed class DeactivationTrims
         return trims;
     }
 
-    public void Add(StateLog log) => _logs[log.Name] = log;
+    /// <summary>Call it with each write.</summary>
+    public void Add(StateLog log)
+    {
+        if (log != _added)
+            _logs[log.Name] = _added = log;
+    }
 
     private async Task RunAsync(Task deactivated)
     {

@@ -61,19 +61,19 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
     /// writer may have read it, and written over it.</summary>
     private async Task<Proposal> DecideAsync(SystemKey key, Proposal own, bool doubts)
     {
-        var attempts = 0;
-        var outcome = await AskAsync(async token =>
-            {
-                attempts++;
-                var outcome = await slots.ProposeAsync(key, own, token).ConfigureAwait(false);
-                if (outcome.IsRefused)
-                    throw new OtherGenerationException(attempts > 1 || outcome.WentOn);
-                if (outcome.Kind != OutcomeKind.Decided)
-                    outcome.Winner(key.Key);
-                return outcome;
-            })
-            .ConfigureAwait(false);
-        return doubts && outcome.Proposal == TrimmedSlot.Proposal && (attempts > 1 || outcome.WentOn || outcome.IsContested)
+        var (started, isRepeated) = (time.GetTimestamp(), false);
+        Outcome outcome;
+        try
+        {
+            // Not by AskAsync: the garbage collector moves every object that waits with a write.
+            outcome = RequireDecided(key, await slots.ProposeAsync(key, own, CancellationToken.None).ConfigureAwait(false), isRepeated);
+        }
+        catch (RegisterException exception) when (TimeLeft(started) is { } left)
+        {
+            isRepeated = true;
+            outcome = await RegisterRetry.AgainAsync(Repetition(key, own), left, time, exception).ConfigureAwait(false);
+        }
+        return doubts && outcome.Proposal == TrimmedSlot.Proposal && (isRepeated || outcome.WentOn || outcome.IsContested)
             ? throw new UnknownOutcomeException(
                 $"{Name}: another activation of the grain has written later versions, and version {key.Slot.Slot} is trimmed. "
                     + "It is unknown whether this write was that version.",
@@ -81,6 +81,19 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
             )
             : outcome.Proposal!;
     }
+
+    private Func<CancellationToken, Task<Outcome>> Repetition(SystemKey key, Proposal own) =>
+        async token => RequireDecided(key, await slots.ProposeAsync(key, own, token).ConfigureAwait(false), isRepeated: true);
+
+    private static Outcome RequireDecided(SystemKey key, Outcome outcome, bool isRepeated)
+    {
+        if (outcome.IsRefused)
+            throw new OtherGenerationException(isRepeated || outcome.WentOn);
+        _ = outcome.Winner(key.Key);
+        return outcome;
+    }
+
+    private TimeSpan? TimeLeft(long started) => timeout - time.GetElapsedTime(started) is { Ticks: > 0 } left ? left : null;
 
     private async Task<TResult> AskAsync<TResult>(Func<CancellationToken, Task<TResult>> ask)
     {
@@ -90,11 +103,8 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
             // Registers answer in time by themselves. A deadline would cost each call a timer.
             return await ask(CancellationToken.None).ConfigureAwait(false);
         }
-        catch (RegisterException exception)
+        catch (RegisterException exception) when (TimeLeft(started) is { } left)
         {
-            var left = timeout - time.GetElapsedTime(started);
-            if (left <= TimeSpan.Zero)
-                throw;
             return await RegisterRetry.AgainAsync(ask, left, time, exception).ConfigureAwait(false);
         }
     }

@@ -81,8 +81,12 @@ internal static class StateETag
 {
     private const int IdLength = 16;
 
-    public static string Of(long version, ProposalId id) =>
-        string.Create(CultureInfo.InvariantCulture, $"{version}-{id.Value.ToString("N")[..IdLength]}");
+    public static string Of(long version, ProposalId id)
+    {
+        Span<char> digits = stackalloc char[2 * IdLength];
+        id.Value.TryFormat(digits, out _, "N");
+        return string.Create(CultureInfo.InvariantCulture, $"{version}-{digits[..IdLength]}");
+    }
 
     /// <summary>The number of the version that an ETag names; null if none can have it.</summary>
     public static long? VersionOf(string? etag) =>
