@@ -145,14 +145,13 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
     public async Task An_interrupted_backup_goes_on()
     {
         await SetPagesAsync();
-        var first = await BackUpAsync();
-        var whole = await System.IO.File.ReadAllBytesAsync(File);
-        System.IO.File.Delete(File);
-        await System.IO.File.WriteAllBytesAsync(Unfinished, whole[..^10]);
+        using var node = new OperatorClient(new HttpClient(new WithoutEnd()) { BaseAddress = new Uri(silo.Url) });
+        using var whole = new MemoryStream();
+        var first = await new BackupJob(node, null, TimeProvider.System).WriteAsync(whole, TestContext.Current.CancellationToken);
+        await System.IO.File.WriteAllBytesAsync(Unfinished, whole.ToArray()[..^10]);
         await SetAsync("later", "yes");
-        var second = await BackUpAsync();
-        foreach (var same in new[] { "takenAt", "registers", "bytes" })
-            Assert.Equal(first.GetProperty(same).ToString(), second.GetProperty(same).ToString());
+        var second = (await BackUpAsync()).Deserialize<BackupSummary>(JsonSerializerOptions.Web)!;
+        Assert.Equal((first.TakenAt, first.Registers, first.Bytes), (second.TakenAt, second.Registers, second.Bytes));
         Assert.False(System.IO.File.Exists(Unfinished));
     }
 
@@ -257,5 +256,14 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
     private sealed class Told(Action<BackupProgress> tell) : IProgress<BackupProgress>
     {
         public void Report(BackupProgress value) => tell(value);
+    }
+
+    /// <summary>Never tells the cluster that the backup is stored.</summary>
+    private sealed class WithoutEnd() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
+            request.RequestUri!.Segments[^1] == "end"
+                ? Task.FromResult(new HttpResponseMessage())
+                : base.SendAsync(request, cancellationToken);
     }
 }
