@@ -30,6 +30,8 @@ internal static class ProblemNames
         CertificateExpiring = "certificate-expiring",
         QuotaNearlyFull = "quota-nearly-full",
         DiskNearlyFull = "disk-nearly-full",
+        CompactionFailed = "compaction-failed",
+        CompactionOverdue = "compaction-overdue",
         StateRefused = "state-refused",
         StateUnreadable = "state-unreadable",
         SweepBehind = "sweep-behind",

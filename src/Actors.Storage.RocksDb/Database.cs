@@ -13,7 +13,7 @@ internal sealed class Snapshot(nint handle)
 }
 
 /// <summary>An open database of RocksDB with two families: the registers, and <see cref="Meta"/>.</summary>
-internal sealed class Database : IDisposable
+internal sealed partial class Database : IDisposable
 {
     private readonly nint _options,
         _reading = rocksdb_readoptions_create(),

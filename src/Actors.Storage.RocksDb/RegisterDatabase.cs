@@ -13,7 +13,9 @@ internal sealed class RegisterDatabase : IDisposable
     private readonly Database _database;
     private readonly string _directory;
     private readonly Lock _writing = new();
-    private readonly HashSet<Snapshot> _frozen = [];
+
+    // Each with the count of deletions before it.
+    private readonly Dictionary<Snapshot, long> _frozen = [];
     private Exception? _failure;
     private ulong _synced,
         _log;
@@ -53,6 +55,11 @@ internal sealed class RegisterDatabase : IDisposable
     }
 
     internal ColumnFamily Meta => _database.Meta;
+
+    /// <summary>For the work on its files, which changes no record.</summary>
+    internal Database Files => _database;
+
+    internal Deletions Deletions { get; } = new();
 
     internal string Statistics => _database.Statistics;
 
@@ -118,6 +125,8 @@ internal sealed class RegisterDatabase : IDisposable
             }
             if (durable)
                 _synced = _database.Sequence;
+            if (batch.Deleted is { } deleted)
+                Deletions.Add(deleted);
         }
     }
 
@@ -212,10 +221,18 @@ internal sealed class RegisterDatabase : IDisposable
     {
         lock (_frozen)
         {
+            var deletions = Deletions.Count;
             var snapshot = _database.Freeze();
-            _frozen.Add(snapshot);
+            _frozen.Add(snapshot, deletions);
             return snapshot;
         }
+    }
+
+    /// <summary>Whether a frozen state keeps what was deleted up to a <see cref="Deletions.Count"/>.</summary>
+    internal bool IsFrozenBefore(long deletions)
+    {
+        lock (_frozen)
+            return _frozen.Values.Any(before => before < deletions);
     }
 
     /// <summary>Releases a frozen state. If the database is closed, this has happened already.</summary>
@@ -271,7 +288,7 @@ internal sealed class RegisterDatabase : IDisposable
     {
         lock (_frozen)
         {
-            foreach (var frozen in _frozen)
+            foreach (var frozen in _frozen.Keys)
                 _database.Release(frozen);
             _frozen.Clear();
         }
@@ -280,7 +297,7 @@ internal sealed class RegisterDatabase : IDisposable
 
     internal static byte[] Utf8(SlotKey slot) => Encoding.UTF8.GetBytes(slot.Key.Value);
 
-    private byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family)
+    internal byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family)
     {
         try
         {

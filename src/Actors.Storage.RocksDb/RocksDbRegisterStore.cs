@@ -28,6 +28,7 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     private RegisterDatabase? _database;
     private SlotSweep? _sweep;
     private StoreVerification? _verification;
+    private volatile StoreCompaction _compaction;
     private volatile Exception? _failure;
     private bool _disposed;
 
@@ -47,13 +48,16 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     public Exception? Failure => _failure ?? Volatile.Read(ref _database)?.Failure;
 
     /// <inheritdoc/>
-    public long? SizeBytes => _directory.SizeBytes;
+    public long? SizeBytes => _directory.SizeOf(_ => true);
 
     /// <summary>Completes when all slots forgotten so far are deleted and their space is freed.</summary>
     internal Task Sweeping => _sweep!.Running;
 
     /// <summary>Completes when all registers are verified, or damage is found.</summary>
     internal Task Verifying => _verification!.Running;
+
+    /// <summary>Removes deleted registers from its files. Each opening has its own.</summary>
+    internal StoreCompaction Compaction => _compaction;
 
     /// <summary>Its directory.</summary>
     internal string Location => _directory.Path;
@@ -310,18 +314,20 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         writes.Put(name, RegisterRecord.Write(name, state, _record));
     }
 
-    [MemberNotNull(nameof(_meta))]
+    [MemberNotNull(nameof(_meta), nameof(_compaction))]
     private void Use(RegisterDatabase database, StoreMeta meta)
     {
         (_database, _meta) = (database, meta);
         Sequence = database.ReadSequence();
         _sweep = new SlotSweep(database);
+        _compaction = new StoreCompaction(_directory, database, _sweep);
         if (_options.VerifyOnOpen)
             _verification = new StoreVerification(_directory, database);
     }
 
     private void Close()
     {
+        _compaction.Dispose();
         _verification?.Dispose();
         _sweep?.Dispose();
         _database?.Dispose();

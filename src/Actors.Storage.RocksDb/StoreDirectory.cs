@@ -64,20 +64,17 @@ internal sealed class StoreDirectory : IDisposable
         }
     }
 
-    /// <summary>The total size of its files; null if they cannot be read at this moment.</summary>
-    internal long? SizeBytes
+    /// <summary>The total size of some files of the database; null if they cannot be read at this moment.</summary>
+    internal long? SizeOf(Func<FileInfo, bool> counts)
     {
-        get
+        try
         {
-            try
-            {
-                return Leftovers.AllBut(Database).OfType<FileInfo>().Sum(file => file.Length);
-            }
-            catch (IOException)
-            {
-                // RocksDB has removed a file meanwhile, or the disk is gone.
-                return null;
-            }
+            return Leftovers.AllBut(Database).OfType<FileInfo>().Where(counts).Sum(file => file.Length);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            // RocksDB has removed a file meanwhile, or the disk is gone.
+            return null;
         }
     }
 

@@ -10,6 +10,9 @@ internal sealed class WriteBatch : IDisposable
     /// <summary>How many changes there are.</summary>
     public int Count => rocksdb_writebatch_count(Handle);
 
+    /// <summary>Where it deletes registers; null if it deletes none.</summary>
+    public KeyRange? Deleted { get; private set; }
+
     /// <summary>Writes a record among the registers, or in another family.</summary>
     public void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, ColumnFamily? family = null)
     {
@@ -23,9 +26,13 @@ internal sealed class WriteBatch : IDisposable
     public void Delete(ReadOnlySpan<byte> key, ColumnFamily? family = null)
     {
         if (family is { } other)
+        {
             rocksdb_writebatch_delete_cf(Handle, other.Handle, key, key.Length);
-        else
-            rocksdb_writebatch_delete(Handle, key, key.Length);
+            return;
+        }
+        rocksdb_writebatch_delete(Handle, key, key.Length);
+        var name = key.ToArray();
+        Deleted = new KeyRange(name, name).And(Deleted);
     }
 
     /// <summary>Adds data that is only in the write-ahead log.</summary>

@@ -62,6 +62,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             OperatorCommands(runner, program),
             StateCommand(data),
             UsageCommands.Usage(data),
+            CompactCommand.Create(runner, program),
             ReminderCommands.Create(data),
             register,
             MapCommand.Create(runner, (command, body) =>

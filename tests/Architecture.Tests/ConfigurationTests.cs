@@ -211,6 +211,7 @@ public sealed partial class ConfigurationTests
             TimeSpan { TotalSeconds: < 1 } time => $"{time.TotalMilliseconds} ms",
             TimeSpan { TotalMinutes: < 1 } time => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds} s"),
             TimeSpan { TotalMinutes: 1 } => "1 minute",
+            TimeSpan { TotalDays: 1 } => "1 day",
             TimeSpan time => $"{time.TotalMinutes} minutes",
             _ => null,
         };

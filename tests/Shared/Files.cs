@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Actors.Testing;
 
 internal static class Files
@@ -17,6 +19,14 @@ internal static class Files
         }
     }
 
+    /// <summary>The files below a directory that have a text, also while a store uses them.</summary>
+    public static string[] With(string directory, string text) =>
+        [
+            .. from file in Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories)
+            where Path.GetFileName(file) is not ("lock" or "LOCK") && Read(file).AsSpan().IndexOf(Encoding.UTF8.GetBytes(text)) >= 0
+            select file,
+        ];
+
     /// <summary>Makes a file or a directory appear at a second path. Windows allows links only to administrators, so it copies.</summary>
     public static void Link(FileSystemInfo entry, string path)
     {
@@ -26,5 +36,20 @@ internal static class Files
             file.CopyTo(path);
         else
             Copy(entry.FullName, path);
+    }
+
+    private static byte[] Read(string file)
+    {
+        try
+        {
+            using var content = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            using var bytes = new MemoryStream();
+            content.CopyTo(bytes);
+            return bytes.ToArray();
+        }
+        catch (FileNotFoundException)
+        {
+            return [];
+        }
     }
 }

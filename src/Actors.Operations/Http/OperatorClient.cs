@@ -212,13 +212,17 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
 
     /// <param name="request">It is disposed of.</param>
     /// <param name="cancellationToken">Ends the call.</param>
+    /// <param name="ifUnknown">What to say if the node does not know the call; null for its own words.</param>
     private async IAsyncEnumerable<string> ReadLinesAsync(
         HttpRequestMessage request,
-        [EnumeratorCancellation] CancellationToken cancellationToken
+        [EnumeratorCancellation] CancellationToken cancellationToken,
+        string? ifUnknown = null
     )
     {
         using var _ = request;
         using var answer = await SendAsync(request, cancellationToken, HttpCompletionOption.ResponseHeadersRead);
+        if (answer.StatusCode == HttpStatusCode.NotFound && ifUnknown is not null)
+            throw new RefusedException(ifUnknown);
         if (!answer.IsSuccessStatusCode)
             throw new RefusedException(await ProblemOf(answer, cancellationToken));
         using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync(cancellationToken));

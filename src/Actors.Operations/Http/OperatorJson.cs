@@ -19,6 +19,7 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(RegisterRows))]
 [JsonSerializable(typeof(ReminderPage))]
 [JsonSerializable(typeof(Usage))]
+[JsonSerializable(typeof(CompactionStatus))]
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(JsonElement))]
 internal sealed partial class OperatorJson : JsonSerializerContext;

@@ -26,6 +26,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.Join),
         nameof(WriteOnceNodeOptions.Restore),
         nameof(WriteOnceNodeOptions.StartTimeout),
+        nameof(WriteOnceNodeOptions.CompactWithin),
         nameof(WriteOnceNodeOptions.Insecure),
         nameof(WriteOnceClientOptions.OperationTimeout),
         $"Tls:{nameof(ClusterTlsOptions.CaFile)}",
@@ -57,6 +58,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Join = section.Flag(nameof(options.Join)) ?? options.Join;
                 options.Restore = section.Flag(nameof(options.Restore)) ?? options.Restore;
                 options.StartTimeout = section.Time(nameof(options.StartTimeout)) ?? options.StartTimeout;
+                options.CompactWithin = section.Time(nameof(options.CompactWithin)) ?? options.CompactWithin;
                 options.Tls = Tls(section) ?? options.Tls;
                 options.Insecure = section.Flag(nameof(options.Insecure)) ?? options.Insecure;
             }

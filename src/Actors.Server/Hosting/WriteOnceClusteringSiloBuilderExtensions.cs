@@ -3,6 +3,7 @@ using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Compaction;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Hosting;
 using Actors.Server.Maps;
@@ -75,6 +76,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         ApplicationMap.Add(builder.Services);
         builder.Services.AddSingleton<ApplicationEndpoints>();
         builder.Services.AddSingleton<OperatorEndpoints>();
+        // By a factory: without AddWriteOnce, a host that validates its services would miss their parts.
+        builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterCompaction>(services));
         builder.Services.AddSingleton(services => new MembershipGuest(
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId,
@@ -141,6 +144,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
             BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
             Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
+            Compact = asked => services.GetRequiredService<CompactionJobs>().Answer(asked),
         };
 
     private static void CheckPaths(WriteOnceClusteringOptions options, SettingWarnings warnings, IOptions<WriteOnceNodeOptions> node)

@@ -51,6 +51,11 @@ public sealed class WriteOnceNodeOptions
     /// for nodes that are started one after the other.</remarks>
     public TimeSpan StartTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long cleared or overwritten state may stay in a node's files after the node has deleted it, 10 s to 365 days. Default:
+    /// 1 day.</summary>
+    /// <remarks>The node rewrites the affected files up to twice in that time.</remarks>
+    public TimeSpan CompactWithin { get; set; } = TimeSpan.FromDays(1);
+
     /// <summary>The address that all ports listen on, for example <see cref="IPAddress.Any"/> in a container. Default: null, which is the
     /// node's own in <see cref="Nodes"/>.</summary>
     public IPAddress? ListenAddress { get; set; }

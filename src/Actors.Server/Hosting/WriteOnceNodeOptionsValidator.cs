@@ -67,5 +67,6 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
         WriteOnceOptionsValidator.AcceptorsProblem(options.Acceptors)
         ?? WriteOnceClusteringOptionsValidator.ConnectionsProblem(options.ConnectionsMax)
         ?? WriteOnceOptionsValidator.StartTimeoutProblem(options.StartTimeout)
+        ?? WriteOnceOptionsValidator.CompactWithinProblem(options.CompactWithin)
         ?? (NodePorts.Problem(options.Nodes) is { } problem ? $"{nameof(options.Nodes)}: {problem}" : null);
 }

@@ -4,6 +4,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Backups;
+using Actors.Server.Compaction;
 using Actors.Server.Data;
 using Actors.Server.Diagnostics;
 using Actors.Server.Grains;
@@ -91,6 +92,8 @@ public static class WriteOnceSiloBuilderExtensions
         StoredData.Add(builder.Services);
         MapExpiry.Add(builder.Services);
         SweepService.Add(builder.Services);
+        Compactor.Add(builder.Services);
+        builder.Services.AddSingleton<CompactionJobs>();
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();

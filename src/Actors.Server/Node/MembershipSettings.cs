@@ -43,6 +43,9 @@ internal sealed record MembershipSettings(
     /// <summary>Answers the requests of operators; null if the node takes none.</summary>
     public RequestDelegate? Operators { get; init; }
 
+    /// <summary>Answers <see cref="Transport.Wire.Compact"/> while the application's registers run; null if the node does not.</summary>
+    public Func<byte[], byte[]>? Compact { get; init; }
+
     /// <summary>The error for a call before the start or after the stop.</summary>
     public InvalidOperationException NotRunning() => new($"Node '{Node}' is not running: it has not started yet, or is stopping.");
 }

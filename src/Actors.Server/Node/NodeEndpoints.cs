@@ -68,6 +68,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
             ("POST", Wire.Alive) => IfOfOneClusterOrGuestAsync(context, AnswerAliveAsync),
             ("POST", Wire.Configuration) => IfOfOneClusterAsync(context, AnswerConfigurationAsync),
             ("POST", Wire.Page) => IfOfOneClusterAsync(context, AnswerPageAsync),
+            ("POST", Wire.Compact) => IfOfOneClusterAsync(context, AnswerCompactAsync),
             ("POST", { } path) when BackupNode.Answers(path) => IfOfOneClusterAsync(context, request => AnswerBackupAsync(request, path)),
             (_, { } path) when path.StartsWith(Wire.Operator, StringComparison.Ordinal) && node.Settings.Operators is { } answer => answer(
                 context
@@ -161,6 +162,14 @@ internal sealed class NodeEndpoints(MembershipHost node)
         using var share = _bodies.Open();
         var asked = await RequestBody.ReadAsync(context, Wire.BodyBytesMax, share);
         await WriteAsync(context, await node.OwnBackups.AnswerAsync(path, asked), "application/octet-stream");
+    }
+
+    private async Task AnswerCompactAsync(HttpContext context)
+    {
+        if (!node.HasApplicationRegisters || node.Settings.Compact is not { } compact)
+            throw node.Settings.NotRunning();
+        using var share = _bodies.Open();
+        await WriteAsync(context, compact(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share)), "application/json");
     }
 
     private Task AnswerDescribeAsync(HttpContext context)

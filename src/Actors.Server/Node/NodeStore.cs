@@ -19,7 +19,10 @@ internal sealed class NodeStore(RegisterStoreFactory open, IOptions<SiloOptions>
 
     public string Name => StoreIds.Registers;
 
-    public string? Directory => (_store as RocksDbRegisterStore)?.Location;
+    public string? Directory => Files?.Location;
+
+    /// <summary>The store if it is open, and one of RocksDB.</summary>
+    public RocksDbRegisterStore? Files => _store as RocksDbRegisterStore;
 
     public Guid Open() => Opened().StoreId;
 

@@ -43,6 +43,9 @@ public sealed class WriteOnceOptions
     /// long as the reading took, up to an hour.</remarks>
     public TimeSpan SweepInterval { get; set; } = TimeSpan.FromMinutes(1);
 
+    /// <inheritdoc cref="WriteOnceNodeOptions.CompactWithin"/>
+    public TimeSpan CompactWithin { get; set; } = TimeSpan.FromDays(1);
+
     /// <summary>The batching, timeouts and failure detection of the proposer.</summary>
     public ProposerOptions Proposer { get; } = new();
 }

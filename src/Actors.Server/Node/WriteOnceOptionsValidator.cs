@@ -25,8 +25,8 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
             return $"{nameof(options.ListBytesPerSecond)} must be at least 65536; it is {options.ListBytesPerSecond}.";
         if (options.SweepInterval < TimeSpan.FromMilliseconds(100) || options.SweepInterval > TimeSpan.FromDays(1))
             return $"{nameof(options.SweepInterval)} must be between 100 ms and 1 day; it is {options.SweepInterval}.";
-        if (StartTimeoutProblem(options.StartTimeout) is { } start)
-            return start;
+        if ((StartTimeoutProblem(options.StartTimeout) ?? CompactWithinProblem(options.CompactWithin)) is { } time)
+            return time;
         if (options.Votes && SizeProblem(options.Nodes, options.Acceptors) is { } size)
             return size;
         try
@@ -50,6 +50,11 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
     /// <inheritdoc cref="SingleNode.Problem"/>
     internal static string? SizeProblem(ICollection<string> nodes, int acceptors) =>
         SingleNode.Problem([.. nodes], acceptors, $"{nameof(WriteOnceOptions.Acceptors)} = 1");
+
+    internal static string? CompactWithinProblem(TimeSpan within) =>
+        within < TimeSpan.FromSeconds(10) || within > TimeSpan.FromDays(365)
+            ? $"{nameof(WriteOnceOptions.CompactWithin)} must be between 10 s and 365 days; it is {within}."
+            : null;
 
     internal static string? StartTimeoutProblem(TimeSpan timeout) =>
         timeout < TimeSpan.Zero || timeout > TimeSpan.FromHours(1)

@@ -4,6 +4,7 @@ using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Compaction;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
 using Actors.Server.Http;
@@ -27,6 +28,9 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
 {
     /// <summary>Makes the list of problems.</summary>
     public ClusterProblems Problems => problems;
+
+    /// <summary>Compacts the cluster; null unless the registers of the silo run.</summary>
+    public ClusterCompaction? Compaction => Silo?.GetService<ClusterCompaction>();
 
     public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken = default) =>
         problems.CompleteAsync(AskNodesAsync(cancellationToken), cancellationToken);

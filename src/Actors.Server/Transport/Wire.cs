@@ -31,6 +31,9 @@ internal static class Wire
         EndRestore = "v1/restore/end",
         OpenRestored = "v1/restore/open";
 
+    /// <summary>POST, the id of an operator's compaction; answers with how far this node is with it.</summary>
+    public const string Compact = "v1/compact";
+
     /// <summary>GET, the description of this node.</summary>
     public const string Describe = "v1/describe";
 

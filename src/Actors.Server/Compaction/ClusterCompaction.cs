@@ -1,0 +1,107 @@
+using System.Net;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Actors.Operations;
+using Actors.Server.Node;
+using Actors.Server.Sweeps;
+using Actors.Server.Transport;
+
+namespace Actors.Server.Compaction;
+
+/// <summary>Has all nodes remove from their files what was cleared or overwritten before: this node sweeps the cluster, and then each node
+/// compacts.</summary>
+internal sealed class ClusterCompaction(
+    RegisterHost registers,
+    MembershipHost membership,
+    CompactionJobs own,
+    Sweeper sweeper,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Runs it, and tells now and then how far it is. The last status is over.</summary>
+    /// <param name="cancellationToken">Ends the sweep. A node that has begun to compact goes on.</param>
+    public async IAsyncEnumerable<CompactionStatus> RunAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var status = new CompactionStatus([
+            .. registers.Node.Layout.Nodes.Select(node => new NodeCompaction(node, CompactionState.Running)),
+        ]);
+        var swept = 0L;
+        var sweeping = SweepAsync(logs => Volatile.Write(ref swept, logs), cancellationToken);
+        do
+        {
+            yield return status with
+            {
+                Swept = Volatile.Read(ref swept),
+            };
+        } while (await Task.WhenAny(sweeping, Task.Delay(Interval, time, CancellationToken.None)) != sweeping);
+        var (missed, problem) = await sweeping;
+        for (var id = Guid.NewGuid(); ; await Task.Delay(Interval, time, cancellationToken))
+        {
+            var nodes = await Task.WhenAll(status.Nodes.Select(node => AskAsync(node, id, cancellationToken)));
+            yield return status = new([.. nodes.Select(node => missed.Contains(node.Name) ? Unswept(node) : node)], null, problem);
+            if (status.IsOver)
+                yield break;
+        }
+    }
+
+    private static NodeCompaction Unswept(NodeCompaction node) =>
+        node.State != CompactionState.Done
+            ? node
+            : node with
+            {
+                State = CompactionState.Down,
+                Detail = "It has missed the sweep: it was down, did not vote, or still inherits.",
+            };
+
+    /// <summary>If it fails, the nodes still remove what they have deleted.</summary>
+    private async Task<(IReadOnlyList<string> Missed, string? Problem)> SweepAsync(Action<long> onLogs, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var result = await sweeper.RunAsync(onLogs, cancellationToken);
+            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : null);
+        }
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            return ([], exception.Message);
+        }
+    }
+
+    private async Task<NodeCompaction> AskAsync(NodeCompaction node, Guid id, CancellationToken cancellationToken)
+    {
+        if (node.State != CompactionState.Running)
+            return node;
+        if (node.Name == registers.Name)
+            return own.Ask(id);
+        try
+        {
+            var asked = JsonSerializer.SerializeToUtf8Bytes(id, WireJson.Default.Guid);
+            var answer = await membership.Cluster.Peers.AskAsync(node.Name, Wire.Compact, asked, cancellationToken);
+            return WireJson.Read(answer, OperatorJson.Default.NodeCompaction);
+        }
+        catch (Exception exception) when (exception is HttpRequestException or TimeoutException or JsonException)
+        {
+            return exception switch
+            {
+                HttpRequestException { StatusCode: null } or TimeoutException => new(
+                    node.Name,
+                    CompactionState.Down,
+                    "It does not answer."
+                ),
+                HttpRequestException { StatusCode: HttpStatusCode.ServiceUnavailable } => new(
+                    node.Name,
+                    CompactionState.Down,
+                    "It is starting or stopping."
+                ),
+                HttpRequestException { StatusCode: HttpStatusCode.NotFound } => new(
+                    node.Name,
+                    CompactionState.Failed,
+                    "It runs 0.4, which cannot compact its files. Upgrade it."
+                ),
+                _ => new(node.Name, CompactionState.Failed, exception.Message),
+            };
+        }
+    }
+}

@@ -1,0 +1,114 @@
+using System.Text;
+using Actors.Operations;
+using Actors.Server.Clustering;
+using Actors.Server.Hosting;
+using Actors.Storage.RocksDb;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Storage;
+
+namespace Actors.Server.Tests;
+
+/// <summary>Searches all files of all nodes, without compression, and new backups for what was cleared.</summary>
+public sealed class ErasureTests : IAsyncDisposable
+{
+    private const string Kept = "a-value-that-stays";
+
+    private readonly NodeSet _nodes = new();
+    private readonly LogLines _log = new();
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact]
+    public async Task What_is_cleared_or_overwritten_while_a_node_is_down_leaves_every_file_and_new_backups()
+    {
+        await _nodes.StartAsync(Build);
+        // The sweep leaves overwritten versions for that long. The running proposer keeps its own timeout.
+        _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
+        (string Key, string Value)[] cleared =
+        [
+            ("ada-the-customer", "a-small-secret"),
+            ("bob-the-customer", string.Concat(Enumerable.Repeat("a-secret-in-parts ", 10_000))),
+            (new string('x', 500) + "eve-the-customer", "a-secret-with-a-hashed-name"),
+        ];
+        string[] values = ["a-small-secret", "a-secret-in-parts", "a-secret-with-a-hashed-name", "an-earlier-value"];
+        foreach (var (key, value) in cleared.Append(("stays", "an-earlier-value")))
+        {
+            var state = new GrainState<Wishes>(new() { Note = value });
+            for (var version = 0; version < 3; version++)
+                await Storage.WriteStateAsync("notes", GrainId.Create("erased", key), state);
+        }
+        await Eventually.IsAsync("each node has each value", () =>
+            Task.FromResult(_nodes.Nodes.Keys.All(node => values.All(value => Files.With(_nodes.DataOf(node), value).Length > 0)))
+        );
+        Assert.Equal(values, await FindInBackupAsync(values));
+
+        await _nodes.StopAsync("n3");
+        foreach (var (key, _) in cleared)
+            await ChangeAsync(key, null);
+        await ChangeAsync("stays", Kept);
+        var status = await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Down);
+        Assert.Equal("It does not answer.", status.Nodes[2].Detail);
+        Assert.Empty(FindOn("n1", values).Concat(FindOn("n2", values)));
+        Assert.Equal(values, FindOn("n3", values));
+
+        await _nodes.StartAsync("n3", Build("n3"));
+        await Eventually.IsAsync("n3 votes", async () => (await Operator.GetStatusAsync(Token)).Nodes.All(node => node.Votes));
+        Assert.Equal([Kept], await FindInBackupAsync([.. values, Kept]));
+        await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Done);
+        Assert.All(_nodes.Nodes.Keys, node => Assert.Empty(FindOn(node, values)));
+        Assert.NotEmpty(FindOn("n1", [Kept]));
+        await _log.WaitAsync("compact: n1 done, n2 done, n3 done");
+    }
+
+    private IGrainStorage Storage => _nodes.Services("n1").GetRequiredService<IGrainStorage>();
+
+    private IClusterOperator Operator => _nodes.Services("n1").GetRequiredService<IClusterOperator>();
+
+    private IHost Build(string node) =>
+        NodeSet.Build(builder =>
+        {
+            builder.Logging.AddProvider(_log);
+            builder.UseOrleans(silo => silo.UseWriteOnce(o => _nodes.Fill(o, node)));
+            // Only the command sweeps.
+            builder.Services.Configure<WriteOnceOptions>(o => o.SweepInterval = TimeSpan.FromDays(1));
+            builder.Services.AddSingleton<RegisterStoreFactory>(name =>
+                RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(_nodes.DataOf(name)), name, new() { Compress = false })
+            );
+        });
+
+    /// <summary>As another writer, which has to read the state first.</summary>
+    private async Task ChangeAsync(string key, string? value)
+    {
+        var (grain, state) = (GrainId.Create("erased", key), new GrainState<Wishes>());
+        await Storage.ReadStateAsync("notes", grain, state);
+        state.State = new() { Note = value! };
+        await (value is null ? Storage.ClearStateAsync("notes", grain, state) : Storage.WriteStateAsync("notes", grain, state));
+    }
+
+    /// <summary>On a busy machine, a node may miss a sweep. The answer says so, and the operator asks again.</summary>
+    private async Task<CompactionStatus> CompactUntilAsync(params CompactionState[] states)
+    {
+        using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
+        CompactionStatus status = null!;
+        await Eventually.IsAsync($"the nodes are {string.Join(", ", states)}", async () =>
+            (status = await node.CompactAsync(_ => { }, Token)).SweepProblem is null
+            && status.Nodes.Select(each => each.State).SequenceEqual(states)
+        );
+        return status;
+    }
+
+    private string[] FindOn(string node, string[] texts) => Array.FindAll(texts, text => Files.With(_nodes.DataOf(node), text).Length > 0);
+
+    private async Task<string[]> FindInBackupAsync(string[] texts)
+    {
+        using var backup = new MemoryStream();
+        await Operator.BackUpAsync(backup, cancellationToken: Token);
+        var bytes = backup.ToArray();
+        return Array.FindAll(texts, text => bytes.AsSpan().IndexOf(Encoding.UTF8.GetBytes(text)) >= 0);
+    }
+}
