@@ -1,5 +1,6 @@
 using System.Text;
 using Actors.Dashboard.Values;
+using Actors.Operations;
 
 namespace Actors.Dashboard.Tests;
 
@@ -55,8 +56,9 @@ public sealed class StatePageTests(Application application)
     public void The_layout_for_the_editor_changes_only_white_space()
     {
         const string Json = """{"a b":[1.10,{},[],"\\",{"c":"\" ,:[{"}],"\u00e9":1E400}""";
-        Assert.Equal(Json, JsonText.Compact(JsonText.Indented(Json).ReplaceLineEndings("\r\n")));
-        Assert.Equal("{\n  \"a\": [\n    1,\n    {}\n  ]\n}", JsonText.Indented("""{"a":[1,{}]}"""));
+        var edited = JsonText.Indented(Encoding.UTF8.GetBytes(Json)).ReplaceLineEndings("\r\n");
+        Assert.Equal(Json, Encoding.UTF8.GetString(JsonBytes.Compact(Encoding.UTF8.GetBytes(edited))));
+        Assert.Equal("{\n  \"a\": [\n    1,\n    {}\n  ]\n}", JsonText.Indented("""{"a":[1,{}]}"""u8));
     }
 
     private Task<string> ShowAsync(string key, string stored) =>

@@ -3,6 +3,7 @@ using System.Text;
 using Actors.Dashboard.Pages;
 using Actors.Dashboard.Values;
 using Actors.Dashboard.Visits;
+using Actors.Operations;
 using Actors.Server.Operator;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -25,7 +26,7 @@ internal static partial class Editing
         var (text, etag) = (action == "set" ? $"{form["text"]}" : null, $"{form["etag"]}" is { Length: > 0 } shown ? shown : null);
         if (text is not null && JsonText.ProblemOf(Encoding.UTF8.GetBytes(text)) is { } mistake)
             return await ShowAsync<GrainStatePage>(visit, new(Status422UnprocessableEntity, $"Nothing was written. {mistake}", text, etag));
-        var change = new StateChange(id, text is null ? null : Encoding.UTF8.GetBytes(JsonText.Compact(text)), etag);
+        var change = new StateChange(id, text is null ? null : JsonBytes.Compact(Encoding.UTF8.GetBytes(text)), etag);
         var (result, problem) = await ChangeAsync(visit, ended => visit.Data.ChangeStateAsync(change, ended));
         var edit = result is null ? Unknown(problem) : EditOf(result);
         Audit(visit, $"{action} {id}: {result?.Outcome.ToString().ToLowerInvariant() ?? "unknown"}", edit);

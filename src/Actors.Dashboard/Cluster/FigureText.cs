@@ -13,9 +13,6 @@ internal static class FigureText
 
     public static string Count(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
 
-    /// <summary>A count with a noun whose plural ends in s.</summary>
-    public static string Count(long count, string noun) => $"{Count(count)} {noun}{(count == 1 ? "" : "s")}";
-
     public static string Share(double share) => share.ToString("0 %", CultureInfo.InvariantCulture);
 
     public static string Seconds(double seconds) =>

@@ -1,5 +1,5 @@
-using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Values;
+using Actors.Operations;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 
@@ -26,7 +26,7 @@ internal sealed record StoredSlots(IReadOnlyList<(long Slot, IReadOnlyList<strin
 
     private static IReadOnlyList<string> LinesOf(RegisterValue? value) =>
         value is null ? ["(undecided)"]
-        : !SlotBatch.IsBatch(value) ? [$"{FigureText.Count(value.Bytes.Length, "byte")}: {ShownText.Preview(value.Bytes.Span)}"]
+        : !SlotBatch.IsBatch(value) ? [$"{Amounts.Of(value.Bytes.Length, "byte")}: {ShownText.Preview(value.Bytes.Span)}"]
         : SlotBatch.Decode(value).Entries is not [_, ..] entries ? ["(no entries)"]
         :
         [

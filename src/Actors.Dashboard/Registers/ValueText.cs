@@ -1,5 +1,5 @@
-using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Values;
+using Actors.Operations;
 using Actors.Protocol.Register;
 
 namespace Actors.Dashboard.Registers;
@@ -26,5 +26,5 @@ internal sealed record ValueText(string Text, string Brief)
     /// <summary>How many bytes of what.</summary>
     public static string Size(RegisterValue value) => $"{Count(value)}{(value.ContentType.Length == 0 ? "" : $" of {value.ContentType}")}";
 
-    private static string Count(RegisterValue value) => FigureText.Count(value.Bytes.Length, "byte");
+    private static string Count(RegisterValue value) => Amounts.Of(value.Bytes.Length, "byte");
 }

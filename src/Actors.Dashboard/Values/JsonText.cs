@@ -1,10 +1,12 @@
+using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
+using Actors.Operations;
 
 namespace Actors.Dashboard.Values;
 
-/// <summary>Lays JSON out for an editor and back. A serializer would also respell numbers and escapes, and refuse some.</summary>
+/// <summary>Checks JSON, and lays it out for an editor. A serializer would also respell numbers and escapes, and refuse some.</summary>
 internal static class JsonText
 {
     /// <summary>What is nested deeper counts as plain text.</summary>
@@ -27,35 +29,13 @@ internal static class JsonText
         }
     }
 
-    /// <summary>Valid JSON without white space.</summary>
-    public static string Compact(string json) => string.Concat(Scan(json).Select(each => each.Char));
-
     /// <summary>Valid JSON with a line for each value. Characters that a browser would hide or change become escapes.</summary>
-    public static string Indented(string json)
+    public static string Indented(ReadOnlySpan<byte> json)
     {
-        var (text, depth, last) = (new StringBuilder(), 0, ' ');
-        foreach (var (c, isInString) in Scan(json))
-        {
-            var (opened, closes) = (last is '{' or '[', !isInString && c is '}' or ']');
-            depth += (opened ? 1 : 0) - (closes ? 1 : 0);
-            if (opened != closes || last == ',')
-                text.Append('\n').Append(' ', 2 * Math.Min(depth, IndentsMax));
-            text.Append(last == ':' ? " " : "").Append(ShownText.IsHidden(c) ? $"\\u{(int)c:x4}" : $"{c}");
-            last = isInString ? '"' : c;
-        }
-        return text.ToString();
-    }
-
-    /// <summary>All characters but the white space between tokens.</summary>
-    private static IEnumerable<(char Char, bool IsInString)> Scan(string json)
-    {
-        var (isInString, isEscaped) = (false, false);
-        foreach (var c in json)
-        {
-            if (isInString || c is not (' ' or '\t' or '\r' or '\n'))
-                yield return (c, isInString);
-            isInString ^= c == '"' && !isEscaped;
-            isEscaped = c == '\\' && !isEscaped;
-        }
+        var indented = new ArrayBufferWriter<byte>();
+        JsonBytes.Write(json, indented, indents: true, IndentsMax);
+        return string.Concat(
+            Encoding.UTF8.GetString(indented.WrittenSpan).Select(c => c != '\n' && ShownText.IsHidden(c) ? $"\\u{(int)c:x4}" : $"{c}")
+        );
     }
 }

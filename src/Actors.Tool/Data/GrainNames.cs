@@ -1,5 +1,5 @@
 using System.CommandLine;
-using System.Globalization;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -44,7 +44,7 @@ internal static class GrainNames
 
     /// <summary>The id that Orleans gives a grain whose key is this decimal number; null if the key is none, or reads the same.</summary>
     public static string? AsNumber(string grain) =>
-        grain.Split('/', 2) is [var type, var key] && Hexadecimal(key) is { } other && other != key ? $"{type}/{other}" : null;
+        grain.Split('/', 2) is [var type, var key] && GrainKeys.OfNumber(key) is { } other && other != key ? $"{type}/{other}" : null;
 
     private static IEnumerable<string> TypesLike(string type)
     {
@@ -54,25 +54,6 @@ internal static class GrainNames
         return name is ['I', >= 'A' and <= 'Z', ..] && plain.Length > 1 ? [type, plain[1..], plain] : [type, plain];
     }
 
-    private static IEnumerable<string> KeysLike(string key)
-    {
-        var (first, extension) = Split(key);
-        yield return key;
-        if (Guid.TryParse(first, out var guid))
-            yield return $"{guid:N}{extension}";
-        else if (Hexadecimal(key) is { } number)
-            yield return number;
-        else if (first.All(char.IsAsciiHexDigit))
-            yield return $"{first.ToUpperInvariant()}{extension}";
-    }
-
-    private static string? Hexadecimal(string key) =>
-        Split(key) is var (first, extension)
-        && long.TryParse(first, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? $"{number:X}{extension}"
-            : null;
-
-    /// <summary>A compound key has its text after a plus.</summary>
-    private static (string First, string Extension) Split(string key) =>
-        key.IndexOf('+') is >= 0 and var at ? (key[..at], key[at..]) : (key, "");
+    private static IEnumerable<string> KeysLike(string key) =>
+        [key, GrainKeys.OfGuid(key) ?? GrainKeys.OfNumber(key) ?? GrainKeys.OfHexadecimal(key) ?? key];
 }

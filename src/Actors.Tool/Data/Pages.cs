@@ -15,9 +15,6 @@ internal delegate Task<Page<T>> PageSource<T>(string? after, int limit, Cancella
 /// <summary>Follows the tokens of lists.</summary>
 internal static class Pages
 {
-    /// <summary>The most items that a node gives at once.</summary>
-    public const int LimitMax = 10_000;
-
     public static PageSource<StoredState> Of(this IStoredData data, StateQuery query, bool withBytes) =>
         async (after, limit, token) =>
         {

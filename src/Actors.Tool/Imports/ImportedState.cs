@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Actors.Log.GrainStorage;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -31,7 +33,7 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
         if (texts.TryGetValue("storage", out var storage))
             id = id with { Storage = storage };
         var bytes = BytesOf(value, texts.GetValueOrDefault("valueBase64"));
-        return bytes.Length <= StateInput.StateBytesMax
+        return bytes.Length <= StateLog.StateBytesMax
             ? new(line, id, texts.GetValueOrDefault("etag"), bytes)
             : throw new InvalidDataException("It is too large: a state has at most 16 MiB.");
     }

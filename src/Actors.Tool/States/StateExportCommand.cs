@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text;
+using Actors.Infrastructure;
 using Actors.Operations;
 
 namespace Actors.Tool;
@@ -83,7 +84,7 @@ internal static class StateExportCommand
                 write(bytes);
                 Bytes += bytes.Length;
             });
-            await foreach (var page in source.ReadAsync(null, long.MaxValue, Pages.LimitMax, cancellationToken))
+            await foreach (var page in source.ReadAsync(null, long.MaxValue, Paging.LimitMax, cancellationToken))
             {
                 lines.Write(page.Items);
                 var damaged = page.Items.Where(state => state.Bytes is null).ToList();

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.CommandLine;
 using System.Text;
+using Actors.Operations;
 
 namespace Actors.Tool;
 

@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using Actors.Log.GrainStorage;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -8,11 +10,8 @@ namespace Actors.Tool;
 /// <param name="bytes">As they were given.</param>
 internal sealed class StateInput(string name, byte[] bytes)
 {
-    /// <summary>The greatest size of a state in any storage.</summary>
-    public const int StateBytesMax = 16 * 1024 * 1024;
-
     /// <summary>Indented and in UTF-16, a state is much larger than as it is stored.</summary>
-    public const int SavedBytesMax = 8 * StateBytesMax;
+    public const int SavedBytesMax = 8 * StateLog.StateBytesMax;
 
     /// <param name="value">JSON, a file or <c>-</c>; null if none is given.</param>
     /// <param name="terminal">Has the standard input.</param>
@@ -51,7 +50,7 @@ internal sealed class StateInput(string name, byte[] bytes)
             bytes.Length == 0 ? throw Empty()
             : isRaw ? bytes
             : Interpret(present);
-        return stored.Length <= StateBytesMax ? stored : throw TooLarge();
+        return stored.Length <= StateLog.StateBytesMax ? stored : throw TooLarge();
     }
 
     private byte[] Interpret(ReadOnlyMemory<byte>? present)

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Operations;
 
 namespace Actors.Tool;
@@ -9,7 +10,7 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
 
     /// <summary>The states that a query of one grain selects.</summary>
     public async Task<IReadOnlyList<StoredState>> FindAsync(StateQuery query, bool withBytes) =>
-        (await data.Of(query, withBytes).TakeAsync(Pages.LimitMax, cancellationToken)).Items;
+        (await data.Of(query, withBytes).TakeAsync(Paging.LimitMax, cancellationToken)).Items;
 
     /// <summary>The refusal to choose among states.</summary>
     public static UsageException Several(string owner, IEnumerable<(string State, string Storage)> names) =>

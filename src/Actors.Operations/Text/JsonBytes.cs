@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Text.Json;
 using System.Text.Unicode;
 
-namespace Actors.Tool;
+namespace Actors.Operations;
 
 /// <summary>Changes only the white space of JSON. Numbers, escapes and the order of members stay as they are, at any depth.</summary>
 internal static class JsonBytes
@@ -44,7 +44,7 @@ internal static class JsonBytes
         IsJson(bytes) && compact.SequenceEqual(Compact(bytes));
 
     /// <exception cref="JsonException">It is no JSON.</exception>
-    public static void Write(ReadOnlySpan<byte> json, IBufferWriter<byte> output, bool indents)
+    public static void Write(ReadOnlySpan<byte> json, IBufferWriter<byte> output, bool indents, int indentsMax = PortableDepth)
     {
         var reader = new Utf8JsonReader(json, Edited);
         for (var before = JsonTokenType.None; reader.Read(); before = reader.TokenType)
@@ -58,7 +58,7 @@ internal static class JsonBytes
                 if (!isFirst && !isEnd)
                     output.Write(","u8);
                 if (indents && !(isFirst && isEnd))
-                    output.Write(Indentation.AsSpan(0, 1 + (2 * Math.Min(reader.CurrentDepth, PortableDepth))));
+                    output.Write(Indentation.AsSpan(0, 1 + (2 * Math.Min(reader.CurrentDepth, indentsMax))));
             }
             var quotes = reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName ? 2 : 0;
             output.Write(json.Slice((int)reader.TokenStartIndex, reader.ValueSpan.Length + quotes));

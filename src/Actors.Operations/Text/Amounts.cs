@@ -1,4 +1,4 @@
-namespace Actors.Tool;
+namespace Actors.Operations;
 
 /// <summary>Numbers for people.</summary>
 internal static class Amounts
