@@ -7,6 +7,7 @@ using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Results;
 using Actors.Bench.States;
+using Actors.Bench.Storage;
 
 namespace Actors.Bench;
 
@@ -35,6 +36,7 @@ internal sealed class App(TextWriter output, TextWriter error)
             root.Add(option);
         root.SetAction(MeasureAsync);
         root.Add(CallerCommand());
+        root.Add(SiloCommand());
         var parsed = root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Errors.Count == 0)
             return await parsed.InvokeAsync(
@@ -65,6 +67,22 @@ internal sealed class App(TextWriter output, TextWriter error)
                     () => new CallerProcess(measured, parsed.GetValue(server)).RunAsync(Console.In, output, cancellationToken),
                     cancellationToken
                 );
+            }
+        );
+        return command;
+    }
+
+    /// <summary>What this program starts for each silo of <c>--storage</c>.</summary>
+    private Command SiloCommand()
+    {
+        var settings = new Argument<string>("settings");
+        var command = new Command(SiloProcess.Command) { settings };
+        command.Hidden = true;
+        command.SetAction(
+            (parsed, cancellationToken) =>
+            {
+                var silo = JsonSerializer.Deserialize<SiloSettings>(parsed.GetRequiredValue(settings))!;
+                return TryAsync(() => SiloProcess.RunAsync(silo, cancellationToken), cancellationToken);
             }
         );
         return command;

@@ -80,15 +80,24 @@ internal sealed class BenchOptions
         DefaultValueFactory = _ => Metadata("Directory"),
     };
 
-    private readonly Option<bool> _page = new("--page") { Description = "Instead: measure everything, and write docs/benchmarks.md." };
+    private readonly Option<string[]> _page = new("--page")
+    {
+        Description = "Instead: measure these sections of docs/benchmarks.md, or all of them, and write them there.",
+        HelpName = "SECTION",
+        Arity = ArgumentArity.ZeroOrMore,
+        AllowMultipleArgumentsPerToken = true,
+    };
 
-    public BenchOptions() =>
+    public BenchOptions()
+    {
+        _page.AcceptOnlyFromAmong([.. Section.All.Select(section => section.Name)]);
         _page.Validators.Add(page =>
         {
             var others = All.Except([_page, _quick, _rounds, _seconds, _directory]);
             if (!page.Implicit && others.FirstOrDefault(option => page.GetResult(option) is { Implicit: false }) is { } other)
-                page.AddError($"{_page.Name} measures the whole page with this build, and does not take {other.Name}.");
+                page.AddError($"{_page.Name} measures whole sections with this build, and does not take {other.Name}.");
         });
+    }
 
     public Option<FileInfo?> Json { get; } =
         new("--json") { Description = "Also write the results to a file, one JSON object a line.", HelpName = "FILE" };
@@ -109,13 +118,22 @@ internal sealed class BenchOptions
     /// <summary>The run that writes the page of benchmarks; null if it was not asked for.</summary>
     public PageRun? PageRun(ParseResult parsed, Progress progress)
     {
-        if (!parsed.GetValue(_page))
+        if (parsed.GetResult(_page) is not { Implicit: false })
             return null;
         var length = ((Option[])[_quick, _rounds, _seconds])
             .Select(parsed.GetResult)
             .Where(result => result is { Implicit: false })
             .SelectMany(result => result!.Tokens.Select(token => token.Value).Prepend(result.Option.Name));
-        return new PageRun(new BenchmarkPage(Path.Combine(Repository, "docs")), Silo(parsed), [.. length], Settings(parsed), progress);
+        var names = parsed.GetValue(_page) ?? [];
+        var sections = Section.All.Where(section => names.Length == 0 || names.Contains(section.Name));
+        return new PageRun(
+            new BenchmarkPage(Path.Combine(Repository, "docs")),
+            [.. sections],
+            Silo(parsed),
+            [.. length],
+            Settings(parsed),
+            progress
+        );
     }
 
     /// <summary>The build of our node.</summary>

@@ -57,23 +57,31 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
                         new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp),
                         default
                     );
-                await MeasureAsync(running, driver, client, load, round, name);
+                await MeasureAsync(system, running, driver, client, load, round, name);
             }
         }
         Directory.Delete(directory, recursive: true);
     }
 
-    private async Task MeasureAsync(RunningSystem running, Driver driver, IMeasuredClient client, LoadCase load, int round, string name)
+    private async Task MeasureAsync(
+        IMeasuredSystem system,
+        RunningSystem running,
+        Driver driver,
+        IMeasuredClient client,
+        LoadCase load,
+        int round,
+        string name
+    )
     {
         var kills = load.Workload == Workload.Failover;
-        var victim = kills ? await running.GuardAsync(token => running.System.PickVictimAsync(round, token)) : default;
+        var victim = kills ? await running.GuardAsync(token => system.PickVictimAsync(round, token)) : default;
         var result = await driver.RunAsync(client, load, kills ? settings.FailoverTimes : settings.Times, victim);
         // Measured where most was written: what a system writes once, and in advance, counts least there.
         var isLast =
             load.Workload == Workload.Decide
             && settings.Cases.All(other => other.Workload != Workload.Decide || other.Callers <= load.Callers);
         Add(
-            Measurement.Of(round, running.System.Name, load.Workload.ToString().ToLowerInvariant(), load.Callers, result) with
+            Measurement.Of(round, system.Name, load.Workload.ToString().ToLowerInvariant(), load.Callers, result) with
             {
                 GapMs = kills ? result.LongestGap?.TotalMilliseconds : null,
                 BytesPerRegister = isLast ? (double)await running.DiskBytesAsync() / driver.Decided / running.ProcessIds.Count : null,

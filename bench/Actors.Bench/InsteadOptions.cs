@@ -18,7 +18,8 @@ namespace Actors.Bench;
 /// <summary>The options that measure something else than all systems.</summary>
 internal sealed class InsteadOptions
 {
-    private const int GrowMax = 1_000_000_000;
+    private const int GrowMax = 1_000_000_000,
+        Stored = 100_000;
 
     private readonly Option<int?> _grow = OptionKinds.Count(
         "--grow",
@@ -67,8 +68,15 @@ internal sealed class InsteadOptions
 
     private readonly Option<bool> _storage = new("--storage")
     {
-        Description = "Instead: compare grain state in our registers with Orleans' memory storage and with Redis.",
+        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and a rolling restart.",
     };
+
+    private readonly Option<int?> _stored = OptionKinds.Count(
+        "--stored",
+        "How many grains with 20 versions each --storage has for cold activations.",
+        $"{Stored}",
+        GrowMax
+    );
 
     private readonly Option<bool> _activations = new("--activations")
     {
@@ -116,6 +124,7 @@ internal sealed class InsteadOptions
             _grains,
             _tls,
             _storage,
+            _stored,
             _activations,
             _reminders,
             _maps,
@@ -148,14 +157,14 @@ internal sealed class InsteadOptions
     public ComparedRun? Run(ParseResult parsed, string silo, BenchSettings settings, Progress progress) =>
         parsed.GetValue(_grains) ? new GrainRun(settings, progress)
         : parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
-        : parsed.GetValue(_storage) ? new StorageRun(settings, progress)
+        : parsed.GetValue(_storage) ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
         : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)
         : parsed.GetValue(_maps) ? new MapRun(settings, progress)
         : parsed.GetValue(_streams) ? new StreamRun(settings, progress)
         : parsed.GetValue(_wan) ? new PlacesRun(Placed(silo), settings, progress)
         : parsed.GetValue(_start) ? new StartRun(new ActorsSystem(silo), settings, progress)
-        : parsed.GetValue(_against) is { } revision ? new AgainstRun(revision, BenchOptions.Repository, settings, progress)
+        : parsed.GetValue(_against) is { } revision ? new AgainstRun(revision, settings, progress)
         : null;
 
     /// <summary>The systems whose servers can be in different places.</summary>

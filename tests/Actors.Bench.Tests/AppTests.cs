@@ -11,6 +11,7 @@ public sealed class AppTests
     [InlineData("--seconds", "soon")]
     [InlineData("--faster")]
     [InlineData("--page", "--storage")]
+    [InlineData("--page", "storage", "nothing")]
     public async Task Bad_arguments_are_refused_with_a_word_of_help(params string[] arguments)
     {
         var (output, error) = (new StringWriter(), new StringWriter());

@@ -5,32 +5,35 @@ namespace Actors.Bench.Tests;
 
 public sealed class BenchmarkPageTests : IDisposable
 {
-    private const string Places =
-        "<!-- measured: build -->\n<!-- end -->\nBefore.\n<!-- measured: systems -->\nold\n<!-- end -->\nAfter.\n";
+    private const string Places = "Before.\n<!-- measured: systems -->\nold\n<!-- end -->\nAfter.\n";
 
     private readonly string _docs = Directory.CreateTempSubdirectory("actors-bench-").FullName;
 
     public BenchmarkPageTests() =>
-        File.WriteAllLines(PathOf("systems.jsonl"), [MeasurementJson.Line(new(1, "actors", "decide", 64, 9000, 6, 22, 0.2))]);
+        File.WriteAllLines(
+            PathOf("systems.jsonl"),
+            [BenchmarkPage.FirstLine("Version 7."), MeasurementJson.Line(new(1, "actors", "decide", 64, 9000, 6, 22, 0.2))]
+        );
 
     public void Dispose() => Directory.Delete(_docs, recursive: true);
 
     [Fact]
-    public void A_run_replaces_all_figures_plots_and_measurements()
+    public void A_run_replaces_the_figures_plots_and_measurements_of_its_sections_and_names_its_build()
     {
         File.WriteAllText(PathOf("benchmarks.md"), Places);
         Directory.CreateDirectory(PathOf("benchmarks"));
         File.WriteAllText(PathOf("benchmarks/appends.svg"), "of another build");
-        new BenchmarkPage(_docs).Write("Version 7.", [Section.All[0]], _docs);
+        File.WriteAllText(PathOf("benchmarks/tls.jsonl"), "of another section");
+        new BenchmarkPage(_docs).Write([Section.All[0]], _docs);
         var page = File.ReadAllText(PathOf("benchmarks.md"));
-        Assert.StartsWith("<!-- measured: build -->\n\nVersion 7.\n\n<!-- end -->\nBefore.\n<!-- measured: systems -->\n\n![", page);
-        Assert.EndsWith("|\n\n<!-- end -->\nAfter.\n", page);
+        Assert.StartsWith("Before.\n<!-- measured: systems -->\n\n![", page);
+        Assert.EndsWith("|\n\nVersion 7.\n\n<!-- end -->\nAfter.\n", page);
         Assert.DoesNotContain("old", page);
         Assert.Contains("(benchmarks/decisions.svg)", page);
         Assert.DoesNotContain("appends.svg", page);
         Assert.Matches(@"\| decisions/s, 64 callers +\| 9,000 +\|", page);
         Assert.Equal(
-            ["decisions.svg", "systems.jsonl"],
+            ["decisions.svg", "systems.jsonl", "tls.jsonl"],
             Directory.GetFiles(PathOf("benchmarks")).Select(file => Path.GetFileName(file)).Order()
         );
     }
@@ -40,7 +43,7 @@ public sealed class BenchmarkPageTests : IDisposable
     {
         File.WriteAllText(PathOf("benchmarks.md"), Places);
         File.Copy(PathOf("systems.jsonl"), PathOf("storage.jsonl"));
-        var refusal = Assert.Throws<BenchException>(() => new BenchmarkPage(_docs).Write("Version 7.", [.. Section.All.Take(2)], _docs));
+        var refusal = Assert.Throws<BenchException>(() => new BenchmarkPage(_docs).Write([.. Section.All.Take(2)], _docs));
         Assert.Contains("has no section '<!-- measured: storage -->'", refusal.Message);
         Assert.Equal(Places, File.ReadAllText(PathOf("benchmarks.md")));
         Assert.False(Directory.Exists(PathOf("benchmarks")));
@@ -52,8 +55,7 @@ public sealed class BenchmarkPageTests : IDisposable
         var docs = Path.Combine(BenchOptions.Repository, "docs");
         var page = File.ReadAllText(Path.Combine(docs, "benchmarks.md"));
         File.WriteAllText(PathOf("benchmarks.md"), page);
-        var build = page.Split('\n').Single(line => line.StartsWith("Version ", StringComparison.Ordinal));
-        new BenchmarkPage(_docs).Write(build, Section.All, Path.Combine(docs, "benchmarks"));
+        new BenchmarkPage(_docs).Write(Section.All, Path.Combine(docs, "benchmarks"));
         Assert.Equal(page, File.ReadAllText(PathOf("benchmarks.md")));
     }
 

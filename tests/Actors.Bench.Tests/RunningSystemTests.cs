@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Actors.Bench.Load;
 using Actors.Bench.Systems;
 
 namespace Actors.Bench.Tests;
@@ -41,6 +40,28 @@ public sealed class RunningSystemTests : IDisposable
     }
 
     [Fact]
+    public async Task A_server_that_is_stopped_may_finish_its_work_and_starts_again()
+    {
+        var log = Path.Combine(_directory, "data.log");
+        var system = new ShellSystem("trap 'echo stopped; exit' TERM; echo started; while sleep 0.01; do :; done");
+        await using var running = await RunningSystem.StartAsync(system, _directory, CancellationToken.None);
+        await AwaitLogAsync("started");
+        await running.StopAsync(0);
+        Assert.Empty(running.ProcessIds);
+        running.StartAgain(0);
+        await AwaitLogAsync("started", "stopped", "started");
+        Assert.Single(running.ProcessIds);
+
+        Task AwaitLogAsync(params string[] lines) =>
+            running.AwaitAsync(async cancellationToken =>
+            {
+                while (!File.Exists(log) || !File.ReadLines(log).SequenceEqual(lines))
+                    await Task.Delay(10, cancellationToken);
+                return 0;
+            });
+    }
+
+    [Fact]
     public async Task No_server_outlives_the_run()
     {
         int process;
@@ -67,19 +88,11 @@ public sealed class RunningSystemTests : IDisposable
         return 0;
     }
 
-    private sealed class ShellSystem(string script, params int[] ports) : IMeasuredSystem
+    private sealed class ShellSystem(string script, params int[] ports) : IServers
     {
         public string Name => "shell";
 
-        public IReadOnlyCollection<Workload> Workloads => [];
-
-        public Task<string> VersionAsync(CancellationToken cancellationToken) => Task.FromResult("1");
-
         public IReadOnlyList<ServerSpec> Servers(string directory) =>
             [new ServerSpec("shell server", Path.Combine(directory, "data"), "/bin/sh", ["-c", script], ports)];
-
-        public Task<IMeasuredClient> ConnectAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
-
-        public Task<int> PickVictimAsync(int round, CancellationToken cancellationToken) => Task.FromResult(0);
     }
 }

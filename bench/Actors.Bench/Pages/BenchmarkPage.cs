@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Actors.Bench.Plots;
 using Actors.Bench.Results;
 
@@ -7,37 +8,38 @@ namespace Actors.Bench.Pages;
 /// <param name="docs">The directory of the page.</param>
 internal sealed class BenchmarkPage(string docs)
 {
-    /// <summary>The place in the page that names the version and the machine.</summary>
-    private const string Build = "build";
-
     private const string End = "<!-- end -->",
         Folder = "benchmarks";
 
-    /// <summary>Replaces every figure, plot and measurement.</summary>
-    /// <param name="build">The line that names the version and the machine.</param>
+    /// <summary>The first line of the file of a section. The measurements follow.</summary>
+    /// <param name="origin">The version, the machine and the command.</param>
+    public static string FirstLine(string origin) => JsonSerializer.Serialize(origin);
+
+    /// <summary>Replaces the figures, plots and measurements of some sections.</summary>
     /// <param name="sections">The sections.</param>
     /// <param name="results">A directory with the file of each section.</param>
     /// <exception cref="BenchException">The page has no place for a section. Nothing has changed then.</exception>
-    public void Write(string build, IReadOnlyList<Section> sections, string results)
+    public void Write(IReadOnlyList<Section> sections, string results)
     {
         var path = Path.Combine(docs, $"{Folder}.md");
-        var page = Replace(File.ReadAllText(path), Build, build);
+        var page = File.ReadAllText(path);
         var files = new Dictionary<string, string>();
         foreach (var section in sections)
         {
-            var lines = File.ReadAllLines(Path.Combine(results, section.FileName));
-            files[section.FileName] = string.Join('\n', lines);
+            var file = File.ReadAllLines(Path.Combine(results, section.FileName));
+            files[section.FileName] = string.Join('\n', file);
+            var (origin, lines) = (JsonSerializer.Deserialize<string>(file[0])!, file[1..]);
             var parts = new List<string>();
             foreach (var (plot, picture) in Plots(section.Comparison, lines))
             {
                 files[$"{plot.Name}.svg"] = picture;
                 parts.Add($"![{plot.Title}: latency and throughput of each system]({Folder}/{plot.Name}.svg)");
             }
-            page = Replace(page, section.Name, string.Join("\n\n", [.. parts, section.Figures(lines)]));
+            page = Replace(page, section.Name, string.Join("\n\n", [.. parts, section.Figures(lines), origin]));
         }
         var folder = Directory.CreateDirectory(Path.Combine(docs, Folder));
-        foreach (var old in folder.GetFiles())
-            old.Delete();
+        foreach (var old in sections.SelectMany(section => section.Comparison?.Plots ?? []))
+            File.Delete(Path.Combine(folder.FullName, $"{old.Name}.svg"));
         foreach (var (name, text) in files)
             File.WriteAllText(Path.Combine(folder.FullName, name), $"{text}\n");
         File.WriteAllText(path, page);

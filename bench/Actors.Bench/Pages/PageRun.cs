@@ -5,37 +5,45 @@ using Actors.Bench.Systems.Actors;
 namespace Actors.Bench.Pages;
 
 /// <summary>
-/// Measures every section of the page with one build, each in a process of its own, and then writes the page. The results of a run that
+/// Measures sections of the page with one build, each in a process of its own, and then writes the page. The results of a run that
 /// failed or was interrupted are kept: the same command with the same build measures only the missing sections.
 /// </summary>
 /// <param name="page">The page.</param>
+/// <param name="sections">Which sections.</param>
 /// <param name="silo">The build of our node.</param>
 /// <param name="length">The arguments that set the number of rounds and their length.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class PageRun(BenchmarkPage page, string silo, IReadOnlyList<string> length, BenchSettings settings, Progress progress)
+internal sealed class PageRun(
+    BenchmarkPage page,
+    IReadOnlyList<Section> sections,
+    string silo,
+    IReadOnlyList<string> length,
+    BenchSettings settings,
+    Progress progress
+)
 {
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var version = await new ActorsSystem(silo).VersionAsync(cancellationToken);
         var results = Directory.CreateDirectory(Path.Combine(settings.Directory, $"page-{version}{string.Concat(length)}")).FullName;
         var failed = new List<string>();
-        foreach (var (index, section) in Section.All.Index())
+        foreach (var (index, section) in sections.Index())
         {
             var file = Path.Combine(results, section.FileName);
-            progress.Say($"section {index + 1}/{Section.All.Count}, {section.Name}{(File.Exists(file) ? ": measured already" : "")}");
-            if (!File.Exists(file) && !await TryMeasureAsync(section, file, cancellationToken))
+            progress.Say($"section {index + 1}/{sections.Count}, {section.Name}{(File.Exists(file) ? ": measured already" : "")}");
+            if (!File.Exists(file) && !await TryMeasureAsync(section, version, file, cancellationToken))
                 failed.Add(section.Name);
         }
         if (failed.Count > 0)
             throw new BenchException(
                 $"The page is unchanged, because these runs failed: {string.Join(", ", failed)}. The same command repeats only them."
             );
-        page.Write(Build(version), Section.All, results);
+        page.Write(sections, results);
         Directory.Delete(results, recursive: true);
     }
 
-    private async Task<bool> TryMeasureAsync(Section section, string file, CancellationToken cancellationToken)
+    private async Task<bool> TryMeasureAsync(Section section, string version, string file, CancellationToken cancellationToken)
     {
         // A run that ends early also writes what it has.
         var partial = $"{file}.partial";
@@ -43,19 +51,19 @@ internal sealed class PageRun(BenchmarkPage page, string silo, IReadOnlyList<str
         using var run = Process.Start("dotnet", [typeof(PageRun).Assembly.Location, .. section.Arguments, .. length, .. places]);
         await using var end = cancellationToken.Register(() => run.Kill(entireProcessTree: true));
         await run.WaitForExitAsync(cancellationToken);
-        if (run.ExitCode == 0)
-            File.Move(partial, file);
-        return run.ExitCode == 0;
+        if (run.ExitCode != 0)
+            return false;
+        File.WriteAllLines(file, [BenchmarkPage.FirstLine(OriginOf(section, version)), .. File.ReadLines(partial)]);
+        return true;
     }
 
-    private string Build(string version)
+    private string OriginOf(Section section, string version)
     {
-        var shown = ActorsSystem.Shorten(version);
         var memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes >> 30;
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"Version {shown} on {Environment.ProcessorCount} cores with {memory} GiB of memory and .NET {Environment.Version}: "
-                + $"`{string.Join(' ', ["bench/run", "--page", .. length])}`, {settings.Rounds} round{(settings.Rounds == 1 ? "" : "s")}."
+            $"{ActorsSystem.Shorten(version)}, {Environment.ProcessorCount} cores, {memory} GiB, .NET {Environment.Version}: "
+                + $"`{string.Join(' ', ["bench/run", .. section.Arguments, .. length])}`"
         );
     }
 }

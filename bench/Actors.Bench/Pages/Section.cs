@@ -53,7 +53,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         new(
             comparison.Name,
             arguments,
-            lines => Tables.Markdown(Report.Numbers(comparison, [.. lines.Select(MeasurementJson.Read)])),
+            lines => string.Join("\n\n", Report.Numbers(comparison, [.. lines.Select(MeasurementJson.Read)]).Select(Tables.Markdown)),
             comparison
         );
 

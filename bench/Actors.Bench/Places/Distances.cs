@@ -22,9 +22,11 @@ internal sealed record Distances(string Name, int FirstToSecond, int FirstToThir
 
     /// <summary>The least that a decision takes from a place: one round trip to the farthest place, or two to the nearest one, with which
     /// there is a majority.</summary>
-    public int Least(int place)
-    {
-        var others = Enumerable.Range(0, Places).Where(other => other != place).Select(other => Between(place, other)).ToList();
-        return Math.Min(others.Max(), 2 * others.Min());
-    }
+    public int Least(int place) => Math.Min(ToOthers(place).Max(), 2 * Nearest(place));
+
+    /// <summary>The round trip to the nearest other place.</summary>
+    public int Nearest(int place) => ToOthers(place).Min();
+
+    private IEnumerable<int> ToOthers(int place) =>
+        Enumerable.Range(0, Places).Where(other => other != place).Select(other => Between(place, other));
 }

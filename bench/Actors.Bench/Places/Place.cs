@@ -44,6 +44,14 @@ internal sealed class Place
             .. arguments,
         ];
 
+    /// <summary>The same server in this place.</summary>
+    public ServerSpec Around(ServerSpec server) =>
+        server with
+        {
+            Program = "nsenter",
+            Arguments = Within(server.Program, server.Arguments),
+        };
+
     /// <summary>Waits for the next packet that leaves this place.</summary>
     /// <returns>Its length.</returns>
     public int Read(Span<byte> packet) => _wire.Read(packet);

@@ -14,4 +14,8 @@ internal sealed record Comparison(
     IReadOnlyList<string> Others,
     IReadOnlyList<Metric> Metrics,
     params IReadOnlyList<Plot> Plots
-);
+)
+{
+    /// <summary>Further tables of the same measurements, with other systems.</summary>
+    public IReadOnlyList<Comparison> Further { get; init; } = [];
+}

@@ -18,6 +18,7 @@ namespace Actors.Bench.Results;
 /// <param name="ReadyS">Seconds from the start of a process until it is ready.</param>
 /// <param name="CorePercent">The CPU time of the servers, in percent of one core.</param>
 /// <param name="ReadyCpuS">The CPU seconds of a process until it is ready.</param>
+/// <param name="FailedPercent">The share of the calls that failed.</param>
 internal sealed record Measurement(
     [property: JsonPropertyName("round")] int Round,
     [property: JsonPropertyName("system")] string System,
@@ -31,7 +32,8 @@ internal sealed record Measurement(
     [property: JsonPropertyName("bytes_per_register")] double? BytesPerRegister = null,
     [property: JsonPropertyName("ready_s")] double? ReadyS = null,
     [property: JsonPropertyName("core_percent")] double? CorePercent = null,
-    [property: JsonPropertyName("ready_cpu_s")] double? ReadyCpuS = null
+    [property: JsonPropertyName("ready_cpu_s")] double? ReadyCpuS = null,
+    [property: JsonPropertyName("failed_percent")] double? FailedPercent = null
 )
 {
     /// <summary>What every load gives.</summary>

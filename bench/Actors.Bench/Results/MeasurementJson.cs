@@ -21,6 +21,7 @@ internal sealed partial class MeasurementJson : JsonSerializerContext
                 BytesPerRegister = Short(measurement.BytesPerRegister),
                 ReadyS = Short(measurement.ReadyS),
                 CorePercent = Short(measurement.CorePercent),
+                FailedPercent = Short(measurement.FailedPercent),
             },
             Default.Measurement
         );

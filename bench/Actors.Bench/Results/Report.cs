@@ -10,17 +10,30 @@ internal static class Report
     {
         if (Verdicts(comparison, all) is { Count: > 0 } verdicts)
             yield return Results.Tables.Create(["what", "target", "verdict"], verdicts);
-        yield return Numbers(comparison, all);
+        foreach (var table in Numbers(comparison, all))
+            yield return table;
     }
 
     /// <summary>A row for each target that can be compared: its number, the target, the verdict.</summary>
     private static IReadOnlyList<IReadOnlyList<string>> Verdicts(Comparison comparison, IReadOnlyList<Measurement> all) =>
-        [.. ResultRow.All(comparison, all).Select(row => row.Verdict).OfType<IReadOnlyList<string>>()];
+        [.. Parts(comparison, all).SelectMany(part => part.Rows).Select(row => row.Verdict).OfType<IReadOnlyList<string>>()];
 
     /// <summary>All numbers, and ours in times of each other system's.</summary>
-    public static Table Numbers(Comparison comparison, IReadOnlyList<Measurement> all) =>
-        Results.Tables.Create(
-            ["what", comparison.Own, .. comparison.Others, .. comparison.Others.Select(other => $"× {other}")],
-            ResultRow.All(comparison, all).Select(row => row.Numbers)
+    public static IEnumerable<Table> Numbers(Comparison comparison, IReadOnlyList<Measurement> all) =>
+        from part in Parts(comparison, all)
+        let others = part.Comparison.Others
+        select Results.Tables.Create(
+            ["what", part.Comparison.Own, .. others, .. others.Select(other => $"× {other}")],
+            part.Rows.Select(row => row.Numbers)
         );
+
+    /// <summary>A further table is left out if nothing of it was measured.</summary>
+    private static IEnumerable<(Comparison Comparison, IReadOnlyList<ResultRow> Rows)> Parts(
+        Comparison comparison,
+        IReadOnlyList<Measurement> all
+    ) =>
+        comparison
+            .Further.Select(further => (further, Rows: ResultRow.All(further, all)))
+            .Where(part => part.Rows.Count > 0)
+            .Prepend((comparison, ResultRow.All(comparison, all)));
 }

@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 namespace Actors.Bench.States;
 
 /// <summary>What lists and an export of many states cost.</summary>
-/// <param name="Version">The build.</param>
 /// <param name="States">How many states each node has.</param>
 /// <param name="FirstPageMs">The slowest first page of several prefixes, in milliseconds.</param>
 /// <param name="UsageMs">How long the first answer about the usage takes.</param>
@@ -17,7 +16,6 @@ namespace Actors.Bench.States;
 /// <param name="DownPerSecond">States a second of a list while a node is down, which confirms each by a classic round.</param>
 /// <param name="DownAgainPerSecond">The same list once more.</param>
 internal sealed record StatesResult(
-    [property: JsonPropertyName("version")] string Version,
     [property: JsonPropertyName("states")] int States,
     [property: JsonPropertyName("first_page_ms")] double FirstPageMs,
     [property: JsonPropertyName("usage_ms")] double UsageMs,

@@ -22,17 +22,18 @@ internal sealed class StatesRun(ActorsSystem system, string tool, int states, Be
 
     public async Task<StatesResult> RunAsync(CancellationToken cancellationToken)
     {
-        var (directory, version) = (settings.EmptyPlace("states"), await system.VersionAsync(cancellationToken));
+        progress.Say($"{system.Name}: {await system.VersionAsync(cancellationToken)}");
+        var directory = settings.EmptyPlace("states");
         await new StateFiller(states).FillNewAsync(system, directory, ActorsSystem.Stores(directory).Count, cancellationToken);
         progress.Say($"{states:#,0} states written to each store");
         StatesResult result;
         await using (var running = await RunningSystem.StartAsync(system, directory, cancellationToken))
-            result = await MeasureAsync(running, ActorsSystem.Shorten(version), Path.Combine(directory, "export"), cancellationToken);
+            result = await MeasureAsync(running, Path.Combine(directory, "export"), cancellationToken);
         Directory.Delete(directory, recursive: true);
         return result;
     }
 
-    private async Task<StatesResult> MeasureAsync(RunningSystem running, string version, string file, CancellationToken cancellationToken)
+    private async Task<StatesResult> MeasureAsync(RunningSystem running, string file, CancellationToken cancellationToken)
     {
         using var node = new HttpClient
         {
@@ -67,7 +68,6 @@ internal sealed class StatesRun(ActorsSystem system, string tool, int states, Be
         var started = Stopwatch.GetTimestamp();
         var usage = await node.GetFromJsonAsync<JsonElement>("usage", cancellationToken);
         return new(
-            version,
             states,
             firstPage,
             Stopwatch.GetElapsedTime(started).TotalMilliseconds,

@@ -17,7 +17,7 @@ internal static class StatesTable
 
     /// <summary>The headings of name and number.</summary>
     public static string[] Figures(StatesResult result) =>
-        [string.Create(CultureInfo.InvariantCulture, $"{result.States:N0} states, version {result.Version}"), "measured"];
+        [string.Create(CultureInfo.InvariantCulture, $"{result.States:N0} states"), "measured"];
 
     /// <summary>Name, number, target, and whether it is reached.</summary>
     public static IReadOnlyList<string[]> Rows(StatesResult result) =>

@@ -6,3 +6,14 @@ internal interface IStoringGrain : IGrainWithIntegerKey
     /// <summary>Stores one value.</summary>
     Task StoreAsync(string value);
 }
+
+/// <summary>A grain whose state is the value.</summary>
+internal interface IStateGrain : IStoringGrain
+{
+    /// <summary>Stores the values in turn, and deactivates.</summary>
+    Task FillAsync(string[] values);
+
+    /// <summary>The value that its activation has read.</summary>
+    /// <param name="deactivates">Whether the next call activates it again.</param>
+    Task<string> ReadAsync(bool deactivates);
+}

@@ -1,28 +1,130 @@
+using Actors.Bench.Places;
 using Actors.Bench.Results;
+using static Actors.Bench.Storage.StoringGrains;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Compares grain state in write-once registers with other ways to store a value.</summary>
+/// <summary>Compares grain state in write-once registers with other ways to store a value, and with itself under faults.</summary>
 internal static class StorageComparison
 {
-    /// <summary>Decisions without a grain, beside the ways of <see cref="StoringGrains"/>.</summary>
-    public const string Decisions = "decisions";
+    /// <summary>The release whose activations are measured too.</summary>
+    public const string Earlier = "0.4";
 
-    /// <summary>The load: each grain writes again and again.</summary>
-    public const string Write = "write";
+    /// <summary>The systems of the table of faults.</summary>
+    public const string Faulty = "with the fault",
+        Well = "all well";
+
+    /// <summary>The loads.</summary>
+    public const string Write = "write",
+        Activate = "activate",
+        Killed = "a node killed",
+        Slow = "a disk 20 ms slower";
+
+    // What a fault or a restart may leave of the speed, and what a write may take beyond its round trip.
+    private const double Kept = 0.9,
+        Slack = 1.15;
+
+    public static readonly int[] GrainCounts = [1, 100, 1000];
 
     public static Comparison Comparison { get; } =
         new(
             "storage",
-            StoringGrains.WriteOnce,
-            [Decisions, StoringGrains.Registers, StoringGrains.Memory, StoringGrains.Redis],
+            WriteOnce,
+            [Replicated, Postgres, Redis, Registers],
             [
-                new("writes/s, 1 grain", Write, 1, one => one.OpsS, 0),
-                new("writes/s, 100 grains", Write, 100, one => one.OpsS, 0),
-                new("writes/s, 1,000 grains", Write, 1000, one => one.OpsS, 0, Target.AtLeast(new Bound(0.7, Decisions))),
-                new("p50 ms, 1 grain", Write, 1, one => one.P50Ms, 2, Target.AtMost(new Bound(1.2, Decisions))),
-                new("p50 ms, 100 grains", Write, 100, one => one.P50Ms, 2),
-                new("p50 ms, 1,000 grains", Write, 1000, one => one.P50Ms, 2),
+                .. GrainCounts.Select(grains => new Metric(
+                    $"writes/s, {Count(grains)}",
+                    Write,
+                    grains,
+                    one => one.OpsS,
+                    0,
+                    grains == 1 ? null : Target.AtLeast(new(2, Replicated), new(0.9, Registers))
+                )),
+                .. GrainCounts.Select(grains => new Metric(
+                    $"p50 ms, {Count(grains)}",
+                    Write,
+                    grains,
+                    one => one.P50Ms,
+                    2,
+                    grains == 1 ? Target.AtMost(new Bound(1, Replicated)) : null
+                )),
+            ]
+        )
+        {
+            Further = [Activations, Faults, FromPlaces, Restart],
+        };
+
+    private static Comparison Activations =>
+        new(
+            "activations",
+            WriteOnce,
+            [Postgres, Earlier],
+            [
+                new(
+                    "cold activations/s",
+                    Activate,
+                    SiloCallers.Activating,
+                    one => one.OpsS,
+                    0,
+                    Target.AtLeast(new(1, Postgres), new(3, Earlier))
+                ),
             ]
         );
+
+    private static Comparison Faults =>
+        new(
+            "faults",
+            Faulty,
+            [Well],
+            [
+                .. from fault in (string[])[Killed, Slow]
+                from grains in GrainCounts
+                let load = $"{Count(grains)}, {fault}"
+                from metric in new Metric[]
+                {
+                    new($"writes/s, {load}", fault, grains, one => one.OpsS, 0, Target.AtLeast(new Bound(Kept, Well)), Write),
+                    new($"p50 ms, {load}", fault, grains, one => one.P50Ms, 2, Target.AtMost(new Bound(1 / Kept, Well)), Write),
+                }
+                select metric,
+            ]
+        );
+
+    private static Comparison FromPlaces =>
+        new(
+            "places",
+            WriteOnce,
+            [],
+            [
+                .. from place in Enumerable.Range(0, Distances.Places)
+                let nearest = PlaceComparison.Uneven.Nearest(place)
+                select new Metric(
+                    $"p50 ms in place {place + 1}, {nearest} ms from the nearest",
+                    PlaceComparison.From(PlaceComparison.Uneven, place),
+                    1,
+                    one => one.P50Ms,
+                    1,
+                    Target.AtMost(new Bound(Slack * nearest))
+                ),
+            ]
+        );
+
+    private static Comparison Restart =>
+        new(
+            "restart",
+            WriteOnce,
+            [Redis],
+            [
+                .. RollingRestart.Phases.Select(phase => new Metric(
+                    $"p50 ms, {phase}",
+                    phase,
+                    RollingRestart.Grains,
+                    one => one.P50Ms,
+                    2,
+                    phase == RollingRestart.Before ? null : Target.AtMost(new Bound(1 / Kept, WriteOnce, RollingRestart.Before))
+                )),
+                new("% of calls that fail", RollingRestart.Whole, RollingRestart.Grains, one => one.FailedPercent, 2),
+            ]
+        );
+
+    private static string Count(int grains) => grains == 1 ? "1 grain" : FormattableString.Invariant($"{grains:N0} grains");
 }

@@ -1,131 +1,131 @@
-using System.Net;
+using System.Globalization;
+using Actors.Bench.Against;
 using Actors.Bench.Load;
+using Actors.Bench.Places;
 using Actors.Bench.Results;
 using Actors.Bench.Systems;
 using Actors.Bench.Systems.Actors;
-using Microsoft.Extensions.DependencyInjection;
+using static Actors.Bench.Storage.StorageComparison;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>
-/// Compares grain state in our registers with decisions of the same silos, with Orleans' memory storage and, if <c>redis-server</c> is on
-/// the path, with a Redis that syncs each write. Three silos run in this process, and all callers use the first. All ways take turns,
-/// because the machine changes.
-/// </summary>
+/// <summary>Measures grain state in three silos, a process each. Each round has new silos, and in it all ways take turns, because the
+/// machine changes.</summary>
+/// <param name="stored">The grains that are activated cold.</param>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class StorageRun(BenchSettings settings, Progress progress) : ComparedRun(StorageComparison.Comparison)
+internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Progress progress) : ComparedRun(StorageComparison.Comparison)
 {
-    private const int RedisPort = 7540;
+    private const string Own = StoringGrains.WriteOnce;
 
-    private static readonly int[] s_grains = [1, 100, 1000];
+    private static readonly string[] s_activated = [Own, StoringGrains.Postgres];
+    private static readonly SiloCluster s_silos = new(typeof(StorageRun).Assembly.Location);
+
+    private int _round;
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        using var redis = StartRedis();
-        try
+        var earlier = await EarlierSilosAsync(cancellationToken);
+        var filled = await stored.FillAsync(s_silos, ActorsHosts.Release, cancellationToken);
+        var filledEarlier = await stored.FillAsync(earlier, Earlier, cancellationToken);
+        var disk = await SlowDisk.BuildAsync(settings.EmptyPlace("slow-disk"), cancellationToken);
+        var network = Environment.IsPrivilegedProcess ? await DelayedNetwork.OpenAsync(PlaceComparison.Uneven, cancellationToken) : null;
+        if (network is null)
+            progress.Say("Only root may make networks, so the three places are not measured.");
+        await using (await Databases.StartAsync(settings.EmptyPlace("databases"), progress, cancellationToken))
+            for (_round = 1; _round <= settings.Rounds; _round++)
+            {
+                await using (var running = await stored.StartAsync(earlier, filledEarlier, cancellationToken))
+                {
+                    await stored.WarmUpAsync(running, Own, settings.FirstWarmUp / 2);
+                    Add(await stored.ActivateAsync(running, Own) with { System = Earlier }, Activate);
+                }
+                var silos = s_silos with { HasDatabases = true, Disk = disk };
+                await using (var running = await stored.StartAsync(silos, filled, cancellationToken))
+                {
+                    await CompareAsync(running, cancellationToken);
+                    await MeasureFaultsAsync(running, disk);
+                    foreach (var phase in await new RollingRestart(running, settings, progress).RunAsync(cancellationToken))
+                        Add(phase with { Round = _round });
+                }
+                if (network is not null)
+                    await MeasurePlacesAsync(network, cancellationToken);
+            }
+        settings.EmptyPlace("databases");
+        settings.EmptyPlace("silos");
+    }
+
+    /// <summary>A program runs with the assemblies of an earlier release too, so its silos have the same grains and callers.</summary>
+    private async Task<SiloCluster> EarlierSilosAsync(CancellationToken cancellationToken)
+    {
+        var built = await EarlierBench.BuildAsync(Earlier, settings.Directory, progress, cancellationToken);
+        var copy = settings.EmptyPlace("earlier-silo");
+        await Tool.RunAsync("cp", ["--recursive", AppContext.BaseDirectory, copy], "cp", "apt-get install coreutils", cancellationToken);
+        foreach (var assembly in new FileInfo(built).Directory!.GetFiles("Actors.*.dll").Where(file => file.FullName != built))
+            assembly.CopyTo(Path.Combine(copy, assembly.Name), overwrite: true);
+        return new SiloCluster(Path.Combine(copy, Path.GetFileName(s_silos.Program)));
+    }
+
+    private async Task CompareAsync(RunningSystem running, CancellationToken cancellationToken)
+    {
+        if (_round == 1)
+            await stored.FillPostgresAsync(running, cancellationToken);
+        string[] ways = [.. Comparison.Others, Own];
+        foreach (var way in ways)
+            await WarmUpAsync(running, way, GrainCounts[^1], settings.FirstWarmUp / ways.Length);
+        foreach (var way in s_activated)
+            await stored.WarmUpAsync(running, way, settings.FirstWarmUp / 4);
+        foreach (var grains in GrainCounts)
+        foreach (var way in ways)
+            Add(await WriteAsync(running, way, grains), Write);
+        foreach (var way in s_activated)
+            Add(await stored.ActivateAsync(running, way), Activate);
+    }
+
+    /// <summary>The measurement without a fault lies between the two with one.</summary>
+    private async Task MeasureFaultsAsync(RunningSystem running, SlowDisk disk)
+    {
+        progress.Say($"{await disk.SlowWhileAsync(() => MeasureAsync(Faulty, Slow)):N0} syncs were slow");
+        await MeasureAsync(Well, Write);
+        running.Kill(SiloCluster.Faulty);
+        for (var node = 0; node < SiloCluster.Faulty; node++)
+            await SiloCluster.AwaitAsync(running, node, SiloSettings.Count - 1);
+        await MeasureAsync(Faulty, Killed);
+        await running.RestartAsync(SiloCluster.Faulty);
+        await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, SiloSettings.Count);
+
+        async Task MeasureAsync(string system, string workload)
         {
-            await using var silos = await LocalSilos.StartAsync(
-                settings.EmptyPlace("storage"),
-                silo => Configure(silo, redis is not null),
-                cancellationToken
-            );
-            string[] ways = [StorageComparison.Decisions, StoringGrains.Registers, StoringGrains.WriteOnce, StoringGrains.Memory];
-            if (redis is not null)
-                ways = [.. ways, StoringGrains.Redis];
-            var warmUp = new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp / ways.Length);
-            foreach (var way in ways)
-                await MeasureAsync(silos.Services, way, s_grains[^1], warmUp, cancellationToken);
-            for (var round = 0; round < settings.Rounds; round++)
-                foreach (var grains in s_grains)
-                foreach (var way in ways)
-                    Add(
-                        Measurement.Of(
-                            round,
-                            way,
-                            StorageComparison.Write,
-                            grains,
-                            await MeasureAsync(silos.Services, way, grains, settings.Times, cancellationToken)
-                        )
-                    );
-        }
-        finally
-        {
-            if (redis is not null)
-                await redis.EndAsync();
+            foreach (var grains in GrainCounts)
+                Add(await WriteAsync(running, Own, grains) with { System = system }, workload);
         }
     }
 
-    private async Task<LoadResult> MeasureAsync(
-        IServiceProvider services,
-        string way,
-        int grains,
-        LoadTimes times,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Each place has one grain and its caller.</summary>
+    private async Task MeasurePlacesAsync(DelayedNetwork network, CancellationToken cancellationToken)
     {
-        var result = await ClosedLoop.RunAsync(grains, CallOf(services, way, grains), times, [], null, cancellationToken);
-        progress.Say($"{way}, {grains} at a time: {Progress.Describe(result)}");
-        return result;
+        await using var running = await (s_silos with { Network = network }).StartAsync(settings.EmptyPlace("silos"), cancellationToken);
+        var places = Enumerable.Range(0, Distances.Places).ToList();
+        await Task.WhenAll(places.Select(place => WarmUpAsync(running, Own, GrainCounts[1], settings.FirstWarmUp / 3, place)));
+        foreach (var (place, one) in (await Task.WhenAll(places.Select(place => WriteAsync(running, Own, 1, place)))).Index())
+            Add(one, PlaceComparison.From(PlaceComparison.Uneven, place));
     }
 
-    private static Func<int, long, Task> CallOf(IServiceProvider services, string way, int count)
-    {
-        if (way == StorageComparison.Decisions)
-        {
-            var (registers, keys) = (services.GetRequiredService<IRegisters>(), new Keys());
-            return (caller, index) =>
-                registers.WriteOnce<string>(keys.Key(caller, index)).TryInitializeAsync(Keys.Value(caller, index), CancellationToken.None);
-        }
-        var factory = services.GetRequiredService<IGrainFactory>();
-        var grains = Enumerable
-            .Range(0, count)
-            .Select(key =>
-                factory.GetGrain<IStoringGrain>(GrainId.Create(GrainType.Create(way), GrainIdKeyExtensions.CreateIntegerKey(key)))
-            )
-            .ToArray();
-        return (caller, index) => grains[caller].StoreAsync(Keys.Value(caller, index));
-    }
+    private static Task WarmUpAsync(RunningSystem running, string way, int grains, TimeSpan time, int node = 0) =>
+        SiloCluster.OrderAsync(running, new SiloOrder.Write(way, grains, new LoadTimes(TimeSpan.Zero, time)), node);
 
-    private static void Configure(ISiloBuilder silo, bool redis)
-    {
-        silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce).AddMemoryGrainStorage(StoringGrains.Memory);
-        if (redis)
-            silo.AddRedisGrainStorage(StoringGrains.Redis, options =>
-                options.ConfigurationOptions = new() { EndPoints = { { IPAddress.Loopback, RedisPort } } }
-            );
-    }
+    /// <summary>The grains are active before the load begins, so half of the usual warm-up is enough.</summary>
+    private Task<Measurement> WriteAsync(RunningSystem running, string way, int grains, int node = 0) =>
+        SiloCluster.OrderAsync(running, new SiloOrder.Write(way, grains, settings.Times with { WarmUp = settings.Times.WarmUp / 2 }), node);
 
-    /// <summary>One server that answers a write when it is on the disk; null if there is no program.</summary>
-    private ServerProcess? StartRedis()
+    private void Add(Measurement one, string workload)
     {
-        var directories = Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator) ?? [];
-        if (directories.Select(directory => Path.Combine(directory, "redis-server")).FirstOrDefault(File.Exists) is not { } program)
-        {
-            progress.Say("There is no redis-server on the path, so Redis is not measured.");
-            return null;
-        }
-        var data = settings.EmptyPlace("redis");
-        return ServerProcess.Start(
-            new ServerSpec(
-                "redis",
-                data,
-                program,
-                [
-                    "--bind",
-                    $"{IPAddress.Loopback}",
-                    "--port",
-                    $"{RedisPort}",
-                    "--dir",
-                    data,
-                    "--appendonly",
-                    "yes",
-                    "--appendfsync",
-                    "always",
-                    "--save",
-                    "",
-                ],
-                [RedisPort]
+        Add(one with { Round = _round, Workload = workload });
+        var latency = one.P50Ms is null ? "" : FormattableString.Invariant($", p50 {one.P50Ms:0.00} ms, p99 {one.P99Ms:0.00} ms");
+        progress.Say(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"round {_round}/{settings.Rounds}, {one.System}, {workload}, {one.Callers} at a time: {one.OpsS:N0}/s{latency}"
             )
         );
     }

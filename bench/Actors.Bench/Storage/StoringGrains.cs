@@ -1,45 +1,63 @@
-using Actors.Bench.Load;
-using Orleans.Placement;
-
 namespace Actors.Bench.Storage;
 
-/// <summary>The measured grains, by the way in which they store a value. Two thirds of each kind are on other silos than their callers:
-/// Orleans' default goes by the load of the moment, and would place one kind better than the other.</summary>
+/// <summary>The measured grains, by the way in which they store a value.</summary>
 internal static class StoringGrains
 {
     /// <summary>The names of grain types and storages alike.</summary>
     public const string Registers = "registers",
         WriteOnce = "write-once",
-        Memory = "memory",
+        Replicated = "replicated",
+        Postgres = "postgres",
         Redis = "redis";
 
-    [RandomPlacement]
-    internal abstract class StateGrain(IPersistentState<StoredValue> state) : Grain, IStoringGrain
+    public static TGrain Get<TGrain>(this IGrainFactory grains, string way, long key)
+        where TGrain : IStoringGrain =>
+        grains.GetGrain<TGrain>(GrainId.Create(GrainType.Create(way), GrainIdKeyExtensions.CreateIntegerKey(key)));
+
+    [KeyPlacement]
+    internal abstract class StateGrain(IPersistentState<StoredValue> state) : Grain, IStateGrain
     {
         public Task StoreAsync(string value)
         {
             state.State.Value = value;
             return state.WriteStateAsync();
         }
+
+        public async Task FillAsync(string[] values)
+        {
+            foreach (var value in values)
+                await StoreAsync(value);
+            DeactivateOnIdle();
+        }
+
+        public Task<string> ReadAsync(bool deactivates)
+        {
+            if (deactivates)
+                DeactivateOnIdle();
+            return Task.FromResult(state.State.Value);
+        }
     }
 
     [GrainType(WriteOnce)]
     internal sealed class WriteOnceGrain([PersistentState("value", WriteOnce)] IPersistentState<StoredValue> state) : StateGrain(state);
 
-    [GrainType(Memory)]
-    internal sealed class MemoryGrain([PersistentState("value", Memory)] IPersistentState<StoredValue> state) : StateGrain(state);
+    [GrainType(Replicated)]
+    internal sealed class ReplicatedGrain([PersistentState("value", Replicated)] IPersistentState<StoredValue> state) : StateGrain(state);
+
+    [GrainType(Postgres)]
+    internal sealed class PostgresGrain([PersistentState("value", Postgres)] IPersistentState<StoredValue> state) : StateGrain(state);
 
     [GrainType(Redis)]
     internal sealed class RedisGrain([PersistentState("value", Redis)] IPersistentState<StoredValue> state) : StateGrain(state);
 
     /// <summary>Decides a fresh register for each value: the least that a durable write can cost in a grain.</summary>
     [GrainType(Registers)]
-    [RandomPlacement]
+    [KeyPlacement]
     internal sealed class DecidingGrain(IRegisters registers) : Grain, IStoringGrain
     {
-        private readonly Keys _keys = new();
+        private readonly string _prefix = Guid.NewGuid().ToString("n")[..16];
         private long _index;
 
-        public Task StoreAsync(string value) => registers.WriteOnce<string>(_keys.Key(0, _index++)).TryInitializeAsync(value);
+        public Task StoreAsync(string value) => registers.WriteOnce<string>($"{_prefix}-{_index++}").TryInitializeAsync(value);
     }
 }

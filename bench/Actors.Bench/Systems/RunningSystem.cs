@@ -12,13 +12,13 @@ internal sealed class RunningSystem : IAsyncDisposable
     private readonly string _directory;
     private BenchException? _failure;
 
-    private RunningSystem(IMeasuredSystem system, string directory, CancellationToken cancellationToken)
+    private RunningSystem(IServers system, string directory, CancellationToken cancellationToken)
     {
         (System, _directory) = (system, directory);
         _stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
     }
 
-    public IMeasuredSystem System { get; }
+    public IServers System { get; }
 
     public IReadOnlyList<int> ProcessIds
     {
@@ -31,7 +31,7 @@ internal sealed class RunningSystem : IAsyncDisposable
 
     /// <summary>Starts its servers in a directory; with an empty one, as a new cluster.</summary>
     /// <exception cref="BenchException">They do not start; the message has what their logs say.</exception>
-    public static async Task<RunningSystem> StartAsync(IMeasuredSystem system, string directory, CancellationToken cancellationToken)
+    public static async Task<RunningSystem> StartAsync(IServers system, string directory, CancellationToken cancellationToken)
     {
         var running = new RunningSystem(system, directory, cancellationToken);
         try
@@ -61,16 +61,20 @@ internal sealed class RunningSystem : IAsyncDisposable
         }
     }
 
-    /// <summary>A connected client.</summary>
+    /// <summary>A connected client of an <see cref="IMeasuredSystem"/>.</summary>
     /// <exception cref="BenchException">Not within a minute; the message has what the logs say.</exception>
     public async Task<TClient> ConnectAsync<TClient>()
-        where TClient : IMeasuredClient
+        where TClient : IMeasuredClient => (TClient)await AwaitAsync(((IMeasuredSystem)System).ConnectAsync);
+
+    /// <summary>Waits for a first answer.</summary>
+    /// <exception cref="BenchException">Not within a minute; the message has what the logs say.</exception>
+    public async Task<T> AwaitAsync<T>(Func<CancellationToken, Task<T>> answer)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
         limit.CancelAfter(StartMax);
         try
         {
-            return (TClient)await GuardAsync(_ => System.ConnectAsync(limit.Token));
+            return await GuardAsync(_ => answer(limit.Token));
         }
         catch (OperationCanceledException exception) when (!_stop.IsCancellationRequested)
         {
@@ -90,6 +94,22 @@ internal sealed class RunningSystem : IAsyncDisposable
         _servers[index].Kill();
     }
 
+    /// <summary>Stops a server gracefully, and waits until it is gone.</summary>
+    public Task StopAsync(int index)
+    {
+        lock (_killed)
+            _killed.Add(_servers[index]);
+        return _servers[index].StopAsync();
+    }
+
+    /// <summary>Starts a server that has ended, with what it has on disk.</summary>
+    public void StartAgain(int index)
+    {
+        var ended = _servers[index];
+        _servers[index] = Start(ended.Spec);
+        ended.Dispose();
+    }
+
     /// <summary>Completes when all started servers have ended, and every caller that waits for them has noticed.</summary>
     public Task EndedAsync() => Task.WhenAll(_watches);
 
@@ -105,8 +125,7 @@ internal sealed class RunningSystem : IAsyncDisposable
         Kill(index);
         await server.EndAsync();
         between(server.Spec);
-        _servers[index] = Start(server.Spec);
-        server.Dispose();
+        StartAgain(index);
     }
 
     /// <summary>What all servers have on the disk, in bytes.</summary>

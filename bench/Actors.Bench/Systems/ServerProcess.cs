@@ -2,13 +2,17 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.InteropServices;
 
 namespace Actors.Bench.Systems;
 
 /// <summary>A running server. It writes to its log by itself, so that reading its output costs the client nothing.</summary>
 internal sealed class ServerProcess : IDisposable
 {
-    private const int TailLines = 20;
+    private const int TailLines = 20,
+        Terminate = 15;
+
+    private static readonly TimeSpan StopMax = TimeSpan.FromSeconds(30);
 
     private readonly Process _process;
 
@@ -60,6 +64,15 @@ internal sealed class ServerProcess : IDisposable
         await Ended;
     }
 
+    /// <summary>SIGTERM, and waits until it is gone. After 30 s, kill -9.</summary>
+    public async Task StopAsync()
+    {
+        if (!Ended.IsCompleted)
+            _ = Signal(Id, Terminate);
+        await Ended.WaitAsync(StopMax).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await EndAsync();
+    }
+
     /// <summary>The failure of a server that ended by itself.</summary>
     public BenchException Died() =>
         new($"{Spec.Name} (process {Id}) ended with exit code {_process.ExitCode}. Its log, {Spec.Log}, ends with:\n{Tail()}");
@@ -84,4 +97,7 @@ internal sealed class ServerProcess : IDisposable
             );
         }
     }
+
+    [DllImport("libc", EntryPoint = "kill")]
+    private static extern int Signal(int process, int signal);
 }

@@ -2,9 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using Actors.Bench.Load;
 using Actors.ClusterClient.Tls;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Orleans.Configuration;
+using static Actors.Bench.Systems.Actors.ActorsHosts;
 
 namespace Actors.Bench.Systems.Actors;
 
@@ -17,7 +15,6 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
     /// <summary>Whom the certificate of the client names.</summary>
     public const string ClientName = "bench";
 
-    private const string ClusterId = "actors";
     private const int Count = 3,
         BasePort = 7400,
         TlsBasePort = 7450,
@@ -25,8 +22,6 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
         CommitDigits = 8,
         HttpPort = 5481;
 
-    // A gateway that was lost is tried again no sooner than this, as in the command line client.
-    private static readonly TimeSpan GatewayRefresh = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     public string Name => certificates is null ? SystemNames.Actors : $"{SystemNames.Actors} with TLS";
@@ -63,7 +58,7 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
         using (var http = new HttpClient())
             foreach (var node in seen)
                 await ReadyAsync(http, node, cancellationToken);
-        var host = Build();
+        var host = ActorsHosts.Client(Enumerable.Range(0, Count).Select(node => AddressOf(node, offset: 2)), ClientTls);
         try
         {
             await host.StartAsync(cancellationToken);
@@ -108,8 +103,6 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
     private int PortOf(int node) => (certificates is null ? BasePort : TlsBasePort) + (node * PortsPerNode);
 
     private string HostOf(int node) => hosts?[node] ?? "127.0.0.1";
-
-    private static string NameOf(int node) => $"n{node + 1}";
 
     private string Cluster => string.Join(',', Enumerable.Range(0, Count).Select(node => $"{NameOf(node)}={AddressOf(node)}"));
 
@@ -185,32 +178,13 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
         }
     }
 
-    private IHost Build() =>
-        new HostBuilder()
-            .UseOrleansClient(client =>
-                client
-                    .UseWriteOnceClustering(options =>
-                    {
-                        for (var node = 0; node < Count; node++)
-                            options.Nodes.Add(AddressOf(node, offset: 2));
-                        if (certificates is not null)
-                            options.Tls = new ClusterTlsOptions
-                            {
-                                CaFile = FileOf("ca.pem"),
-                                CertificateFile = FileOf($"{ClientName}.pem"),
-                                KeyFile = FileOf($"{ClientName}.key"),
-                            };
-                    })
-                    .Configure<ClusterOptions>(options => options.ClusterId = options.ServiceId = ClusterId)
-                    .Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = GatewayRefresh)
-                    .UseConnectionRetryFilter(
-                        async (_, cancellationToken) =>
-                        {
-                            await Task.Delay(RetryDelay, cancellationToken);
-                            return true;
-                        }
-                    )
-            )
-            .ConfigureServices(services => services.AddSingleton<IHostLifetime, QuietLifetime>())
-            .Build();
+    private ClusterTlsOptions? ClientTls =>
+        certificates is null
+            ? null
+            : new ClusterTlsOptions
+            {
+                CaFile = FileOf("ca.pem"),
+                CertificateFile = FileOf($"{ClientName}.pem"),
+                KeyFile = FileOf($"{ClientName}.key"),
+            };
 }

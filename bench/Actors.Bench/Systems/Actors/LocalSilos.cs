@@ -1,6 +1,5 @@
 using System.Net;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace Actors.Bench.Systems.Actors;
 
@@ -17,7 +16,9 @@ internal sealed class LocalSilos : IAsyncDisposable
     private LocalSilos(string directory, Action<ISiloBuilder> configure)
     {
         _directory = directory;
-        _hosts = [.. Enumerable.Range(0, Silos).Select(silo => Build(silo, directory, configure))];
+        var nodes = Enumerable.Range(0, Silos).ToList();
+        var addresses = nodes.ConvertAll(node => $"{IPAddress.Loopback}:{BasePort + (node * PortsPerSilo)}");
+        _hosts = nodes.ConvertAll(node => ActorsHosts.Silo(node, addresses, Path.Combine(directory, ActorsHosts.NameOf(node)), configure));
     }
 
     /// <summary>The services of the first silo, which all callers use.</summary>
@@ -29,8 +30,6 @@ internal sealed class LocalSilos : IAsyncDisposable
     /// <param name="cancellationToken">Ends the start.</param>
     public static async Task<LocalSilos> StartAsync(string directory, Action<ISiloBuilder> configure, CancellationToken cancellationToken)
     {
-        // As `Silo` does, and as docs/configuration.md advises. The runtime reads it when it creates the first socket.
-        Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
         var silos = new LocalSilos(directory, configure);
         try
         {
@@ -50,24 +49,5 @@ internal sealed class LocalSilos : IAsyncDisposable
         foreach (var host in _hosts)
             await ((IAsyncDisposable)host).DisposeAsync();
         Directory.Delete(_directory, recursive: true);
-    }
-
-    private static IHost Build(int silo, string directory, Action<ISiloBuilder> configure)
-    {
-        // Otherwise each silo watches the working directory for new settings, and so every write to the stores.
-        var builder = Host.CreateApplicationBuilder(["--hostBuilder:reloadConfigOnChange=false"]);
-        builder.Logging.ClearProviders();
-        builder.UseOrleans(orleans =>
-        {
-            orleans.UseWriteOnce(options =>
-            {
-                options.Node = $"n{silo + 1}";
-                for (var node = 0; node < Silos; node++)
-                    options.Nodes[$"n{node + 1}"] = $"{IPAddress.Loopback}:{BasePort + node * PortsPerSilo}";
-                options.DataDirectory = Path.Combine(directory, options.Node);
-            });
-            configure(orleans);
-        });
-        return builder.Build();
     }
 }

@@ -1,0 +1,43 @@
+using Actors.Bench.Systems;
+
+namespace Actors.Bench.Against;
+
+/// <summary>This program as an earlier commit has it.</summary>
+internal static class EarlierBench
+{
+    private const string Project = "bench/Actors.Bench";
+
+    /// <summary>Builds it. A commit never changes, so its source and its build are kept for the next run.</summary>
+    /// <param name="revision">Its commit or tag, or the name of a release.</param>
+    /// <param name="directory">Where source and build go.</param>
+    /// <param name="progress">Where to say what is being done.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>The path of the program.</returns>
+    public static async Task<string> BuildAsync(string revision, string directory, Progress progress, CancellationToken cancellationToken)
+    {
+        var repository = BenchOptions.Repository;
+        // A clone may have no tags.
+        var released = Path.Combine(repository, "tests/Actors.Upgrade.Tests/Releases", revision, "commit");
+        var name = File.Exists(released) ? (await File.ReadAllTextAsync(released, cancellationToken)).Trim() : revision;
+        var commit = (await GitAsync(["-C", repository, "rev-parse", "--verify", $"{name}^{{commit}}"], cancellationToken)).Trim();
+        var source = Path.Combine(directory, commit);
+        var program = Path.Combine(source, Project, "bin/Release/net10.0/Actors.Bench.dll");
+        if (File.Exists(program))
+            return program;
+        if (!Directory.Exists(source))
+            await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", repository, source], cancellationToken);
+        await GitAsync(["-C", source, "checkout", "--quiet", "--detach", commit], cancellationToken);
+        progress.Say($"{revision}: building");
+        await Tool.RunAsync(
+            "dotnet",
+            ["build", Path.Combine(source, Project), "-c", "Release", "-v", "quiet", "--nologo"],
+            "The .NET SDK",
+            "see global.json",
+            cancellationToken
+        );
+        return program;
+    }
+
+    private static Task<string> GitAsync(string[] arguments, CancellationToken cancellationToken) =>
+        Tool.RunAsync("git", arguments, "git", "apt-get install git", cancellationToken);
+}

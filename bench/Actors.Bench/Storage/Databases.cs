@@ -1,0 +1,164 @@
+using System.Net;
+using Actors.Bench.Systems;
+using Npgsql;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>The servers behind Orleans' own providers: PostgreSQL with two standbys, PostgreSQL alone, and Redis. Each answers a write when
+/// it is on the disk; the first one, when it is on the disk of a standby too.</summary>
+internal sealed class Databases : IAsyncDisposable
+{
+    private const string Versions = "/usr/lib/postgresql",
+        User = "postgres",
+        Host = "127.0.0.1";
+    private const int RedisPort = 7640,
+        AlonePort = 7641,
+        PrimaryPort = 7642,
+        Standbys = 2,
+        ConnectionsPerSilo = 30;
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
+    private readonly List<ServerProcess> _servers = [];
+    private readonly string _directory;
+    private readonly string _programs;
+
+    private Databases(string directory, string programs) => (_directory, _programs) = (directory, programs);
+
+    public static void AddStorages(ISiloBuilder silo)
+    {
+        foreach (var (name, port) in ((string, int)[])[(StoringGrains.Replicated, PrimaryPort), (StoringGrains.Postgres, AlonePort)])
+            silo.AddAdoNetGrainStorage(name, options => (options.Invariant, options.ConnectionString) = ("Npgsql", ConnectionTo(port)));
+        silo.AddRedisGrainStorage(StoringGrains.Redis, options =>
+            options.ConfigurationOptions = new() { EndPoints = { { IPAddress.Loopback, RedisPort } } }
+        );
+    }
+
+    /// <param name="directory">Where their data goes; empty.</param>
+    /// <param name="progress">Where to name the version.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <exception cref="BenchException">A server is not installed, or does not start.</exception>
+    public static async Task<Databases> StartAsync(string directory, Progress progress, CancellationToken cancellationToken)
+    {
+        if ((Directory.Exists(Versions) ? Directory.GetDirectories(Versions).Max(StringComparer.Ordinal) : null) is not { } latest)
+            throw new BenchException($"PostgreSQL is missing in {Versions}. Install it: apt-get install postgresql; bench/run does so.");
+        var databases = new Databases(directory, Path.Combine(latest, "bin"));
+        try
+        {
+            progress.Say((await databases.RunAsync("postgres", ["--version"], cancellationToken)).Trim());
+            await databases.StartRedisAsync(cancellationToken);
+            await databases.StartPostgresAsync(cancellationToken);
+            return databases;
+        }
+        catch
+        {
+            await databases.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Does now what PostgreSQL would do after a fill, during some measurement.</summary>
+    public static Task SettleAsync(CancellationToken cancellationToken) => ExecuteAsync(AlonePort, "vacuum analyze", cancellationToken);
+
+    /// <summary>Stops them gracefully, because a killed PostgreSQL leaves shared memory behind.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var server in _servers)
+        {
+            await server.StopAsync();
+            server.Dispose();
+        }
+    }
+
+    private static string ConnectionTo(int port) =>
+        $"Host={Host};Port={port};Username={User};Maximum Pool Size={ConnectionsPerSilo};Max Auto Prepare=10;No Reset On Close=true";
+
+    private async Task StartRedisAsync(CancellationToken cancellationToken)
+    {
+        await Tool.RunAsync("redis-server", ["--version"], "Redis", "apt-get install redis-server", cancellationToken);
+        var data = Path.Combine(_directory, "redis");
+        string[] durable = ["--dir", data, "--appendonly", "yes", "--appendfsync", "always", "--save", ""];
+        _servers.Add(
+            ServerProcess.Start(new("redis", data, "redis-server", ["--bind", Host, "--port", $"{RedisPort}", .. durable], [RedisPort]))
+        );
+    }
+
+    private async Task StartPostgresAsync(CancellationToken cancellationToken)
+    {
+        var schema = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Storage", "postgres.sql"), cancellationToken);
+        foreach (var port in (int[])[AlonePort, PrimaryPort])
+        {
+            var data = await NewDirectoryAsync(port, cancellationToken);
+            await RunAsync("initdb", ["--pgdata", data, "--username", User, "--auth", "trust", "--no-locale"], cancellationToken);
+            await StartAsync(data, port, cancellationToken);
+            await ExecuteAsync(port, schema, cancellationToken);
+        }
+        foreach (var port in Enumerable.Range(PrimaryPort + 1, Standbys))
+        {
+            var data = await NewDirectoryAsync(port, cancellationToken);
+            var primary = $"host={Host} port={PrimaryPort} user={User}";
+            await RunAsync("pg_basebackup", ["--pgdata", data, "--dbname", primary, "--checkpoint=fast", "-R"], cancellationToken);
+            await StartAsync(data, port, cancellationToken);
+        }
+        await ExecuteAsync(PrimaryPort, "alter system set synchronous_standby_names = 'ANY 1 (*)'", cancellationToken);
+        await ExecuteAsync(PrimaryPort, "select pg_reload_conf()", cancellationToken);
+        const string Quorum = "select count(*) from pg_stat_replication where sync_state = 'quorum' and state = 'streaming'";
+        while ((long)(await ExecuteAsync(PrimaryPort, Quorum, cancellationToken))! < Standbys)
+            await Task.Delay(RetryDelay, cancellationToken);
+    }
+
+    private async Task<string> NewDirectoryAsync(int port, CancellationToken cancellationToken)
+    {
+        var data = Path.Combine(_directory, $"postgres-{port}");
+        string[] owner = Environment.IsPrivilegedProcess ? ["--owner", User] : [];
+        await Tool.RunAsync(
+            "install",
+            ["--directory", "--mode=700", .. owner, data],
+            "install",
+            "apt-get install coreutils",
+            cancellationToken
+        );
+        return data;
+    }
+
+    private async Task StartAsync(string data, int port, CancellationToken cancellationToken)
+    {
+        var command = CommandOf("postgres", ["-D", data, "-h", Host, "-p", $"{port}", "-k", "", "-N", "400"]);
+        var server = ServerProcess.Start(new($"PostgreSQL at port {port}", data, command[0], command[1..], [port]));
+        _servers.Add(server);
+        for (; !server.Ended.IsCompleted; await Task.Delay(RetryDelay, cancellationToken))
+            try
+            {
+                await ExecuteAsync(port, "select 1", cancellationToken);
+                return;
+            }
+            catch (NpgsqlException)
+            {
+                // Not yet.
+            }
+        throw server.Died();
+    }
+
+    private static async Task<object?> ExecuteAsync(int port, string sql, CancellationToken cancellationToken)
+    {
+        await using var connection = new NpgsqlConnection($"Host={Host};Port={port};Username={User};Pooling=false");
+        await connection.OpenAsync(cancellationToken);
+        await using var command = new NpgsqlCommand(sql, connection);
+        return await command.ExecuteScalarAsync(cancellationToken);
+    }
+
+    private Task<string> RunAsync(string program, string[] arguments, CancellationToken cancellationToken)
+    {
+        var command = CommandOf(program, arguments);
+        var name = $"PostgreSQL, whose user must be able to reach {_directory} (see --directory)";
+        return Tool.RunAsync(command[0], command[1..], name, "apt-get install postgresql", cancellationToken);
+    }
+
+    /// <summary>PostgreSQL does not run as root.</summary>
+    private string[] CommandOf(string program, string[] arguments) =>
+        [
+            .. (string[])(Environment.IsPrivilegedProcess ? ["setpriv", "--reuid", User, "--regid", User, "--clear-groups"] : []),
+            Path.Combine(_programs, program),
+            .. arguments,
+        ];
+}

@@ -1,0 +1,106 @@
+using System.Diagnostics;
+using System.Globalization;
+using Actors.Bench.Load;
+using Actors.Bench.Results;
+using Actors.Bench.Systems;
+using Actors.Bench.Systems.Actors;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>
+/// Stops and starts each silo in turn, while an Orleans client has grains write once a second. Callers that wait for their answers would
+/// use all cores, and their latency would only show what a start takes of these. Some grains keep their state in Redis, which is not
+/// restarted: their steps are those of Orleans, .NET and the machine.
+/// </summary>
+/// <param name="running">Silos with databases.</param>
+/// <param name="settings">For how long.</param>
+/// <param name="progress">Where to write the latency of each second.</param>
+internal sealed class RollingRestart(RunningSystem running, BenchSettings settings, Progress progress)
+{
+    public const int Grains = 1000;
+
+    /// <summary>The first phase, and all phases together.</summary>
+    public const string Before = "before the restart",
+        Whole = "the restart";
+
+    // Apart from the grains of other loads, which a dead silo has left on the others.
+    private const int FirstKey = 10_000,
+        RedisGrains = 100;
+
+    public static IReadOnlyList<string> Phases { get; } =
+    [
+        Before,
+        .. from node in Enumerable.Range(0, SiloSettings.Count)
+        from phase in (string[])["stops", "is down", "starts", "is back"]
+        select $"{ActorsHosts.NameOf(node)} {phase}",
+    ];
+
+    public async Task<IReadOnlyList<Measurement>> RunAsync(CancellationToken cancellationToken)
+    {
+        using var client = ActorsHosts.Client(
+            Enumerable.Range(0, SiloSettings.Count).Select(node => $"127.0.0.1:{SiloSettings.PortOf(node) + 2}"),
+            tls: null
+        );
+        await client.StartAsync(cancellationToken);
+        var factory = client.Services.GetRequiredService<IGrainFactory>();
+        var (own, redis) = (GrainsOf(factory, StoringGrains.WriteOnce, Grains), GrainsOf(factory, StoringGrains.Redis, RedisGrains));
+        IStoringGrain[] all = [.. own, .. redis];
+        await ClosedLoop.RunAsync(
+            all.Length,
+            (caller, index) => all[caller].StoreAsync(Keys.Value(caller, index)),
+            new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp / 3),
+            [],
+            null,
+            cancellationToken
+        );
+        var (ownWriters, redisWriters) = (new PacedWriters(own), new PacedWriters(redis));
+        List<long> bounds;
+        await using (ownWriters)
+        await using (redisWriters)
+            bounds = await RestartAsync(cancellationToken);
+        await client.StopAsync(cancellationToken);
+        return [.. Measure(StoringGrains.WriteOnce, ownWriters, bounds), .. Measure(StoringGrains.Redis, redisWriters, bounds)];
+    }
+
+    private static IStoringGrain[] GrainsOf(IGrainFactory factory, string way, int count) =>
+        [.. Enumerable.Range(FirstKey, count).Select(key => factory.Get<IStoringGrain>(way, key))];
+
+    /// <returns>When each of <see cref="Phases"/> began, and when the last one ended.</returns>
+    private async Task<List<long>> RestartAsync(CancellationToken cancellationToken)
+    {
+        await Task.Delay(settings.Times.WarmUp, cancellationToken);
+        List<long> bounds = [Stopwatch.GetTimestamp()];
+        await PhaseAsync(Task.Delay(settings.Times.Window, cancellationToken));
+        for (var node = 0; node < SiloSettings.Count; node++)
+        {
+            await PhaseAsync(running.StopAsync(node));
+            await PhaseAsync(Task.Delay(settings.Times.Window, cancellationToken));
+            running.StartAgain(node);
+            await PhaseAsync(SiloCluster.AwaitAsync(running, node, SiloSettings.Count));
+            await PhaseAsync(Task.Delay(settings.Times.Window, cancellationToken));
+        }
+        return bounds;
+
+        async Task PhaseAsync(Task phase)
+        {
+            await phase;
+            bounds.Add(Stopwatch.GetTimestamp());
+        }
+    }
+
+    private IEnumerable<Measurement> Measure(string way, PacedWriters writers, List<long> bounds)
+    {
+        foreach (var (index, phase) in Phases.Index())
+        {
+            var (from, to) = (bounds[index], bounds[index + 1]);
+            var seconds = new List<string>();
+            for (var second = from; second < to; second += Stopwatch.Frequency)
+                if (writers.Between(second, Math.Min(second + Stopwatch.Frequency, to)) is { } calls)
+                    seconds.Add(calls.P50Ms.ToString("0.0", CultureInfo.InvariantCulture));
+            progress.Say($"{way}, {phase}, p50 ms of each second: {string.Join(' ', seconds)}");
+            yield return new Measurement(0, way, phase, Grains, P50Ms: writers.Between(from, to)?.P50Ms);
+        }
+        yield return new Measurement(0, way, Whole, Grains, FailedPercent: writers.Between(bounds[0], bounds[^1])?.FailedPercent);
+    }
+}

@@ -1,0 +1,114 @@
+using System.Diagnostics;
+using Actors.Bench.Load;
+using Actors.Bench.Results;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>The callers in a silo.</summary>
+/// <param name="services">The services of the silo.</param>
+/// <param name="node">Which silo it is, from 0.</param>
+internal sealed class SiloCallers(IServiceProvider services, int node)
+{
+    /// <summary>How many callers activate or fill stored grains.</summary>
+    public const int Activating = 500;
+
+    // Above the keys of the grains that write.
+    private const long FirstStored = 1_000_000;
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100),
+        RetryMax = TimeSpan.FromMinutes(1);
+
+    private readonly IGrainFactory _grains = services.GetRequiredService<IGrainFactory>();
+
+    /// <returns>Its numbers, without round and load.</returns>
+    public Task<Measurement> RunAsync(SiloOrder order, CancellationToken cancellationToken) =>
+        order switch
+        {
+            SiloOrder.AwaitSilos silos => AwaitSilosAsync(silos.Count, cancellationToken),
+            SiloOrder.Write write => WriteAsync(write, cancellationToken),
+            SiloOrder.Fill fill => EachAsync(fill.Way, fill.Grains, TimeSpan.MaxValue, index =>
+                RetryAsync(() => FillAsync(fill, index), cancellationToken)
+            ),
+            SiloOrder.Reactivate again => EachAsync(again.Way, int.MaxValue, again.Time, index => ReactivateAsync(again, index)),
+            SiloOrder.Activate once => EachAsync(once.Way, once.Grains, once.Time, index =>
+                ReadAsync(once.Way, once.First + index, deactivates: false)
+            ),
+            _ => throw new UnreachableException(),
+        };
+
+    private async Task<Measurement> AwaitSilosAsync(int count, CancellationToken cancellationToken)
+    {
+        while (services.GetRequiredService<IClusterManifestProvider>().Current.Silos.Count != count)
+            await Task.Delay(RetryDelay, cancellationToken);
+        return new Measurement(0, "", "", 0);
+    }
+
+    private async Task<Measurement> WriteAsync(SiloOrder.Write order, CancellationToken cancellationToken)
+    {
+        var grains = Enumerable.Range(node, order.Grains).Select(key => _grains.Get<IStoringGrain>(order.Way, key)).ToArray();
+        await Task.WhenAll(grains.Select(grain => RetryAsync(() => grain.StoreAsync(Keys.Value(0, 0)), cancellationToken)));
+        var result = await ClosedLoop.RunAsync(
+            grains.Length,
+            (caller, index) => grains[caller].StoreAsync(Keys.Value(caller, index)),
+            order.Times,
+            [],
+            null,
+            cancellationToken
+        );
+        return Measurement.Of(0, order.Way, "", grains.Length, result) with { CpuSPer1000 = null };
+    }
+
+    /// <summary>For calls that are not measured. After the death of a silo, they fail until its grains are elsewhere.</summary>
+    private static async Task RetryAsync(Func<Task> call, CancellationToken cancellationToken)
+    {
+        for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(RetryDelay, cancellationToken))
+            try
+            {
+                await call();
+                return;
+            }
+            catch (Exception) when (Stopwatch.GetElapsedTime(started) < RetryMax)
+            {
+                // Not yet.
+            }
+    }
+
+    /// <summary>The versions count down, so the last one is the same for any number of them.</summary>
+    private Task FillAsync(SiloOrder.Fill order, int index) =>
+        Stored(order.Way, index).FillAsync([.. Enumerable.Range(0, order.Versions).Reverse().Select(left => Keys.Value(index, left))]);
+
+    private async Task ReactivateAsync(SiloOrder.Reactivate order, int index)
+    {
+        try
+        {
+            await ReadAsync(order.Way, index % order.Grains, deactivates: true);
+        }
+        catch (OrleansMessageRejectionException)
+        {
+            // Orleans gives up a call that meets several activations while they end.
+        }
+    }
+
+    private async Task ReadAsync(string way, int index, bool deactivates)
+    {
+        if (await Stored(way, index).ReadAsync(deactivates) is var read && read != Keys.Value(index, 0))
+            throw new BenchException($"Grain {index} has read '{read}' from {way}; it must be '{Keys.Value(index, 0)}'.");
+    }
+
+    private IStateGrain Stored(string way, int index) => _grains.Get<IStateGrain>(way, FirstStored + index);
+
+    /// <summary>Makes so many calls, or as many as begin in the time.</summary>
+    private static async Task<Measurement> EachAsync(string way, int count, TimeSpan time, Func<int, Task> call)
+    {
+        var (started, begun) = (Stopwatch.GetTimestamp(), 0);
+        await Task.WhenAll(Enumerable.Range(0, Activating).Select(_ => CallAsync()));
+        return new Measurement(0, way, "", Activating, Math.Min(begun, count) / Stopwatch.GetElapsedTime(started).TotalSeconds);
+
+        async Task CallAsync()
+        {
+            while (Stopwatch.GetElapsedTime(started) < time && Interlocked.Increment(ref begun) is var number && number <= count)
+                await call(number - 1);
+        }
+    }
+}

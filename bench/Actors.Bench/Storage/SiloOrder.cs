@@ -1,0 +1,28 @@
+using System.Text.Json.Serialization;
+using Actors.Bench.Load;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>What the bench asks of the callers in a silo: a line of JSON.</summary>
+[JsonDerivedType(typeof(AwaitSilos), nameof(AwaitSilos))]
+[JsonDerivedType(typeof(Write), nameof(Write))]
+[JsonDerivedType(typeof(Fill), nameof(Fill))]
+[JsonDerivedType(typeof(Reactivate), nameof(Reactivate))]
+[JsonDerivedType(typeof(Activate), nameof(Activate))]
+internal abstract record SiloOrder
+{
+    /// <summary>Waits until the silo places grains on exactly so many silos.</summary>
+    public sealed record AwaitSilos(int Count) : SiloOrder;
+
+    /// <summary>Each grain has a caller, and writes again and again. The first grain is on the callers' silo.</summary>
+    public sealed record Write(string Way, int Grains, LoadTimes Times) : SiloOrder;
+
+    /// <summary>Gives the stored grains so many versions each.</summary>
+    public sealed record Fill(string Way, int Grains, int Versions) : SiloOrder;
+
+    /// <summary>Activates the first stored grains again and again, so that the silos compile that code.</summary>
+    public sealed record Reactivate(string Way, int Grains, TimeSpan Time) : SiloOrder;
+
+    /// <summary>Activates stored grains once each, until they or the time run out.</summary>
+    public sealed record Activate(string Way, int First, int Grains, TimeSpan Time) : SiloOrder;
+}

@@ -1,0 +1,84 @@
+using System.Net.Sockets;
+using System.Text.Json;
+using Actors.Bench.Results;
+using Actors.Bench.Systems.Actors;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>A silo with the measured grains, in a process of its own. Once it is ready, it reads a <see cref="SiloOrder"/> from each
+/// connection to its socket, and answers with a measurement, or with the text of an error.</summary>
+internal static class SiloProcess
+{
+    /// <summary>The command that starts it.</summary>
+    public const string Command = "silo";
+
+    private static readonly TimeSpan ProbeDelay = TimeSpan.FromMilliseconds(100);
+
+    /// <param name="settings">Which silo.</param>
+    /// <param name="cancellationToken">Stops it gracefully.</param>
+    public static async Task RunAsync(SiloSettings settings, CancellationToken cancellationToken)
+    {
+        using var host = ActorsHosts.Silo(
+            settings.Node,
+            [.. Enumerable.Range(0, SiloSettings.Count).Select(settings.AddressOf)],
+            settings.Directory,
+            silo =>
+            {
+                silo.ConfigureLogging(logging =>
+                    logging.AddSimpleConsole(lines => lines.TimestampFormat = "HH:mm:ss.fff ").SetMinimumLevel(LogLevel.Warning)
+                );
+                silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
+                silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
+                if (settings.HasDatabases)
+                    Databases.AddStorages(silo);
+            }
+        );
+        await host.StartAsync(cancellationToken);
+        try
+        {
+            // As a rolling deployment waits for /health/ready.
+            var health = host.Services.GetRequiredService<HealthCheckService>();
+            while ((await health.CheckHealthAsync(check => check.Name == "node", cancellationToken)).Status == HealthStatus.Unhealthy)
+                await Task.Delay(ProbeDelay, cancellationToken);
+            await ServeAsync(SiloSettings.SocketOf(settings.Node), new SiloCallers(host.Services, settings.Node), cancellationToken);
+        }
+        finally
+        {
+            await host.StopAsync(CancellationToken.None);
+        }
+    }
+
+    private static async Task ServeAsync(string path, SiloCallers callers, CancellationToken cancellationToken)
+    {
+        File.Delete(path);
+        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        listener.Bind(new UnixDomainSocketEndPoint(path));
+        listener.Listen();
+        while (true)
+        {
+            await using var stream = new NetworkStream(await listener.AcceptAsync(cancellationToken), ownsSocket: true);
+            if (await new StreamReader(stream).ReadLineAsync(cancellationToken) is not { } line)
+                continue;
+            // Sockets complete on the thread that serves all of them.
+            var answer = await Task.Run(() => AnswerAsync(line, callers, cancellationToken), cancellationToken);
+            await using var writer = new StreamWriter(stream);
+            await writer.WriteAsync(answer);
+        }
+    }
+
+    private static async Task<string> AnswerAsync(string line, SiloCallers callers, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return MeasurementJson.Line(await callers.RunAsync(JsonSerializer.Deserialize<SiloOrder>(line)!, cancellationToken));
+        }
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            return $"{exception}";
+        }
+    }
+}

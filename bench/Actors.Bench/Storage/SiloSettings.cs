@@ -1,0 +1,23 @@
+using Actors.Bench.Places;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>The argument of a <see cref="SiloProcess"/>.</summary>
+/// <param name="Node">Which of the three, from 0.</param>
+/// <param name="Directory">Its data.</param>
+/// <param name="HasDatabases">Whether it also has the storages of <see cref="Databases"/>.</param>
+/// <param name="IsPlaced">Whether the silos are in the places of a <see cref="DelayedNetwork"/>.</param>
+internal sealed record SiloSettings(int Node, string Directory, bool HasDatabases, bool IsPlaced)
+{
+    public const int Count = 3;
+
+    private const int BasePort = 7600,
+        PortsPerSilo = 10;
+
+    public static int PortOf(int node) => BasePort + (node * PortsPerSilo);
+
+    /// <summary>Where a silo takes orders. A file reaches into other networks, and the path of a socket must be short.</summary>
+    public static string SocketOf(int node) => Path.Combine(Path.GetTempPath(), $"actors-bench-{PortOf(node)}");
+
+    public string AddressOf(int node) => $"{(IsPlaced ? DelayedNetwork.Addresses[node] : "127.0.0.1")}:{PortOf(node)}";
+}

@@ -1,0 +1,49 @@
+using Actors.Bench.Systems;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>Makes the syncs of a running server 20 ms slower, by <c>slow-disk.c</c>. The syncs still take place.</summary>
+internal sealed class SlowDisk
+{
+    private readonly string _library,
+        _switch;
+
+    private SlowDisk(string directory) => (_library, _switch) = (Path.Combine(directory, "slow-disk.so"), Path.Combine(directory, "slow"));
+
+    /// <param name="directory">Where its files go.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public static async Task<SlowDisk> BuildAsync(string directory, CancellationToken cancellationToken)
+    {
+        var disk = new SlowDisk(Directory.CreateDirectory(directory).FullName);
+        string[] arguments = ["-shared", "-fPIC", "-o", disk._library, Path.Combine(AppContext.BaseDirectory, "Storage", "slow-disk.c")];
+        await Tool.RunAsync("cc", arguments, "A C compiler", "apt-get install gcc libc6-dev", cancellationToken);
+        return disk;
+    }
+
+    /// <summary>The same server on this disk.</summary>
+    public ServerSpec Under(ServerSpec server) =>
+        server with
+        {
+            Program = "env",
+            Arguments = [$"LD_PRELOAD={_library}", $"SLOW_WHILE={_switch}", server.Program, .. server.Arguments],
+        };
+
+    /// <summary>Is slow while something is measured.</summary>
+    /// <returns>How many syncs it has delayed.</returns>
+    /// <exception cref="BenchException">None, so the measurement means nothing.</exception>
+    public async Task<long> SlowWhileAsync(Func<Task> measure)
+    {
+        await File.WriteAllBytesAsync(_switch, []);
+        try
+        {
+            await measure();
+            return new FileInfo(_switch).Length is > 0 and var syncs
+                ? syncs
+                : throw new BenchException($"{_library} has delayed no sync, so no disk was slow.");
+        }
+        finally
+        {
+            File.Delete(_switch);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+using Actors.Bench.Results;
+using Actors.Bench.Systems;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>Grains with a stored state, which are activated cold.</summary>
+/// <param name="count">How many.</param>
+/// <param name="settings">For how long, and where the data goes.</param>
+/// <param name="progress">Where to say what is being done.</param>
+internal sealed class StoredGrains(int count, BenchSettings settings, Progress progress)
+{
+    private const int Versions = 20;
+
+    /// <summary>Has silos write each version of each grain. That takes minutes, so the stores are kept for the next run.</summary>
+    /// <param name="silos">The build that writes them.</param>
+    /// <param name="version">Its release.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>The directory of the stores.</returns>
+    public async Task<string> FillAsync(SiloCluster silos, string version, CancellationToken cancellationToken)
+    {
+        var filled = Path.Combine(settings.Directory, $"stored-{version}-{count}");
+        if (Directory.Exists(filled))
+            return filled;
+        progress.Say($"{version}: writing {count:N0} grains {Versions} times each. Later runs use {filled} again.");
+        var directory = settings.EmptyPlace("filling");
+        await using (var running = await silos.StartAsync(directory, cancellationToken))
+        {
+            await SiloCluster.OrderAsync(running, new SiloOrder.Fill(StoringGrains.WriteOnce, count, Versions));
+            await Task.WhenAll(Enumerable.Range(0, SiloSettings.Count).Select(running.StopAsync));
+        }
+        Directory.Move(directory, filled);
+        return filled;
+    }
+
+    /// <summary>Writes each grain once: after a vacuum, PostgreSQL has nothing of earlier versions.</summary>
+    public async Task FillPostgresAsync(RunningSystem running, CancellationToken cancellationToken)
+    {
+        await SiloCluster.OrderAsync(running, new SiloOrder.Fill(StoringGrains.Postgres, count, Versions: 1));
+        await Databases.SettleAsync(cancellationToken);
+    }
+
+    /// <summary>Starts silos on a copy of filled stores.</summary>
+    public async Task<RunningSystem> StartAsync(SiloCluster silos, string filled, CancellationToken cancellationToken)
+    {
+        var directory = settings.EmptyPlace("silos");
+        await Tool.RunAsync("cp", ["--archive", filled, directory], "cp", "apt-get install coreutils", cancellationToken);
+        return await silos.StartAsync(directory, cancellationToken);
+    }
+
+    /// <summary>Warms up the code with a tenth of the grains.</summary>
+    public Task WarmUpAsync(RunningSystem running, string way, TimeSpan time) =>
+        SiloCluster.OrderAsync(running, new SiloOrder.Reactivate(way, WarmUpGrains, time));
+
+    /// <summary>Activates the others, which these silos have never read.</summary>
+    public Task<Measurement> ActivateAsync(RunningSystem running, string way) =>
+        SiloCluster.OrderAsync(running, new SiloOrder.Activate(way, WarmUpGrains, count - WarmUpGrains, settings.Times.Window));
+
+    private int WarmUpGrains => (count + 9) / 10;
+}

@@ -1,0 +1,48 @@
+using Actors.Bench.Results;
+using Actors.Bench.Storage;
+
+namespace Actors.Bench.Tests;
+
+public sealed class StorageComparisonTests
+{
+    [Theory]
+    [InlineData(900, "reached")]
+    [InlineData(800, "not reached: 0.8 of 0.9 × all well")]
+    public void A_fault_is_compared_with_the_same_load_without_it(double writes, string verdict) =>
+        Assert.Matches(
+            $"writes/s, 100 grains, a node killed +≥ 0.9 × all well +{verdict}",
+            Text(
+                new(1, "all well", "write", 100, 1000),
+                new(1, "all well", "write", 1, 5),
+                new(1, "with the fault", "a node killed", 100, writes)
+            )
+        );
+
+    [Theory]
+    [InlineData(2.2, "reached")]
+    [InlineData(3, "not reached: 1.5 instead of 1.11 × before the restart")]
+    public void Each_phase_of_a_restart_is_compared_with_the_time_before(double p50, string verdict) =>
+        Assert.Matches(
+            $"p50 ms, n2 is down +≤ 1.11 × before the restart +{verdict}",
+            Text(new(1, "write-once", "before the restart", 1000, P50Ms: 2), new(1, "write-once", "n2 is down", 1000, P50Ms: p50))
+        );
+
+    [Theory]
+    [InlineData(1, 23)]
+    [InlineData(2, 23)]
+    [InlineData(3, 69)]
+    public void A_write_may_take_15_percent_more_than_the_round_trip_to_the_nearest_place(int place, int most) =>
+        Assert.Matches($"nearest +≤ {most} +reached", Text(new Measurement(1, "write-once", $"uneven, place {place}", 1, P50Ms: 21)));
+
+    [Fact]
+    public void A_table_of_which_nothing_was_measured_is_left_out() =>
+        Assert.Single(Report.Numbers(StorageComparison.Comparison, [new(1, "write-once", "write", 1, 900)]));
+
+    private static string Text(params IReadOnlyList<Measurement> all)
+    {
+        var text = new StringWriter();
+        foreach (var table in Report.Tables(StorageComparison.Comparison, all))
+            Tables.Write(table, text);
+        return text.ToString();
+    }
+}
