@@ -40,6 +40,7 @@ internal static class ProblemNames
         NodeNotVoting = "node-not-voting",
         LayoutFragile = "layout-fragile",
         SingleNode = "single-node",
+        PurgeWaiting = "purge-waiting",
         ProblemsUnknown = "problems-unknown",
         EarlierRelease = "earlier-release";
 

@@ -37,7 +37,7 @@ internal sealed class Inquiries(NodeRules rules, Func<string, AcceptorRequest, C
         {
             var layout = rules.Layout;
             var replies = await Task.WhenAll(
-                    layout.Nodes.Select(node => AskAsync(node, new(Sample, new ReadGeneration()), cancellationToken))
+                    layout.Nodes.Select(node => AskAsync(node, new(PurgeList.KeyOf(1), new ReadGeneration()), cancellationToken))
                 )
                 .ConfigureAwait(false);
             if (rules.Layout.Epoch == layout.Epoch)

@@ -6,7 +6,7 @@ namespace Actors.Protocol.Node;
 
 /// <summary>Has the store of a node apply each <see cref="PurgeList"/> in turn, and keeps messages that mean one life of a log away from
 /// all others.</summary>
-/// <param name="memory">The store.</param>
+/// <param name="memory">The store, and what the acceptors remember of it.</param>
 internal sealed class StorePurges(AcceptorMemory memory)
 {
     /// <summary>Logs that share a place of the table are refused together, which costs a writer a read. 4 MiB make that rare.</summary>

@@ -1,8 +1,10 @@
+using Actors.Log.Moves;
 using Actors.Server.Grains;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Concurrency;
 using Orleans.GrainDirectory;
 using Orleans.Placement;
+using Orleans.Storage;
 using Orleans.Timers;
 
 namespace Actors.Server.Data;
@@ -18,6 +20,10 @@ internal interface IDataGrain : IGrainWithStringKey
     /// <inheritdoc cref="Operations.ILiveData.RemoveReminderAsync"/>
     [Alias("remove-reminder")]
     Task<bool> RemoveReminderAsync(GrainId grain, string name);
+
+    /// <summary>The names of its grain storages that have <c>MoveFrom</c>.</summary>
+    [Alias("moving-storages")]
+    Task<string[]> GetMovingStoragesAsync();
 }
 
 /// <inheritdoc cref="IDataGrain"/>
@@ -27,6 +33,14 @@ internal sealed class DataGrain : Grain, IDataGrain
     public const string Type = "actors.data";
 
     public Task<StateChangeResult> ChangeAsync(StateChange change) => ServiceProvider.GetRequiredService<StateEditor>().ChangeAsync(change);
+
+    public Task<string[]> GetMovingStoragesAsync() =>
+        Task.FromResult<string[]>([
+            .. ServiceProvider
+                .GetKeyedServices<IGrainStorage>(KeyedService.AnyKey)
+                .OfType<MovingGrainStorage>()
+                .Select(move => move.Here.Name),
+        ]);
 
     /// <summary>Orleans' registry also stops the timer, which a change of the table would leave for minutes. Only a grain may call
     /// it.</summary>

@@ -14,7 +14,7 @@ internal sealed class Sweeper(
     SweepHealth health,
     IOptions<WriteOnceOptions> options,
     TimeProvider time,
-    IClearedLogs? collector = null
+    Purger purger
 )
 {
     private const string Subject = "trims";
@@ -77,6 +77,7 @@ internal sealed class Sweeper(
             if (!await HasTurnAsync().WaitAsync(either.Token))
             {
                 health.Forget(Subject);
+                purger.Forget();
                 return TimeSpan.Zero;
             }
             var pass = new Pass(options.Value, isUrgent: false, time, either.Token);
@@ -111,7 +112,7 @@ internal sealed class Sweeper(
     private async Task<(SweepResult Result, long LiveBytes)> PassAsync(Pass pass, Action<long>? onLogs)
     {
         var timeout = options.Value.OperationTimeout;
-        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), collector, pass, grace: timeout, onLogs);
+        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger, pass, grace: timeout, onLogs);
         var result = await health.WatchAsync(Subject, pass, trims.RunAsync);
         health.Count("trimmed", result.Trimmed);
         return (result, trims.LiveBytes);

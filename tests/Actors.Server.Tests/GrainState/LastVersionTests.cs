@@ -1,9 +1,7 @@
 using Actors.Infrastructure;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace Actors.Server.Tests;
 
@@ -16,13 +14,7 @@ public sealed class LastVersionTests
     public async Task From_its_format_on_the_acceptors_tell_the_last_version_and_a_deactivation_trims_the_others()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartAsync(node =>
-        {
-            var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, node))));
-            if (node == "n3")
-                host.Services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, ReadLast.Format - 1);
-            return host;
-        });
+        await nodes.StartInFormatAsync(ReadLast.Format - 1);
         var cart = nodes.Services("n1").GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("last");
         var log = new SlotKey($"grains/Default/state/{Uri.EscapeDataString(cart.GetGrainId().ToString())}", 0);
         var hosts = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<RegisterHost>()).ToList();
@@ -34,8 +26,7 @@ public sealed class LastVersionTests
         Assert.All(guesses, guess => Assert.Equal(OutcomeKind.Unknown, guess.Kind));
         Assert.Equal((2, 0), (guesses.Max(guess => guess.Slot), hosts.Max(host => host.FloorOf(log))));
 
-        nodes.Services("n3").GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
-        await Eventually.IsAsync("the format begins", () => Task.FromResult(hosts.All(host => host.Format == FormatRange.Present.Max)));
+        await nodes.UpgradeAsync();
         await nodes.StartGuestAsync("guest");
         foreach (var silo in new[] { "n2", "guest" })
         {

@@ -1,11 +1,8 @@
 using Actors.Infrastructure;
 using Actors.Log.GrainStorage;
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
-using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace Actors.Server.Tests;
 
@@ -16,18 +13,10 @@ public sealed class NodeDownWritesTests
     public async Task Further_writes_need_no_classic_round_on_a_node_or_a_guest_also_through_a_wrapper()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartAsync(node =>
-        {
-            var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(options => nodes.Fill(options, node))));
-            if (node == "n3")
-                host.Services.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, Rounds.OwnersFormat - 1);
-            return host;
-        });
+        await nodes.StartInFormatAsync(Rounds.OwnersFormat - 1);
         await nodes.StartGuestAsync("guest");
         var writers = await Task.WhenAll(BeginAsync("n1"), BeginAsync("guest"));
-        var members = nodes.Nodes.Keys.Select(node => nodes.Services(node).GetRequiredService<MembershipHost>()).ToList();
-        nodes.Services("n3").GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
-        await Task.WhenAll(members.Select(member => member.InLatestFormatAsync()));
+        await nodes.UpgradeAsync();
         await nodes.KillAsync("n3");
         foreach (var (silo, registers, position) in writers)
         {

@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Node;
@@ -44,6 +45,25 @@ internal sealed class NodeSet : SiloHosts
             );
 
         bool HasFormat(MembershipHost node) => node.Configuration.Format >= nodes.Min(each => each.Formats.Max);
+    }
+
+    /// <summary>Starts all nodes, of which the last one reads only an earlier format until <see cref="UpgradeAsync"/>.</summary>
+    public Task StartInFormatAsync(int format) =>
+        StartAsync(node =>
+        {
+            var host = Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(options => Fill(options, node))));
+            if (node == Nodes.Keys.Last())
+                host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.First, format);
+            return host;
+        });
+
+    /// <summary>Lets the latest format begin, and waits until the registers of all nodes are in it.</summary>
+    public Task UpgradeAsync()
+    {
+        Services(Nodes.Keys.Last()).GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
+        return Eventually.IsAsync("the latest format begins", () =>
+            Task.FromResult(Nodes.Keys.All(node => Services(node).GetRequiredService<RegisterHost>().Format == FormatRange.Present.Max))
+        );
     }
 
     /// <summary>Starts a silo beside the nodes.</summary>

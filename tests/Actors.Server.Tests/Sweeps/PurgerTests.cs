@@ -1,0 +1,89 @@
+using Actors.Infrastructure;
+using Actors.Log.GrainStorage;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+using Actors.Server.Sweeps;
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Storage;
+using Activation = Actors.Server.Tests.SweptCluster.Activation;
+
+namespace Actors.Server.Tests;
+
+/// <summary>The names of cleared states leave the stores of real nodes, which begin in the format before.</summary>
+public sealed class PurgerTests : IAsyncDisposable
+{
+    private const string Default = "Default",
+        Moving = "moving";
+
+    private readonly NodeSet _nodes = new();
+    private readonly List<string> _up = ["n1", "n2", "n3"];
+
+    private static CancellationToken End => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_name_goes_once_all_nodes_can_purge_unless_a_guest_moves_its_storage()
+    {
+        await _nodes.StartInFormatAsync(PurgeList.Format - 1);
+        await _nodes.StartGuestAsync("guest", silo =>
+            silo.AddWriteOnceGrainStorage("old").AddWriteOnceGrainStorage(Moving, options => options.MoveFrom = "old")
+        );
+        var (ada, bo) = (await ClearedAsync("guest", "ada"), await ClearedAsync("n1", "bo"));
+        // As a guest of 0.4 has left it: without the mark of a moving storage.
+        var moved = GrainLogNames.Of(new GrainStateId(GrainId.Create("swept", "moved"), "state", Moving));
+        await Get<GrainLogs>().Of(moved).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
+        await Get<Sweeper>().RunAsync(onLogs: null, End);
+        Assert.True(IsStored(ada.Log));
+
+        await _nodes.UpgradeAsync();
+        await SweepUntilGoneAsync(ada.Log);
+        await SweepUntilGoneAsync(bo.Log);
+
+        Assert.True(IsStored(moved));
+        await _nodes.KillAsync("n3");
+        _up.Remove("n3");
+        foreach (var activation in new[] { ada, bo })
+        {
+            await activation.WriteAsync("again");
+            Assert.Equal("again", await activation.StoredAsync());
+        }
+        await bo.ClearAsync();
+        await WaitsForAsync("n3", bo.Log);
+    }
+
+    private async Task WaitsForAsync(string node, string log)
+    {
+        var clock = new WrongClock(TimeSpan.Zero);
+        var purger = ActivatorUtilities.CreateInstance<Purger>(_nodes.Services("n1"), clock);
+        await purger.TakeAsync([new(log, 1, new(ProposalId.New(), StateRecord.Cleared))], isLast: true, End);
+        Assert.Empty(await purger.FindProblemsAsync(End));
+        clock.Pass(Purger.WaitMax);
+        var problem = Assert.Single(await purger.FindProblemsAsync(End));
+        Assert.Equal(ProblemNames.PurgeWaiting, problem.Kind);
+        Assert.Contains(node, problem.Detail, StringComparison.Ordinal);
+        Assert.True(IsStored(log));
+    }
+
+    private async Task<Activation> ClearedAsync(string silo, string key)
+    {
+        var activation = new Activation(_nodes.Services(silo).GetRequiredKeyedService<IGrainStorage>(Default), Default, key);
+        await activation.WriteAsync("first");
+        await activation.ClearAsync();
+        return activation;
+    }
+
+    private Task SweepUntilGoneAsync(string log) => Eventually.IsAsync($"no node has a row of {log}", async () =>
+        {
+            if (IsStored(log))
+                await Get<Sweeper>().RunAsync(onLogs: null, End);
+            return !IsStored(log);
+        });
+
+    private bool IsStored(string log) =>
+        _up.SelectMany(node => _nodes.Services(node).GetRequiredService<RegisterHost>().Node.ReadPage(null, int.MaxValue).Registers)
+            .Any(row => row.Key.Value.Contains(log, StringComparison.Ordinal));
+
+    private T Get<T>()
+        where T : notnull => _nodes.Services("n1").GetRequiredService<T>();
+}
