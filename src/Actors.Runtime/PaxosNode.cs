@@ -263,9 +263,8 @@ internal sealed class PaxosNode : IDisposable
     /// does.</summary>
     public Task DoAsync(Action<AcceptorEngine> does) => _acceptors.DoAsync(does);
 
-    /// <inheritdoc cref="IRegisterStore.ReadPage"/>
-    /// <exception cref="StoreException">Unreadable or damaged.</exception>
-    public StorePage ReadPage(RegisterKey? after, int bytesMax) => _store.ReadPage(after, bytesMax);
+    /// <inheritdoc cref="StoreGeneration.ReadPage"/>
+    public StorePage ReadPage(RegisterKey? after, int bytesMax) => StoreGeneration.ReadPage(_store, after, bytesMax);
 
     /// <summary>A part of its store, for a list.</summary>
     public StoreRange Range(RangeRequest request) => new(_store, request);

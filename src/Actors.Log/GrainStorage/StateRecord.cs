@@ -44,6 +44,13 @@ internal static class StateRecord
             ? generation
             : null;
 
+    /// <summary>A register of a backup as a restored cluster must have it. That begins in generation 0, so no log stays closed for a later
+    /// one: its writers would ask in a generation that no node reaches.</summary>
+    public static KeyValuePair<RegisterKey, AcceptorState> Restored(KeyValuePair<RegisterKey, AcceptorState> register) =>
+        PurgeList.Covers(register.Key) && register.Value.Chosen is { } winner && GenerationOf(winner) is not null
+            ? new(register.Key, register.Value with { Chosen = winner with { Value = Cleared } })
+            : register;
+
     /// <summary>Whether a log that ends with this version may be purged.</summary>
     public static bool MayBePurged(Proposal? version) => version?.Value.ContentType == ClearedType && !Kept.Equals(version.Value);
 

@@ -15,6 +15,7 @@ internal sealed class StoresLeft : IDisposable
     private const int PageBytesMax = 256 * 1024;
 
     private readonly List<RocksDbRegisterStore> _stores = [];
+    private readonly StoreGeneration _generation;
 
     /// <summary>Opens them. Their nodes must not run.</summary>
     /// <param name="directories">The data directories of the nodes.</param>
@@ -31,6 +32,7 @@ internal sealed class StoresLeft : IDisposable
             Owner = owners.MaxBy(owner => owner.Epoch) ?? throw new BackupException("The node has never voted: nothing is left.");
             if (FormatRange.Present.Refusal(Owner.Format ?? FormatRange.First) is { } refusal)
                 throw new BackupException(refusal);
+            _generation = StoreGeneration.LatestOf(ReadPages(null));
             Nodes = [.. owners.Select(owner => owner.Node).Distinct().Order(StringComparer.Ordinal)];
             if (Nodes.Count >= BackupPages.SourcesMin(new ClusterLayout(Owner.Nodes, Owner.Acceptors)))
                 throw new BackupException(
@@ -57,7 +59,12 @@ internal sealed class StoresLeft : IDisposable
 
     /// <summary>The slot below which the log of a slot is forgotten.</summary>
     /// <exception cref="BackupException">A store is damaged or unreadable.</exception>
-    public long FloorOf(SlotKey slot) => Read(() => _stores.Max(store => TrimmedSlot.FloorOf(store.Read(slot.FloorKey))));
+    public long FloorOf(SlotKey slot) =>
+        Read(() =>
+            _stores
+                .Where(store => _generation.Keeps(StorePurges.GenerationOf(store.Read), slot.Key))
+                .Max(store => TrimmedSlot.FloorOf(store.Read(slot.FloorKey)))
+        );
 
     /// <summary>What is left, page by page.</summary>
     /// <exception cref="BackupException">A store is damaged or unreadable.</exception>
@@ -66,11 +73,13 @@ internal sealed class StoresLeft : IDisposable
         RegisterKey? after = null;
         do
         {
-            var page = Read(() => BackupPages.MergeRest([.. _stores.Select(store => store.ReadPage(after, PageBytesMax))]));
+            var page = Read(() => BackupPages.MergeRest(ReadPages(after)));
             yield return page;
             after = page.Upto;
         } while (after is not null);
     }
+
+    private StorePage[] ReadPages(RegisterKey? after) => [.. _stores.Select(store => StoreGeneration.ReadPage(store, after, PageBytesMax))];
 
     private static T Read<T>(Func<T> read)
     {

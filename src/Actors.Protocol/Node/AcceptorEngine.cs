@@ -155,7 +155,7 @@ internal sealed class AcceptorEngine
         Process([], default);
         if (!Inheritance.IsOver)
             throw new StoreException("It has yet to inherit registers of a node that was removed.");
-        return _memory.Store.Freeze();
+        return StoreGeneration.Freeze(_memory.Store);
     }
 
     /// <summary>Has the store note something for the node itself, durably: see <see cref="IRegisterStore.Note"/>.</summary>

@@ -17,6 +17,9 @@ internal sealed record InheritanceStep(
     InheritanceRecord? Last = null
 )
 {
+    /// <summary>The generation of its registers and floors.</summary>
+    public StoreGeneration Generation { get; init; } = new(0, null);
+
     /// <summary>The same in smaller steps, so that the acceptors answer others in between.</summary>
     /// <param name="registersMax">The most registers in a step.</param>
     public IEnumerable<InheritanceStep> InParts(int registersMax)

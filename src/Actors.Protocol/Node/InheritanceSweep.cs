@@ -76,6 +76,8 @@ internal sealed class InheritanceSweep
     /// <returns>What to store next; null if too few have answered: ask again after a pause.</returns>
     public InheritanceStep? Take(IReadOnlyDictionary<string, StorePage> pages)
     {
+        var generation = StoreGeneration.LatestOf(pages.Values);
+        pages = generation.Advance(pages);
         if (!IsEnough([.. pages.Keys]))
         {
             // The store of a source may be lost too. If there are enough without it, they know all that counts.
@@ -86,7 +88,7 @@ internal sealed class InheritanceSweep
         _missing = 0;
         var upto = StorePage.EndOf(pages.Values);
         var last = After is null ? null : _record;
-        return (_record.HasRegisters ? TakeFloors(pages, upto) : TakeRegisters(pages, upto)) with { Last = last };
+        return (_record.HasRegisters ? TakeFloors(pages, upto) : TakeRegisters(pages, upto)) with { Last = last, Generation = generation };
     }
 
     private InheritanceStep TakeRegisters(IReadOnlyDictionary<string, StorePage> pages, RegisterKey? upto)

@@ -4,10 +4,12 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node;
 
 /// <summary>The binary form of a <see cref="StorePage"/>, version 1: version, the key up to which it reaches or none, total, count, then
-/// the key and state of each register as in <see cref="PaxosCodec"/>.</summary>
+/// the key and state of each register as in <see cref="PaxosCodec"/>. Only a page of a generation above 0 has version 2, in which the
+/// generation and its list follow the version.</summary>
 internal static class PageCodec
 {
-    private const byte Version = 1;
+    private const byte Version = 1,
+        VersionWithGeneration = 2;
     private const byte End = 0,
         More = 1;
     private const int RegisterBytesMin = 3,
@@ -21,7 +23,12 @@ internal static class PageCodec
     public static byte[] Encode(StorePage page)
     {
         var output = new ArrayBufferWriter<byte>(page.Registers.Sum(SizeOf) + 1024);
-        output.WriteByte(Version);
+        output.WriteByte(page.Generation == 0 ? Version : VersionWithGeneration);
+        if (page.Generation > 0)
+        {
+            output.WriteNumber(page.Generation);
+            PaxosCodec.Write(output, AcceptorState.Initial with { Chosen = page.LastPurge });
+        }
         output.WriteByte(page.Upto is null ? End : More);
         if (page.Upto is { } upto)
             PaxosCodec.Write(output, upto);
@@ -35,12 +42,18 @@ internal static class PageCodec
         return output.WrittenSpan.ToArray();
     }
 
-    /// <exception cref="InvalidDataException">Not a page of this version.</exception>
+    /// <exception cref="InvalidDataException">Not a page of these versions.</exception>
     public static StorePage Decode(ReadOnlySpan<byte> bytes)
     {
         var input = new WireReader(bytes);
-        if (input.ReadByte() is not Version and var version)
-            throw new InvalidDataException($"Expected version {Version} of pages, found {version}.");
+        var (generation, list) = input.ReadByte() switch
+        {
+            Version => (0L, null),
+            VersionWithGeneration => (input.ReadNumber(), PaxosCodec.ReadState(ref input).Chosen),
+            var version => throw new InvalidDataException(
+                $"Expected version {Version} or {VersionWithGeneration} of pages, found {version}."
+            ),
+        };
         RegisterKey? upto = input.ReadByte() switch
         {
             End => null,
@@ -56,6 +69,6 @@ internal static class PageCodec
             registers[i] = new(PaxosCodec.ReadKey(ref input), PaxosCodec.ReadState(ref input));
         if (!input.AtEnd)
             throw new InvalidDataException($"{input.Left} bytes follow the end of a page.");
-        return new StorePage(registers, upto, total);
+        return new StorePage(registers, upto, total) { Generation = generation, LastPurge = list };
     }
 }

@@ -52,6 +52,7 @@ internal sealed class StoreInheritance
         // If any other write fails, the store may lose what it was given before and did not sync.
         if (step.Last is { } last && InheritanceRecord.Of(_memory.Store.Read)?.ToProposal() != last.ToProposal())
             throw new StoreException("The store has lost a part of what it had inherited, and takes it again.");
+        step = Meet(step);
         var record = AcceptorState.Initial with { Chosen = step.Record.ToProposal() };
         var registers =
             step.WhileVoting ? Join(step.Registers)
@@ -71,6 +72,30 @@ internal sealed class StoreInheritance
         _memory.Adopt(registers);
         if (step.Record.IsWhole)
             _awaited = null;
+    }
+
+    /// <summary>Brings the store and a part to one generation. Otherwise the store would hold slots of two lives of a log.</summary>
+    private InheritanceStep Meet(InheritanceStep step)
+    {
+        var (purges, given) = (_acceptors.Purges, step.Generation);
+        // An empty store has nothing to purge, so it needs no earlier list.
+        if (purges.Generation < given.Number && !given.Follows(purges.Generation) && RestoreRecord.FirstUse(_memory.Store) is null)
+            purges.Begin(given.List is null ? given.Number : given.Number - 1);
+        if (given.List is { } list)
+            purges.Apply(given.Number, list);
+        if (purges.Generation == given.Number)
+            return step;
+        var own = StoreGeneration.Of(_memory.Store);
+        if (!own.Follows(given.Number))
+            throw new StoreException(
+                $"The store has applied {own.Number} purges of cleared states, and its sources {given.Number}. "
+                    + "If this lasts, the store is an old one: empty its data directory, and replace the node."
+            );
+        return step with
+        {
+            Registers = [.. step.Registers.Where(register => own.Keeps(given.Number, register.Key))],
+            Floors = [.. step.Floors.Where(floor => own.Keeps(given.Number, floor.Key))],
+        };
     }
 
     /// <summary>What changes in the store when it inherits while it votes.</summary>

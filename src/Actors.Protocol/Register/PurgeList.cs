@@ -50,6 +50,16 @@ internal static class PurgeList
             ? key.Value.AsSpan(States.Length) is var rest && (rest.Count('/') == 3 || rest.StartsWith("sha256/"))
             : key.Value.StartsWith(KeySpace.Log + "grain-names/", StringComparison.Ordinal);
 
+    /// <summary>The log of a slot or a floor, if that log may be purged; null for any other key.</summary>
+    public static string? LogOf(RegisterKey key) =>
+        SlotKey.IsFloor(key)
+            ? key.Value[KeySpace.LogFloor.Length..] is var log && IsCovered(log)
+                ? log
+                : null
+            : Covers(key) && SlotKey.TryParse(key, out var slot)
+                ? slot.Log
+                : null;
+
     /// <summary>Whether a value is a list.</summary>
     public static bool Is(RegisterValue value) => value.ContentType == ContentType;
 

@@ -101,7 +101,9 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         // A caller that goes back may get lower floors now.
         if (answers.Count < backup.Sources.Count)
             (backup.Sources, backup.Floors) = ([.. answers.Keys], null);
-        return BackupPages.Merge(backup.Layout, answers.ToDictionary(answer => answer.Key, answer => PageCodec.Decode(answer.Value)));
+        var pages = answers.ToDictionary(answer => answer.Key, answer => PageCodec.Decode(answer.Value));
+        backup.Generation ??= StoreGeneration.LatestOf(pages.Values);
+        return BackupPages.Merge(backup.Layout, backup.Generation.Advance(pages));
     }
 
     private static byte[] Encode(Guid id) => JsonSerializer.SerializeToUtf8Bytes(id, WireJson.Default.Guid);
@@ -117,6 +119,9 @@ internal sealed record BackupState(Guid Id, ClusterLayout Layout)
 {
     /// <summary>The nodes whose states it contains. A node that was missing once stays out.</summary>
     public required IReadOnlyCollection<string> Sources { get; set; }
+
+    /// <summary>That of all its pages, even if the only node that is in it drops out; null before the first page.</summary>
+    public StoreGeneration? Generation { get; set; }
 
     /// <summary>The floors that were last read for a <see cref="FloorFilter"/>. They mostly serve the next page too.</summary>
     public FloorPage? Floors { get; set; }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Log.GrainStorage;
 using Actors.Protocol.Log;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -62,7 +63,8 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
         // The floors come first in a backup. All nodes must know them before they get the slots.
         if (page.Registers.Where(register => SlotKey.IsFloor(register.Key)).ToList() is { Count: > 0 } floors)
             await StoreAsync(floors);
-        await StoreAsync(logs.Take([.. page.Registers.Where(register => !SlotKey.IsFloor(register.Key))], page.Upto is null));
+        var decisions = page.Registers.Where(register => !SlotKey.IsFloor(register.Key)).Select(StateRecord.Restored);
+        await StoreAsync(logs.Take([.. decisions], page.Upto is null));
 
         Task StoreAsync(IReadOnlyList<KeyValuePair<RegisterKey, AcceptorState>> registers) =>
             requests.AskAllAsync(Wire.RestorePage, RestoreNode.Encode(attempt, registers), cancellationToken);

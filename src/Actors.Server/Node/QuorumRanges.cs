@@ -52,6 +52,8 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
                     string.Join(" ", asked.Select(each => each.Answer.Result.Problem).OfType<string>().Prepend("Too few nodes answer.")),
                     "Try again when more nodes are up."
                 );
+            if (RangeMerge.MissingPurge(answers.Values) is { } purge)
+                await node.ReadAsync(purge, cancellationToken).ConfigureAwait(false);
             await Task.Delay(Pause, time, cancellationToken).ConfigureAwait(false);
         }
     }

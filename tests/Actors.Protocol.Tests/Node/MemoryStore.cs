@@ -50,6 +50,12 @@ internal sealed class MemoryStore : IRegisterStore
 
     public void Trim(SlotKey below) => Note(below.FloorKey, TrimmedSlot.FloorState(below));
 
+    void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records)
+    {
+        Write(records, durable: true);
+        _states = _states.Where(row => !logs.Contains(PurgeList.LogOf(row.Key))).ToDictionary();
+    }
+
     public void Reopen() => Require();
 
     public long RaiseIncarnation() => ++_incarnation;

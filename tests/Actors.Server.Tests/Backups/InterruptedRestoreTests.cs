@@ -2,17 +2,15 @@ using Actors.Protocol.Log;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
-using Actors.Runtime;
 using Actors.Server.Backups;
 using Actors.Server.Clustering;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Server.Tests;
 
 /// <summary>A restore is cut off after each of its requests. If a node has a part of the backup, no node may vote
 /// before all have everything; and the next attempt completes.</summary>
-public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
+public sealed class InterruptedRestoreTests : IDisposable
 {
     private static readonly ClusterLayout Layout = new(["n1", "n2", "n3"], 3, format: FormatRange.Present.Max);
     private static readonly Guid Backup = Guid.NewGuid();
@@ -27,11 +25,7 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     private static readonly StorePage[] Pages = [new([Registers[0]], Registers[0].Key), new([Registers[1], Registers[2]], null)];
 
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero));
-    private Dictionary<string, MemoryDisk> _disks = [];
-    private Dictionary<string, PaxosNode> _nodes = [];
-    private TaskCompletionSource<Dictionary<string, PaxosNode>> _started = new();
-    private Dictionary<string, BackupNode> _parts = [];
-    private ClusterLayout _layout = Layout;
+    private BackupNodes? _cluster;
     private int _requests;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -43,21 +37,20 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     {
         for (var requests = 0; ; requests++)
         {
-            _disks = Layout.Nodes.ToDictionary(node => node, _ => new MemoryDisk());
-            await StartAsync();
+            await StartInAsync(Layout.Format);
             if (await RestoreAsync(requests) is null)
                 break;
             if (powerIsLost)
-                await StartAsync();
-            var isNew = _nodes.Values.All(node => Registers.All(register => node.Inspect(register.Key).Chosen is null));
-            if (!isNew && _nodes.Values.Any(node => node.NotVotingReason is null))
+                await _cluster!.StartAsync();
+            var isNew = _cluster!.Nodes.Values.All(node => Registers.All(register => node.Inspect(register.Key).Chosen is null));
+            if (!isNew && _cluster!.Nodes.Values.Any(node => node.NotVotingReason is null))
                 AssertWhole();
 
             // A number in the marks of the logs follows from the time.
             _time.Advance(TimeSpan.FromMinutes(1));
             Assert.Null(await RestoreAsync(int.MaxValue));
-            await StartAsync();
-            Assert.All(_nodes.Values, node => Assert.Null(node.NotVotingReason));
+            await _cluster!.StartAsync();
+            Assert.All(_cluster!.Nodes.Values, node => Assert.Null(node.NotVotingReason));
             AssertWhole();
         }
         Assert.True(_requests > 5 * Layout.Nodes.Count);
@@ -92,17 +85,10 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
             $"needs format {needed}, and the cluster works in format {format}. Install this release on n3, and run the same command again.",
             await restore
         );
-        Assert.All(_nodes.Values, node => Assert.Null(node.NotVotingReason));
+        Assert.All(_cluster!.Nodes.Values, node => Assert.Null(node.NotVotingReason));
     }
 
-    async Task<AcceptorAnswer> IAcceptorTransport.SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>
-        await (await _started.Task)[node].ProcessAsync(request);
-
-    public void Dispose()
-    {
-        foreach (var node in _nodes.Values)
-            node.Dispose();
-    }
+    public void Dispose() => _cluster?.Dispose();
 
     private static KeyValuePair<RegisterKey, AcceptorState> Decided(RegisterKey key, RegisterValue value) =>
         new(key, AcceptorState.Initial with { Chosen = new Proposal(ProposalId.New(), value) });
@@ -111,40 +97,16 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     private void AssertWhole()
     {
         RegisterKey[] keys = [.. Registers.Select(register => register.Key), new SlotKey("a", 2).Key];
-        var held = _nodes.Values.Select(node => keys.Select(key => node.Inspect(key).Chosen).ToArray()).ToList();
+        var held = _cluster!.Nodes.Values.Select(node => keys.Select(key => node.Inspect(key).Chosen).ToArray()).ToList();
         Assert.All(held, states => Assert.Equal(held[0], states));
         Assert.All(held[0], Assert.NotNull);
     }
 
     private Task StartInAsync(int format)
     {
-        (_layout, _disks) = (new(Layout.Nodes, 3, format: format), Layout.Nodes.ToDictionary(node => node, _ => new MemoryDisk()));
-        return StartAsync();
-    }
-
-    /// <summary>Starts all nodes, again if they run: then they lose what was not synced.</summary>
-    private async Task StartAsync()
-    {
         Dispose();
-        _started = new TaskCompletionSource<Dictionary<string, PaxosNode>>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var nodes = new Dictionary<string, PaxosNode>();
-        foreach (var name in Layout.Nodes)
-        {
-            var settings = new PaxosNodeSettings(
-                name,
-                _layout,
-                this,
-                new ProposerOptions(),
-                TimeSpan.FromSeconds(60),
-                TimeSpan.FromSeconds(60),
-                TimeProvider.System
-            );
-            nodes[name] = PaxosNode.Start(settings, _disks[name].Open(), NullLogger.Instance);
-        }
-        _nodes = nodes;
-        _parts = nodes.ToDictionary(node => node.Key, node => new BackupNode(() => node.Value, _time));
-        _started.SetResult(nodes);
-        await Task.WhenAll(nodes.Values.Select(node => node.RollCall));
+        _cluster = new(new(Layout.Nodes, 3, format: format), _time);
+        return _cluster.StartAsync();
     }
 
     /// <param name="requests">How many requests reach a node.</param>
@@ -153,8 +115,8 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
     private async Task<string?> RestoreAsync(int requests, int format = FormatRange.First)
     {
         _requests = 0;
-        var asked = new NodeRequests("", AskAsync, _parts["n1"], _time);
-        var restores = new ClusterRestores(asked, _parts["n1"], () => ["n3"], _time);
+        var asked = new NodeRequests("", AskAsync, _cluster!.Parts["n1"], _time);
+        var restores = new ClusterRestores(asked, _cluster!.Parts["n1"], () => ["n3"], _time);
         try
         {
             var attempt = await restores.BeginAsync(Backup, format, Token);
@@ -171,7 +133,7 @@ public sealed class InterruptedRestoreTests : IAcceptorTransport, IDisposable
 
         async Task<byte[]> AskAsync(string node, string path, byte[] body, CancellationToken cancellationToken) =>
             Interlocked.Increment(ref _requests) <= requests
-                ? await _parts[node].AnswerAsync(path, body)
+                ? await _cluster!.Parts[node].AnswerAsync(path, body)
                 : throw new HttpRequestException("The node that restores was killed.");
     }
 }

@@ -17,8 +17,9 @@ internal static class BackupPages
     /// <summary>Makes the next page.</summary>
     /// <param name="layout">The layout of the frozen nodes.</param>
     /// <param name="pages">For each node, the page after the same key. A node that was missing once must stay out, because the floors of
-    /// its logs, which come before the slots, are missing, too.</param>
-    /// <returns>Registers with decisions, and floors of logs, but no registers of identity.</returns>
+    /// its logs, which come before the slots, are missing, too. All pages of a backup must be of one <see cref="StoreGeneration"/>.</param>
+    /// <returns>Registers with decisions, and floors of logs, but no registers of identity and no purges: a restored cluster begins in
+    /// generation 0.</returns>
     /// <exception cref="InvariantException">There are too few nodes.</exception>
     public static StorePage Merge(ClusterLayout layout, IReadOnlyDictionary<string, StorePage> pages)
     {
@@ -29,18 +30,28 @@ internal static class BackupPages
     /// <summary>Makes the next page of what is left after the loss of a majority of the nodes. It lacks what only the lost nodes had. A
     /// register that was not decided on a node that is left has the likeliest value.</summary>
     /// <param name="pages">For each node that is left, the page after the same key.</param>
-    public static StorePage MergeRest(IReadOnlyCollection<StorePage> pages) => Merge(pages, (_, states) => LikeliestOf(states));
+    /// <remarks>A store that has missed more than one purge gives no states of grains: any of them may have been cleared.</remarks>
+    public static StorePage MergeRest(IReadOnlyCollection<StorePage> pages)
+    {
+        var generation = StoreGeneration.LatestOf(pages);
+        return Merge([.. pages.Select(page => generation.Advance(page))], (_, states) => LikeliestOf(states));
+    }
 
     private static StorePage Merge(IReadOnlyCollection<StorePage> pages, Func<RegisterKey, AcceptorState?[], Proposal?> decisionOf)
     {
         var registers = new List<KeyValuePair<RegisterKey, AcceptorState>>();
-        foreach (var (key, states) in StorePage.ByKey([.. pages]).Where(register => KeySpace.KindOfAny(register.Key) != KeyKind.Identity))
+        foreach (var (key, states) in StorePage.ByKey([.. pages]).Where(register => IsBackedUp(register.Key)))
             if (SlotKey.IsFloor(key))
                 registers.Add(new(key, states.OfType<AcceptorState>().MaxBy(TrimmedSlot.FloorOf)!));
             else if (decisionOf(key, states) is { } decision)
                 registers.Add(new(key, AcceptorState.Initial with { Chosen = decision }));
         return new StorePage(registers, StorePage.EndOf(pages), pages.Max(page => page.Total));
     }
+
+    private static bool IsBackedUp(RegisterKey key) =>
+        KeySpace.KindOfAny(key) != KeyKind.Identity
+        && key.Value != KeySpace.LogFloor + PurgeList.Log
+        && PurgeList.GenerationOf(key) is null;
 
     private static Proposal? DecisionOf(ClusterLayout layout, RegisterKey key, int[] sources, AcceptorState?[] states)
     {

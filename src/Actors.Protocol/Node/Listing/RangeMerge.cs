@@ -11,21 +11,30 @@ internal sealed record NodeRange(StorePage Page, bool Inherits);
 
 /// <summary>
 /// Makes one page of a list from the pages of several nodes. A quorum had accepted each register that was decided before the list began,
-/// and the nodes include a quorum of its acceptors. So one of them shows it, or the floor that has passed it.
+/// and the nodes include a quorum of its acceptors. So one of them shows it, or the floor that has passed it. Only
+/// pages of one generation count: the last slot of a purged life of a log would hide the first one of the next.
 /// </summary>
 internal static class RangeMerge
 {
     /// <summary>Whether the nodes that have answered include a classic quorum of the acceptors of every register. Its heirs do not
     /// count, and it has at most as many as it can do without.</summary>
     public static bool IsEnough(ClusterLayout layout, IReadOnlyCollection<NodeRange> answers) =>
-        answers.Count - Math.Min(answers.Count(answer => answer.Inherits), layout.Quorums.Acceptors - layout.Quorums.Classic)
-        >= BackupPages.SourcesMin(layout);
+        answers.GroupBy(answer => answer.Page.Generation).Any(some => CountOf(layout, some) >= BackupPages.SourcesMin(layout));
+
+    /// <summary>The list of purges that some of the nodes have applied and others lack; null if there is none. A proposer that reads it
+    /// tells all nodes.</summary>
+    public static RegisterKey? MissingPurge(IReadOnlyCollection<NodeRange> answers) =>
+        answers.Select(answer => answer.Page.Generation).Distinct().Order().ToList() is [var lowest, _, ..]
+            ? PurgeList.KeyOf(lowest + 1)
+            : null;
 
     /// <summary>Merges the answers of one epoch to one request.</summary>
     /// <returns>The rows in order. One without <see cref="AcceptorState.Chosen"/> is open: only a read tells whether it is decided. It has
     /// the pair of some node, if there is one.</returns>
     public static StorePage Merge(ClusterLayout layout, RangeKind kind, IReadOnlyDictionary<string, NodeRange> answers)
     {
+        var generation = answers.Values.GroupBy(answer => answer.Page.Generation).MaxBy(some => CountOf(layout, some))!.Key;
+        answers = answers.Where(answer => answer.Value.Page.Generation == generation).ToDictionary();
         StorePage[] pages = [.. answers.Values.Select(answer => answer.Page)];
         int[] voters = [.. answers.Select(answer => answer.Value.Inherits ? -1 : layout.IndexOf(answer.Key))];
         var upto = StorePage.EndOf(pages);
@@ -36,7 +45,7 @@ internal static class RangeMerge
             else
                 rows.Add(new(key, Judge(layout, key, voters, states)));
         var shortest = pages.First(page => page.Upto == upto);
-        return new StorePage(rows, upto, shortest.Total * rows.Count / Math.Max(1, shortest.Registers.Count));
+        return new StorePage(rows, upto, shortest.Total * rows.Count / Math.Max(1, shortest.Registers.Count)) { Generation = generation };
     }
 
     /// <summary>Adds the next slot, in the place of an earlier one of its log.</summary>
@@ -47,6 +56,9 @@ internal static class RangeMerge
         else
             heads.Add(slot);
     }
+
+    private static int CountOf(ClusterLayout layout, IEnumerable<NodeRange> answers) =>
+        answers.Count() - Math.Min(answers.Count(answer => answer.Inherits), layout.Quorums.Acceptors - layout.Quorums.Classic);
 
     private static AcceptorState Judge(ClusterLayout layout, RegisterKey key, int[] voters, AcceptorState?[] states)
     {

@@ -19,7 +19,13 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
     public int Scanned { get; private set; }
 
     /// <exception cref="StoreException">The store cannot be read.</exception>
-    public StorePage Read() => request.Kind is RangeKind.Heads ? ReadHeads() : ReadRows();
+    public StorePage Read() =>
+        request.Kind switch
+        {
+            RangeKind.Registers => ReadRows(),
+            RangeKind.Heads => StoreGeneration.Read(store, ReadHeads),
+            _ => StoreGeneration.Read(store, ReadRows),
+        };
 
     private StorePage ReadRows()
     {

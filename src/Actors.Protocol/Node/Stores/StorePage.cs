@@ -8,6 +8,12 @@ namespace Actors.Protocol.Node;
 /// <param name="Total">The approximate number of registers in the whole store; 0 if unknown.</param>
 public sealed record StorePage(IReadOnlyList<KeyValuePair<RegisterKey, AcceptorState>> Registers, RegisterKey? Upto, long Total = 0)
 {
+    /// <summary>The generation of all its rows: see <see cref="PurgeList"/>. 0 in a backup.</summary>
+    internal long Generation { get; init; }
+
+    /// <summary>The list of that generation, if the store still has it and the reader may need it.</summary>
+    internal Proposal? LastPurge { get; init; }
+
     /// <summary>The last key up to which all given pages are complete; null if nothing follows any of them.</summary>
     internal static RegisterKey? EndOf(IEnumerable<StorePage> pages)
     {
