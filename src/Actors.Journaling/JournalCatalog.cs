@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Actors.Log;
 using Actors.Log.KeyValues;
+using Actors.Protocol.Register;
 using Orleans.Journaling;
 
 namespace Actors.Journaling;
@@ -84,7 +85,7 @@ internal sealed class JournalCatalog(
     private Task<KeyValueItem?> FindItemAsync(JournalId id, CancellationToken cancellationToken) =>
         UntilKnownAsync(token => map.GetAsync(id.Value, token), cancellationToken);
 
-    private JournalLog LogOf(JournalEntry entry) => new(new LogSlots(registers, $"journal/{entry.Log:N}"), time, stopping);
+    private JournalLog LogOf(JournalEntry entry) => new(new LogSlots(registers, $"{GrainLogKinds.Journals}{entry.Log:N}"), time, stopping);
 
     private Task<T> UntilKnownAsync<T>(Func<CancellationToken, Task<T>> call, CancellationToken cancellationToken) =>
         JournalRetry.UntilKnownAsync(call, time, stopping, cancellationToken);

@@ -15,12 +15,12 @@ internal static class GrainLogNames
     /// <summary>The greatest length of a name that is not hashed.</summary>
     public const int LengthMax = 400;
 
-    public const string States = "grains/",
+    public const string States = GrainLogKinds.States,
         HashedStates = States + Hashed,
-        Fences = "fences/",
-        Names = "grain-names/";
+        Fences = GrainLogKinds.Fences,
+        Names = GrainLogKinds.Names;
 
-    private const string Hashed = "sha256/",
+    private const string Hashed = GrainLogKinds.Hashed,
         NameType = "application/vnd.actors.grain-name";
 
     /// <exception cref="ArgumentException">A name is not well-formed Unicode.</exception>

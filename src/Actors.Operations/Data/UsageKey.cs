@@ -9,7 +9,7 @@ namespace Actors.Operations;
 internal readonly record struct UsageKey(UsageKind Kind, string Name, string? State = null, string? Storage = null)
 {
     /// <summary>The families with a log for each grain or journal, besides the states.</summary>
-    public static readonly string[] Families = [GrainLogNames.Fences, GrainLogNames.Names, "journal/"];
+    public static readonly string[] Families = [GrainLogNames.Fences, GrainLogNames.Names, GrainLogKinds.Journals];
 
     /// <summary>How the logs end that state machines and queues keep beside their own.</summary>
     private static readonly string[] Companions = ["/snapshots", "/states", "/early", "/progress", "/last"];

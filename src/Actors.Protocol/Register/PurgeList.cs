@@ -22,7 +22,7 @@ internal static class PurgeList
 
     private const string ContentType = "application/vnd.actors.purge-list",
         Slots = KeySpace.Log + Log + "/",
-        States = KeySpace.Log + "grains/";
+        States = KeySpace.Log + GrainLogKinds.States;
     private const int Quality = 4,
         Window = 22,
         TextBytesMax = LogsMax * (SlotKey.LogBytesMax + 1);
@@ -47,18 +47,14 @@ internal static class PurgeList
     /// those have a generation.</summary>
     public static bool Covers(RegisterKey key) =>
         key.Value.StartsWith(States, StringComparison.Ordinal)
-            ? key.Value.AsSpan(States.Length) is var rest && (rest.Count('/') == 3 || rest.StartsWith("sha256/"))
-            : key.Value.StartsWith(KeySpace.Log + "grain-names/", StringComparison.Ordinal);
+            ? key.Value.AsSpan(States.Length) is var rest && (rest.Count('/') == 3 || rest.StartsWith(GrainLogKinds.Hashed))
+            : key.Value.StartsWith(KeySpace.Log + GrainLogKinds.Names, StringComparison.Ordinal);
 
     /// <summary>The log of a slot or a floor, if that log may be purged; null for any other key.</summary>
     public static string? LogOf(RegisterKey key) =>
-        SlotKey.IsFloor(key)
-            ? key.Value[KeySpace.LogFloor.Length..] is var log && IsCovered(log)
-                ? log
-                : null
-            : Covers(key) && SlotKey.TryParse(key, out var slot)
-                ? slot.Log
-                : null;
+        SlotKey.IsFloor(key) && key.Value[KeySpace.LogFloor.Length..] is var log && IsCovered(log) ? log
+        : Covers(key) && SlotKey.TryParse(key, out var slot) ? slot.Log
+        : null;
 
     /// <summary>Whether a value is a list.</summary>
     public static bool Is(RegisterValue value) => value.ContentType == ContentType;

@@ -90,9 +90,9 @@ public readonly record struct SlotKey
 
     /// <summary>Whether a register is in a log that an activation reads: of a grain's state, its fence or its journal.</summary>
     internal static bool IsOfGrain(RegisterKey key) =>
-        key.Value.StartsWith(Prefix + "grains/", StringComparison.Ordinal)
-        || key.Value.StartsWith(Prefix + "fences/", StringComparison.Ordinal)
-        || key.Value.StartsWith(Prefix + "journal/", StringComparison.Ordinal);
+        key.Value.StartsWith(Prefix + GrainLogKinds.States, StringComparison.Ordinal)
+        || key.Value.StartsWith(Prefix + GrainLogKinds.Fences, StringComparison.Ordinal)
+        || key.Value.StartsWith(Prefix + GrainLogKinds.Journals, StringComparison.Ordinal);
 
     /// <summary>Whether a key is a <see cref="FloorKey"/>.</summary>
     public static bool IsFloor(RegisterKey key) => key.Value.StartsWith(FloorPrefix, StringComparison.Ordinal);

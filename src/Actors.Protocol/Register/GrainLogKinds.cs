@@ -1,0 +1,15 @@
+namespace Actors.Protocol.Register;
+
+/// <summary>What the names of the logs that belong to grains begin with. Acceptors treat these logs differently from others.</summary>
+internal static class GrainLogKinds
+{
+    public const string States = "grains/",
+        Fences = "fences/",
+        Journals = "journal/";
+
+    /// <summary>Follows <see cref="States"/> or <see cref="Fences"/> if the name is too long for a key.</summary>
+    public const string Hashed = "sha256/";
+
+    /// <summary>The logs that have the long names of states.</summary>
+    public const string Names = "grain-names/";
+}
