@@ -57,7 +57,7 @@ internal sealed partial class StateLog
     private async Task ChangeAsync(StatePosition position, ReadOnlyMemory<byte>? state)
     {
         var (own, before) = (ProposalId.New(), position.Version);
-        var mustRead = position.ETag is null && position.Life.Time.GetElapsedTime(position.Since) > AbsentMax;
+        var mustRead = position.IsAbsent && position.Life.Time.GetElapsedTime(position.Since) > AbsentMax;
         var wentOn = false;
         RegisterValue? record = null;
         Proposal? won = null;
@@ -68,7 +68,7 @@ internal sealed partial class StateLog
                     break;
                 before = position.Version;
                 await RequireAliveAsync(position.Life, position.ClosedFor, writes: true).ConfigureAwait(false);
-                if (position.ETag is null && state is not null)
+                if (position.IsAbsent && state is not null)
                     await NameAsync(position.Life).ConfigureAwait(false);
                 record = state is not { } bytes
                     ? (keepsName ? StateRecord.Kept : StateRecord.Cleared)
@@ -107,8 +107,8 @@ internal sealed partial class StateLog
         var isSame = latest.Record is { } record && (record.Id == position.VersionId || position.Open.Contains(record.Id));
         var isAbsent = keepsName
             ? latest.Record is null && position.VersionId is null
-            : position.ETag is null && (latest.Record is null || StateRecord.GenerationOf(latest.Record) is not null);
-        if (!isSame && mayHaveWon && (wentOn || position.ETag is null))
+            : position.IsAbsent && (latest.Record is null || StateRecord.GenerationOf(latest.Record) is not null);
+        if (!isSame && mayHaveWon && (wentOn || position.IsAbsent))
             throw new UnknownOutcomeException(
                 $"{Name}: another activation of the grain may have read this write and cleared it. It is unknown whether it was made.",
                 "Read the state again."

@@ -30,6 +30,9 @@ internal sealed class StatePosition
     /// <summary>The id of that version; null for none.</summary>
     public ProposalId? VersionId { get; private set; }
 
+    /// <summary>Whether it has no state. Unlike <see cref="ETag"/>, this follows an own write that is found to have won.</summary>
+    public bool IsAbsent { get; private set; }
+
     /// <summary>The generation for which that version closes the log; null if it does not.</summary>
     public long? ClosedFor { get; private set; }
 
@@ -52,8 +55,11 @@ internal sealed class StatePosition
     }
 
     /// <summary>The activation has read or written a version.</summary>
-    public void OnVersion(long slot, Proposal? record) =>
+    public void OnVersion(long slot, Proposal? record)
+    {
         (Version, VersionId, ClosedFor, Since) = (slot, record?.Id, StateRecord.GenerationOf(record), Life.Time.GetTimestamp());
+        IsAbsent = !StateRecord.IsState(record);
+    }
 }
 
 /// <summary>The latest version of a state.</summary>

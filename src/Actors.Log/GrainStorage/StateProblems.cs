@@ -44,7 +44,7 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
     }
 
     /// <summary>Tells of which version the problem of a state is, if one was just noted. Its grain may move, and a later version that
-    /// another silo writes ends the problem too.</summary>
+    /// another silo writes ends the problem too. After a purge, that has a lower slot.</summary>
     public void OnVersion(GrainStateId state, StateLog log, long version)
     {
         if (_entries.TryGetValue(state, out var known) && known.Of is null)
@@ -84,7 +84,7 @@ internal sealed class StateProblems(TimeProvider time) : IProblemSource
 
         async Task DropAsync(KeyValuePair<GrainStateId, Entry> entry)
         {
-            if (entry.Value.Of is var (log, version) && (await log.FindAsync(Math.Max(0, version)).ConfigureAwait(false)).Slot > version)
+            if (entry.Value.Of is var (log, version) && (await log.FindAsync(Math.Max(0, version)).ConfigureAwait(false)).Slot != version)
                 _entries.TryRemove(entry);
         }
     }

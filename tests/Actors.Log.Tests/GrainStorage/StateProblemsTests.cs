@@ -44,6 +44,16 @@ public sealed class StateProblemsTests
     }
 
     [Fact]
+    public async Task A_problem_ends_when_the_log_of_its_version_is_purged()
+    {
+        var id = new GrainStateId(CartStorage.Grain, "cart", "registers");
+        _problems.Note(id, StateProblem.Damaged);
+        _problems.OnVersion(id, new CartStorage(_registers).Logs.StateOf(id), version: 5);
+
+        await Eventually.IsAsync("it is not listed", async () => await FindAsync() is []);
+    }
+
+    [Fact]
     public async Task A_state_that_would_not_read_back_is_listed_for_an_hour_without_its_content()
     {
         var state = new GrainState<Spoiled>(new());
