@@ -125,6 +125,8 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     /// <inheritdoc/>
     public void TrimSoon(SlotKey below) => _proposers.Current?.Trim(below);
 
+    bool ILogRegisters.AllowsPurges => true;
+
     bool ILogRegisters.ReadsLast => _proposers.Format >= ReadLast.Format;
 
     async Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken)

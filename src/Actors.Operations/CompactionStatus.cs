@@ -5,7 +5,7 @@ namespace Actors.Operations;
 /// <summary>How far a compaction of the cluster is. First one node sweeps the cluster, then each node compacts its store.</summary>
 /// <param name="Nodes">All nodes.</param>
 /// <param name="Swept">How many states the sweep has passed; null if it is over.</param>
-/// <param name="SweepProblem">Why the sweep has failed; null if it has not.</param>
+/// <param name="SweepProblem">Why the sweep has left something; null if it has not.</param>
 internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, long? Swept = null, string? SweepProblem = null)
 {
     [JsonIgnore]

@@ -10,6 +10,8 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
 {
     public int Format => real.Format;
 
+    public bool AllowsPurges => real.AllowsPurges;
+
     /// <summary>Entries that another node appends for this one would pass the fault.</summary>
     ILogPeers? ILogRegisters.Peers => calls.HasFault ? null : real.Peers;
 

@@ -44,6 +44,11 @@ public interface ILogRegisters : IRegisters
     /// <value>Default: 3, the first one, which is always right.</value>
     int Format => FormatRange.First;
 
+    /// <summary>Whether the log of a cleared state may be deleted, so that its slots are decided anew. Nothing is purged while a silo's
+    /// registers say no. A wrapper may say yes if it caches no slot, and passes each <see cref="Outcome"/> on unchanged.</summary>
+    /// <value>Default: false.</value>
+    bool AllowsPurges => false;
+
     /// <summary>Trims in the background, and skips nodes that do not answer. So trim the log again later. Default: calls
     /// <see cref="TrimAsync"/> and does not wait.</summary>
     void TrimSoon(SlotKey below) => _ = TrimAsync(below);

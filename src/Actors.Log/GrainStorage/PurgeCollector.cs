@@ -35,6 +35,9 @@ internal sealed class PurgeCollector(
     /// <summary>How many logs it has purged.</summary>
     public long Purged { get; private set; }
 
+    /// <summary>How many it has left to a later call, because writers of other logs have ended each list that had them.</summary>
+    public long GivenUp { get; private set; }
+
     /// <summary>Purges those of some logs whose states are cleared: now, or in a later call.</summary>
     /// <param name="names">The logs.</param>
     /// <param name="isLast">Whether to finish all that it was given, and to trim the lists, which hold the names.</param>
@@ -77,9 +80,11 @@ internal sealed class PurgeCollector(
         IReadOnlyList<Candidate> purged = winner == own && own != PurgeList.Empty ? closed : [];
         _size = Math.Clamp(winner == own ? 2 * _size : closed.Count / 2, AtOnceMax / 8, PurgeList.LogsMax);
         (_read, _listedAt, Purged) = ((next, present), time.GetTimestamp(), Purged + purged.Count);
-        _unread.AddRange(
-            due.Except(purged).Where(log => log.Attempts < AttemptsMax).Select(log => new Candidate(log.Name, log.Attempts + 1))
-        );
+        foreach (var log in due.Except(purged))
+            if (log.Attempts < AttemptsMax)
+                _unread.Add(log with { Attempts = log.Attempts + 1 });
+            else
+                GivenUp++;
     }
 
     /// <summary>Waits until all nodes are in one generation, and trims the lists up to it. A node that lagged by two could take part in
@@ -100,7 +105,7 @@ internal sealed class PurgeCollector(
                 return lowest;
             }
             if (looks == LooksMax)
-                throw new PurgeWaitsException([.. nodes.Where(node => node.Value == lowest).Select(node => node.Key)]);
+                throw new PurgeWaitsException(nodes.Where(node => node.Value == lowest).Select(node => node.Key));
             await Task.Delay(LookPause, time, cancellationToken).ConfigureAwait(false);
         }
     }
@@ -116,13 +121,13 @@ internal sealed class PurgeCollector(
         return taken;
     }
 
-    private async Task<Candidate?> ReadAsync(Candidate log) =>
-        await logs.StateOf(log.Name).FindAsync(0).ConfigureAwait(false) is var version && StateRecord.MayBePurged(version.Record)
-            ? log with
-            {
-                Version = version,
-            }
-            : null;
+    /// <summary>A log that was written since the last attempt is in use, and is left to a later call: it would end more lists.</summary>
+    private async Task<Candidate?> ReadAsync(Candidate log)
+    {
+        var version = await logs.StateOf(log.Name).FindAsync(0).ConfigureAwait(false);
+        var isIdle = log.Version is null || log.Version.Record == version.Record || StateRecord.GenerationOf(version.Record) is not null;
+        return isIdle && StateRecord.MayBePurged(version.Record) ? log with { Version = version } : null;
+    }
 
     /// <summary>Proposes in the generation of the read, because the same slot of a later life may follow any version.</summary>
     private static async Task<Candidate?> CloseAsync(Candidate log, long generation)
@@ -161,8 +166,15 @@ internal sealed class PurgeCollector(
     private sealed record Candidate(string Name, int Attempts, StateVersion? Version = null);
 }
 
-/// <summary>Nothing can be purged, because some nodes are down, inherit, or have a store that cannot purge.</summary>
-internal sealed class PurgeWaitsException(IReadOnlyList<string> nodes) : Exception($"Purges wait for {string.Join(", ", nodes)}.")
+/// <summary>Nothing can be purged at present.</summary>
+/// <param name="what">For what it waits.</param>
+/// <param name="remedy">What an operator can do.</param>
+internal sealed class PurgeWaitsException(string what, string remedy)
+    : Exception($"The ids of cleared states stay on all nodes, because purges wait for {what}.")
 {
-    public IReadOnlyList<string> Nodes => nodes;
+    /// <summary>Some nodes are down, inherit, or have a store that cannot purge.</summary>
+    public PurgeWaitsException(IEnumerable<string> nodes)
+        : this(string.Join(", ", nodes), "Start the node. If it is lost, replace or remove it. A store of your own cannot purge.") { }
+
+    public string Remedy => remedy;
 }

@@ -61,7 +61,9 @@ internal sealed class ClusterCompaction(
         try
         {
             var result = await sweeper.RunAsync(onLogs, cancellationToken);
-            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : null);
+            // A node that is missed is named anyway.
+            var names = result.Missed.Count == 0 ? result.NamesStayBecause : null;
+            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : names);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {

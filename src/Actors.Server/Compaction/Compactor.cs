@@ -115,7 +115,7 @@ internal sealed partial class Compactor(
                 node,
                 $"Cleared state may have been in its files for longer than {nameof(WriteOnceOptions.CompactWithin)}, {Within}. "
                     + $"It {Doing ?? "has yet to begin"}.",
-                $"Let it finish. If this comes again, raise {nameof(WriteOnceOptions.CompactWithin)}."
+                $"Let it finish. If this recurs, raise {nameof(WriteOnceOptions.CompactWithin)}."
             )
             : null;
     }

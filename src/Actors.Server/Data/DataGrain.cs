@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Log.Moves;
 using Actors.Server.Grains;
 using Microsoft.Extensions.DependencyInjection;
@@ -21,9 +22,9 @@ internal interface IDataGrain : IGrainWithStringKey
     [Alias("remove-reminder")]
     Task<bool> RemoveReminderAsync(GrainId grain, string name);
 
-    /// <summary>The names of its grain storages that have <c>MoveFrom</c>.</summary>
-    [Alias("moving-storages")]
-    Task<string[]> GetMovingStoragesAsync();
+    /// <summary>Whether its registers allow purges, and the names of its grain storages that have <c>MoveFrom</c>.</summary>
+    [Alias("purge-terms")]
+    Task<(bool Allows, string[] Moving)> GetPurgeTermsAsync();
 }
 
 /// <inheritdoc cref="IDataGrain"/>
@@ -34,13 +35,12 @@ internal sealed class DataGrain : Grain, IDataGrain
 
     public Task<StateChangeResult> ChangeAsync(StateChange change) => ServiceProvider.GetRequiredService<StateEditor>().ChangeAsync(change);
 
-    public Task<string[]> GetMovingStoragesAsync() =>
-        Task.FromResult<string[]>([
-            .. ServiceProvider
-                .GetKeyedServices<IGrainStorage>(KeyedService.AnyKey)
-                .OfType<MovingGrainStorage>()
-                .Select(move => move.Here.Name),
-        ]);
+    public Task<(bool Allows, string[] Moving)> GetPurgeTermsAsync()
+    {
+        var moves = ServiceProvider.GetKeyedServices<IGrainStorage>(KeyedService.AnyKey).OfType<MovingGrainStorage>();
+        var allows = ServiceProvider.GetService<IRegisters>() is not ILogRegisters { AllowsPurges: false };
+        return Task.FromResult((allows, moves.Select(move => move.Here.Name).ToArray()));
+    }
 
     /// <summary>Orleans' registry also stops the timer, which a change of the table would leave for minutes. Only a grain may call
     /// it.</summary>

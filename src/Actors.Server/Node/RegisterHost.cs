@@ -164,6 +164,8 @@ internal sealed class RegisterHost(
 
     public void TrimSoon(SlotKey below) => Node.TrimSoon(below);
 
+    bool ILogRegisters.AllowsPurges => true;
+
     bool ILogRegisters.ReadsLast => Format >= ReadLast.Format;
 
     Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>

@@ -29,6 +29,7 @@ internal sealed class Purger(
     public static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(15);
 
     private volatile Wait? _wait;
+    private string? _hindrance;
 
     /// <summary>Past any wrapper of the application.</summary>
     private GrainLogs Logs => field ??= new(() => host, options.Value.OperationTimeout, time);
@@ -38,59 +39,68 @@ internal sealed class Purger(
     /// <summary>Another node runs the passes, and reports what they wait for.</summary>
     public void Forget() => _wait = null;
 
+    /// <summary>Why names have stayed since the last call; null if none has, or only those that are meant to.</summary>
+    public string? TakeHindrance() => Interlocked.Exchange(ref _hindrance, null);
+
     /// <inheritdoc/>
     public async Task TakeAsync(IReadOnlyList<ClearedLog> cleared, bool isLast, CancellationToken cancellationToken)
     {
+        List<string> names = [.. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
         if (host.Format < PurgeList.Format)
+        {
+            if (names.Count > 0)
+                _hindrance = $"The ids of cleared states stay until format {PurgeList.Format} begins: see 'actors status'.";
             return;
-        var (names, before) = (cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log).ToList(), Collector.Purged);
+        }
+        var (purged, givenUp) = (Collector.Purged, Collector.GivenUp);
         try
         {
             // First, because a silo that has just died would keep the next question waiting.
             if (await MissingAsync(cancellationToken) is [_, ..] missing)
                 throw new PurgeWaitsException(missing);
-            await Collector.TakeAsync(await WithoutMovingAsync(names, cancellationToken), isLast, cancellationToken);
+            await Collector.TakeAsync(await AllowedAsync(names, cancellationToken), isLast, cancellationToken);
             _wait = null;
+            if (Collector.GivenUp > givenUp)
+                _hindrance = "The ids of some cleared states stay, because others were written again meanwhile. Try again.";
         }
         catch (PurgeWaitsException waits)
         {
+            _hindrance = waits.Message;
             if (names.Count > 0)
-                _wait = new(_wait?.Since ?? time.GetTimestamp(), waits.Nodes);
+                _wait = new(_wait?.Since ?? time.GetTimestamp(), waits);
         }
         finally
         {
-            health.Count("purged", Collector.Purged - before);
+            health.Count("purged", Collector.Purged - purged);
         }
     }
 
     /// <inheritdoc/>
-    public async Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
-    {
-        if (_wait is not { } wait || time.GetElapsedTime(wait.Since) is var age && age < WaitMax)
-            return [];
-        var nodes = string.Join(", ", wait.Nodes);
-        return
-        [
-            new Finding(
-                ProblemNames.PurgeWaiting,
-                "purges",
-                $"The names of cleared states stay in the stores, because a purge needs all nodes. It waits for {nodes}.",
-                $"Start {nodes}, or replace or remove a node that is lost. A node with a store of your own cannot purge.",
-                time.GetUtcNow() - age
-            ),
-        ];
-    }
+    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<Finding>>(
+            _wait is { } wait && time.GetElapsedTime(wait.Since) is var age && age >= WaitMax
+                ? [new(ProblemNames.PurgeWaiting, "purges", wait.Reason.Message, wait.Reason.Remedy, time.GetUtcNow() - age)]
+                : []
+        );
 
     private async Task<List<string>> MissingAsync(CancellationToken cancellationToken) =>
         [.. (await host.Node.Inquiries.GenerationsAsync(cancellationToken)).Where(node => node.Value is null).Select(node => node.Key)];
 
-    /// <summary>A moving storage marks its own tombstones. These are older, or were written by a silo that knows of no move.</summary>
-    private async Task<List<string>> WithoutMovingAsync(List<string> names, CancellationToken cancellationToken)
+    /// <summary>The logs that all running silos can do without. A moving storage marks its own tombstones, but others are older, or were
+    /// written by a silo that knows of no move.</summary>
+    private async Task<List<string>> AllowedAsync(List<string> names, CancellationToken cancellationToken)
     {
         if (names.Count == 0)
             return names;
-        var asked = silos.Names.Select(silo => grains.GetGrain<IDataGrain>(silo).GetMovingStoragesAsync());
-        var moving = (await Task.WhenAll(asked).WaitAsync(cancellationToken)).SelectMany(storages => storages).ToHashSet();
+        string[] asked = [.. silos.Names];
+        var terms = await Task.WhenAll(asked.Select(silo => grains.GetGrain<IDataGrain>(silo).GetPurgeTermsAsync()))
+            .WaitAsync(cancellationToken);
+        if (Array.FindIndex(terms, silo => !silo.Allows) is >= 0 and var wrapped)
+            throw new PurgeWaitsException(
+                $"the application's wrapper of {nameof(IRegisters)} on {asked[wrapped]}",
+                $"Implement {nameof(ILogRegisters)}.{nameof(ILogRegisters.AllowsPurges)} in the wrapper."
+            );
+        var moving = terms.SelectMany(silo => silo.Moving).ToHashSet();
         if (moving.Count == 0)
             return names;
         var settled = new List<string>();
@@ -100,5 +110,5 @@ internal sealed class Purger(
         return settled;
     }
 
-    private sealed record Wait(long Since, IReadOnlyList<string> Nodes);
+    private sealed record Wait(long Since, PurgeWaitsException Reason);
 }

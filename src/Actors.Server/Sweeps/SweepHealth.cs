@@ -106,6 +106,6 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, TimeProvid
         LogFailed(time.GetElapsedTime(since) >= FailingMax ? LogLevel.Warning : LogLevel.Debug, subject, reason);
     }
 
-    [LoggerMessage(Message = "A pass of the sweep ({Subject}) has failed, and is repeated: {Reason}")]
+    [LoggerMessage(Message = "A pass of the sweep ({Subject}) has failed and will be retried: {Reason}")]
     private partial void LogFailed(LogLevel level, string subject, string reason);
 }

@@ -113,7 +113,8 @@ internal sealed class Sweeper(
     {
         var timeout = options.Value.OperationTimeout;
         var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger, pass, grace: timeout, onLogs);
-        var result = await health.WatchAsync(Subject, pass, trims.RunAsync);
+        purger.TakeHindrance();
+        var result = await health.WatchAsync(Subject, pass, trims.RunAsync) with { NamesStayBecause = purger.TakeHindrance() };
         health.Count("trimmed", result.Trimmed);
         return (result, trims.LiveBytes);
     }

@@ -164,11 +164,26 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
             yield return log;
     }
 
-    private async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> ReadAsync(string prefix, RegisterKey? after)
+    private async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> ReadAsync(
+        string prefix,
+        RegisterKey? after,
+        int attempts = 10
+    )
     {
         var request = new RangeRequest(RangeKind.Rows, prefix, after, int.MaxValue);
         var (layout, answers) = await pass.AskAsync(() => host.Ranges.AskAllAsync(host.RequireRanges(), request, pass.Token));
-        _missed.UnionWith(layout.Nodes.Where(node => answers.GetValueOrDefault(node) is not { Inherits: false }));
+        // A merge leaves out the pages of another generation.
+        if (RangeMerge.MissingPurge(answers.Values) is { } list && attempts > 1)
+        {
+            await host.ReadAsync(list, pass.Token);
+            return await ReadAsync(prefix, after, attempts - 1);
+        }
+        var generation = answers.Values.Max(answer => answer.Page.Generation);
+        _missed.UnionWith(
+            layout.Nodes.Where(node =>
+                answers.GetValueOrDefault(node) is not { Inherits: false } answer || answer.Page.Generation < generation
+            )
+        );
         await pass.PayAsync(answers.Values.Select(answer => answer.Page).MaxBy(page => page.Registers.Count)!);
         return (layout, answers);
     }
@@ -179,4 +194,8 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
 /// <param name="Trimmed">How many logs it has trimmed.</param>
 /// <param name="Failed">How many it has left to the next pass.</param>
 /// <param name="Missed">The nodes that have not shown it all of their stores. They may still hold old slots.</param>
-internal sealed record SweepResult(long Logs, long Trimmed, long Failed, IReadOnlyList<string> Missed);
+internal sealed record SweepResult(long Logs, long Trimmed, long Failed, IReadOnlyList<string> Missed)
+{
+    /// <summary>Why it has not purged all that may be purged; null if it has.</summary>
+    public string? NamesStayBecause { get; init; }
+}

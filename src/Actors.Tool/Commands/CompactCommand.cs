@@ -36,7 +36,7 @@ internal static class CompactCommand
 
     private static string ProgressOf(CompactionStatus status) =>
         status.Swept is { } swept
-            ? $"The sweep looks for old versions, and has passed {Amounts.Of(swept, "state")}."
+            ? $"Sweeping old versions: {Amounts.Of(swept, "state")} checked."
             : string.Join(
                 "; ",
                 status.Nodes.Select(node =>
@@ -63,8 +63,8 @@ internal static class CompactCommand
         );
         return answer.Noting(
             isDone ? $"No node's files have what was cleared or overwritten before this command. It took {seconds:0.0} s."
-            : status.SweepProblem is { } problem ? $"Any node may still have cleared state, because the sweep has failed: {problem}"
-            : $"{string.Join(", ", left)} may still have cleared state, and all nodes its names. Run the command again when all are back."
+            : status.SweepProblem is { } problem ? $"Any node may still have cleared state, because the sweep is incomplete. {problem}"
+            : $"{string.Join(", ", left)} may still have cleared state, and all nodes the ids. Run the command again when all are back."
         );
     }
 

@@ -1,4 +1,5 @@
 using Actors.Log.GrainStorage;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
 using Orleans.Storage;
@@ -131,12 +132,35 @@ public sealed class PurgeTests
     }
 
     [Fact]
+    public async Task A_clear_that_has_won_unseen_is_repeated_after_the_log_was_closed()
+    {
+        var registers = new MemoryRegisters();
+        var silo = new CartStorage(registers);
+        var (storage, state) = (silo.Open(), new GrainState<ActivationCostTests.Note>(new()));
+        await storage.WriteStateAsync("cart", _grain, state);
+        registers.Fault = async (_, next) =>
+        {
+            await next();
+            throw new IOException("The answer is lost.");
+        };
+        await Assert.ThrowsAsync<IOException>(() => storage.ClearStateAsync("cart", _grain, state));
+        registers.Fault = null;
+        await silo.Logs.Of(Log).DecideAsync(2, new(ProposalId.New(), StateRecord.Closed(1)));
+        // These registers have no generations, so the list must not end the life.
+        registers.TryDecide(PurgeList.KeyOf(1), new(ProposalId.New(), StateRecord.Cleared));
+
+        await storage.ClearStateAsync("cart", _grain, state);
+
+        Assert.False(state.RecordExists);
+    }
+
+    [Fact]
     public async Task A_purge_waits_while_a_node_is_down()
     {
         _nodes.Down = "n2";
         await WriteAndClearAsync();
 
-        Assert.Equal(["n2"], (await Assert.ThrowsAsync<PurgeWaitsException>(() => PurgeAsync())).Nodes);
+        Assert.EndsWith("for n2.", (await Assert.ThrowsAsync<PurgeWaitsException>(() => PurgeAsync())).Message, StringComparison.Ordinal);
 
         _nodes.Down = null;
         Assert.Equal(1, await PurgeAsync());
@@ -151,6 +175,23 @@ public sealed class PurgeTests
         Assert.Equal(0, await PurgeAsync(question => question == 2 ? cart.WriteAtOnceAsync("again") : Task.CompletedTask));
 
         Assert.Equal("again", (await ActivateAsync("n3")).Text);
+    }
+
+    [Fact]
+    public async Task A_list_that_the_writer_of_another_log_ends_is_proposed_again()
+    {
+        var cart = await WriteAndClearAsync();
+        var empty = new RegisterMessage(PurgeList.KeyOf(2), new Accept(Ballot.Fast, PurgeList.Empty));
+
+        var purged = await PurgeAsync(onProposal: key =>
+        {
+            if (key.Key == empty.Key)
+                _nodes.Repeat([(0, empty), (1, empty), (2, empty)]);
+        });
+
+        Assert.Equal((1, 4), (purged, _nodes.Generations["n1"]));
+        _time.Advance(PurgeCollector.Interval);
+        await cart.WriteAsync("again");
     }
 
     /// <summary>After a start, a node no longer knows which logs it has purged, and refuses all writers of earlier generations.</summary>
@@ -265,10 +306,13 @@ public sealed class PurgeTests
     }
 
     /// <returns>How many logs are purged.</returns>
-    private async Task<long> PurgeAsync(Func<int, Task>? onQuestion = null)
+    private async Task<long> PurgeAsync(Func<int, Task>? onQuestion = null, Action<SystemKey>? onProposal = null)
     {
         var questions = 0;
-        var collector = new PurgeCollector(new CartStorage(_nodes.Start("n3"), _time).Logs, AskAsync, new Hurried());
+        var registers = onProposal is null
+            ? _nodes.Start("n3")
+            : (IRegisters)new WrappedRegisters(_nodes.Start("n3")) { OnKey = onProposal };
+        var collector = new PurgeCollector(new CartStorage(registers, _time).Logs, AskAsync, new Hurried());
         await _nodes.RunAsync(() => collector.TakeAsync([Log], isLast: true, CancellationToken.None));
         return collector.Purged;
 

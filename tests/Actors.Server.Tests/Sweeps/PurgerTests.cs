@@ -3,6 +3,7 @@ using Actors.Log.GrainStorage;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
+using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
 using Activation = Actors.Server.Tests.SweptCluster.Activation;
@@ -33,7 +34,7 @@ public sealed class PurgerTests : IAsyncDisposable
         // As a guest of 0.4 has left it: without the mark of a moving storage.
         var moved = GrainLogNames.Of(new GrainStateId(GrainId.Create("swept", "moved"), "state", Moving));
         await Get<GrainLogs>().Of(moved).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
-        await Get<Sweeper>().RunAsync(onLogs: null, End);
+        Assert.Contains("format", (await Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause, StringComparison.Ordinal);
         Assert.True(IsStored(ada.Log));
 
         await _nodes.UpgradeAsync();
@@ -41,6 +42,7 @@ public sealed class PurgerTests : IAsyncDisposable
         await SweepUntilGoneAsync(bo.Log);
 
         Assert.True(IsStored(moved));
+        await WaitsForWrapperAsync();
         await _nodes.KillAsync("n3");
         _up.Remove("n3");
         foreach (var activation in new[] { ada, bo })
@@ -50,6 +52,22 @@ public sealed class PurgerTests : IAsyncDisposable
         }
         await bo.ClearAsync();
         await WaitsForAsync("n3", bo.Log);
+    }
+
+    /// <summary>A wrapper that was written for 0.4 may cache the slots of a life that is over.</summary>
+    private async Task WaitsForWrapperAsync()
+    {
+        await _nodes.StartGuestAsync("wrapped", silo =>
+            silo.Services.AddSingleton<IRegisters>(services => new WrappedRegisters(services.GetRequiredService<SiloRegisters>().Registers))
+        );
+        await Eventually.IsAsync("all nodes know the guest", () =>
+            Task.FromResult(_up.TrueForAll(node => _nodes.Services(node).GetRequiredService<LiveNodes>().Find("wrapped") is not null))
+        );
+        var cleared = await ClearedAsync("wrapped", "cy");
+        await Eventually.IsAsync("a pass names the wrapper", async () =>
+            (await Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause?.Contains("on wrapped", StringComparison.Ordinal) == true
+        );
+        Assert.True(IsStored(cleared.Log));
     }
 
     private async Task WaitsForAsync(string node, string log)
