@@ -1,5 +1,9 @@
 using System.IO.Compression;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+using Actors.Server.Sweeps;
 using Actors.Upgrade.Tests.Stored;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Upgrade.Tests;
 
@@ -10,13 +14,26 @@ public sealed class StoresTests
 
     [Theory(Timeout = 300_000)]
     [MemberData(nameof(Releases))]
-    public async Task All_that_a_release_has_stored_is_found(string name)
+    public async Task All_that_a_release_has_stored_is_found_also_after_a_sweep(string name)
     {
         var release = new Release(name);
         using var data = new TempDirectory();
         await ZipFile.ExtractToDirectoryAsync(release.Stores, data.Path);
         await using var application = await StoredApplication.StartAsync(release, data.Path);
+        var node = application.Services.GetRequiredService<RegisterHost>();
+        var tombstone = new SlotKey("grains/Default/cleared/cart%2Fada", 1).Key;
         await application.FindAsync();
+        // A pass in the background may have come first.
+        Assert.True(await HasClearedAsync() || (await node.ReadAsync(PurgeList.KeyOf(1))).Kind != OutcomeKind.Undecided);
+
+        await Eventually.IsAsync("the state that it has cleared is purged", async () =>
+            node.Format >= PurgeList.Format
+            && await application.Services.GetRequiredService<Sweeper>().RunAsync(onLogs: null, CancellationToken.None) is { Missed: [] }
+            && !await HasClearedAsync()
+        );
+        await application.FindAsync();
+
+        async Task<bool> HasClearedAsync() => (await node.ReadAsync(tombstone)).Kind != OutcomeKind.Undecided;
     }
 }
 
