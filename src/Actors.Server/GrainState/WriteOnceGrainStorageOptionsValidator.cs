@@ -1,5 +1,6 @@
 using Actors.Log.GrainStorage;
 using Actors.Server.Hosting;
+using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Storage;
@@ -36,5 +37,6 @@ internal sealed class WriteOnceGrainStorageOptionsValidator(
             ? "it must be 1 second to 36,500 days. Leave it unset if states must not expire."
         : options.Get(name).MoveFrom is { } other
             ? $"states would not expire in '{other}'. Finish the move, and remove {nameof(WriteOnceGrainStorageOptions.MoveFrom)} first."
+        : !services.IsService(typeof(SiloRegisters)) ? "states expire only in a node or a guest. Call UseWriteOnce or AddWriteOnce."
         : null;
 }

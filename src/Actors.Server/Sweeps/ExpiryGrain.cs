@@ -19,12 +19,15 @@ internal interface IExpiryGrain : IGrainWithStringKey
     Task<bool> ExpiresAsync(string storage);
 }
 
+/// <summary>Reads the clock by which states expire. A test cannot set that of the whole silo: Orleans would declare silos dead.</summary>
+internal delegate DateTimeOffset TimeOfDay();
+
 /// <inheritdoc cref="IExpiryGrain"/>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType("actors.expiry")]
-internal sealed class ExpiryGrain(RegisterHost node, StateExpiry expiry, TimeProvider time) : PinnedGrain(node), IExpiryGrain
+internal sealed class ExpiryGrain(RegisterHost node, StateExpiry expiry, TimeOfDay now) : PinnedGrain(node), IExpiryGrain
 {
     public Task<(DateTimeOffset Now, int Nodes)> ReadClockAsync() =>
-        Task.FromResult((time.GetUtcNow(), RegisterHost.Nodes is var nodes && nodes.Contains(RegisterHost.Name) ? nodes.Count : 0));
+        Task.FromResult((now(), RegisterHost.Nodes is var nodes && nodes.Contains(RegisterHost.Name) ? nodes.Count : 0));
 
     public Task<bool> ExpiresAsync(string storage) => Task.FromResult(expiry.Storages.ContainsKey(storage));
 }

@@ -35,6 +35,9 @@ internal sealed class ExpiryPass(
                 var request = new RangeRequest(RangeKind.Heads, KeySpace.Log + section, after, int.MaxValue);
                 var page = await pass.AskAsync(() => registers.ReadRangeAsync(request, pass.Token));
                 await pass.PayAsync(page);
+                // Another silo may have made a note since.
+                if (page.Registers.Any(head => ExpiryNote.Of(head.Value.Held)?.SeenAt > now.Latest))
+                    now = await pass.AskAsync(clocks.ReadAsync);
                 var unnoted = new ConcurrentQueue<StateVersion>();
                 await pass.ForEachAsync(page.Registers.Where(head => NeedsWork(head.Value.Chosen, now)), head =>
                     WorkAsync(head.Key, head.Value.Chosen, now, unnoted)
@@ -67,7 +70,8 @@ internal sealed class ExpiryPass(
             if (IsDue(note, now))
                 await ClearAsync(id, note);
         }
-        else if (await logs.StateOf(slot.Log).FindAsync(0) is { ETag: not null } latest)
+        // A log that has grown since the page has a note by now, or is in use.
+        else if (await logs.StateOf(slot.Log).FindAsync(0) is { ETag: not null } latest && latest.End <= slot.Slot + 1)
             unnoted.Enqueue(latest);
     }
 

@@ -5,6 +5,7 @@ using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using static Actors.Server.Sweeps.Pauses;
 
 namespace Actors.Server.Sweeps;
 
@@ -22,9 +23,7 @@ internal sealed class StateExpiry(
     TimeProvider time
 )
 {
-    private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1),
-        PauseMax = TimeSpan.FromHours(1),
-        AfterFailureMax = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
 
     /// <summary>The storages of this silo whose states expire, and after what time.</summary>
     public IReadOnlyDictionary<string, TimeSpan> Storages { get; } =
@@ -51,15 +50,13 @@ internal sealed class StateExpiry(
 
     private static string SubjectOf(string storage) => $"expiry/{storage}";
 
-    private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
-
     private async Task RepeatAsync(string storage, CancellationToken stopping)
     {
-        var interval = TimeSpan.FromTicks(Math.Clamp(Storages[storage].Ticks / 16, PauseMin.Ticks, PauseMax.Ticks));
-        for (var pause = Min(interval, SweepHealth.Settling); ; )
+        var interval = Min(Max(Storages[storage] / 16, PauseMin), PauseMax);
+        for (var pause = Min(interval, Settling); ; )
         {
             await Task.Delay(pause, time, stopping);
-            pause = await TryRunAsync(storage, stopping) ? interval : Min(interval, AfterFailureMax);
+            pause = await TryRunAsync(storage, stopping) ? interval : Min(interval, RetryMax);
         }
     }
 

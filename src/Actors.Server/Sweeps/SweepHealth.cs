@@ -11,9 +11,6 @@ namespace Actors.Server.Sweeps;
 /// <summary>Measures the passes of a silo, and reports those that keep failing or do not end.</summary>
 internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, TimeProvider time, ILogger<SweepHealth> logger) : IProblemSource
 {
-    /// <summary>A silo that has started gets so long before a pass.</summary>
-    public static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
-
     /// <summary>Passes fail for a while when nodes restart.</summary>
     private static readonly TimeSpan FailingMax = TimeSpan.FromMinutes(5),
         DurationMax = TimeSpan.FromHours(12);

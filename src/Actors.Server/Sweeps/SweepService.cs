@@ -18,6 +18,7 @@ internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnce
         services.AddSingleton<Purger>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Purger>());
         services.AddSingleton<Sweeper>();
+        services.TryAddSingleton<TimeOfDay>(static services => services.GetRequiredService<TimeProvider>().GetUtcNow);
         services.AddSingleton<NodeClocks>();
         services.AddSingleton<StateExpiry>();
         services.AddHostedService<SweepService>();

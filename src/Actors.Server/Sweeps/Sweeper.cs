@@ -3,6 +3,7 @@ using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Options;
+using static Actors.Server.Sweeps.Pauses;
 
 namespace Actors.Server.Sweeps;
 
@@ -21,8 +22,6 @@ internal sealed class Sweeper(
 
     /// <summary>The pause is so many times as long as it takes to read the states that exist.</summary>
     private const int PauseFactor = 10;
-
-    private static readonly TimeSpan PauseMax = TimeSpan.FromHours(1);
 
     private readonly SemaphoreSlim _turn = new(1);
     private volatile CancellationTokenSource? _background;
@@ -56,21 +55,21 @@ internal sealed class Sweeper(
         while (true)
         {
             HashSet<SiloAddress> silos = [.. host.Nodes.Select(nodes.Find).OfType<SiloAddress>()];
-            await Task.Delay(interval < SweepHealth.Settling ? interval : SweepHealth.Settling, time, stopping);
+            await Task.Delay(Min(interval, Settling), time, stopping);
             if (!host.ReadsRanges || (silos.IsSubsetOf(swept) && time.GetElapsedTime(ended) < pause))
                 continue;
-            var rest = await TryPassAsync(stopping);
-            (swept, pause, ended) = (silos, rest > interval ? rest : interval, time.GetTimestamp());
+            pause = await TryPassAsync(stopping) is { } rest ? Max(interval, rest) : Min(interval, RetryMax);
+            (swept, ended) = (silos, time.GetTimestamp());
         }
     }
 
-    /// <returns>For how long a large store should be left alone.</returns>
-    private async Task<TimeSpan> TryPassAsync(CancellationToken stopping)
+    /// <returns>For how long a large store should be left alone; null if the pass has left work.</returns>
+    private async Task<TimeSpan?> TryPassAsync(CancellationToken stopping)
     {
         // Never disposed, because a caller may be about to cancel it.
         var displaced = _background = new CancellationTokenSource();
         if (!await _turn.WaitAsync(0, stopping))
-            return TimeSpan.Zero;
+            return null;
         try
         {
             using var either = CancellationTokenSource.CreateLinkedTokenSource(displaced.Token, stopping);
@@ -82,15 +81,14 @@ internal sealed class Sweeper(
             }
             var pass = new Pass(options.Value, isUrgent: false, time, either.Token);
             var (result, liveBytes) = await PassAsync(pass, onLogs: null);
-            var rest = PauseFactor * pass.TimeOf(liveBytes);
-            return result.Failed > 0 || result.Missed.Any(node => nodes.Find(node) is not null) ? TimeSpan.Zero
-                : rest < PauseMax ? rest
-                : PauseMax;
+            return result.Failed > 0 || result.Missed.Any(node => nodes.Find(node) is not null)
+                ? null
+                : Min(PauseFactor * pass.TimeOf(liveBytes), PauseMax);
         }
         catch (Exception)
         {
             // The pass has reported it.
-            return TimeSpan.Zero;
+            return null;
         }
         finally
         {

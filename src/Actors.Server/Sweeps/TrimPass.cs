@@ -69,8 +69,16 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
         async Task HandOverAsync(bool isLast)
         {
             await pass.ForEachAsync(cleared.Where(log => log.HasOldSlots), log => TrimStateAsync(log.Name, log.Needed));
-            if (collector is not null)
-                await collector.TakeAsync([.. cleared.Select(log => log.Cleared!)], isLast, pass.Token);
+            try
+            {
+                if (collector is not null)
+                    await collector.TakeAsync([.. cleared.Select(log => log.Cleared!)], isLast, pass.Token);
+            }
+            catch (Exception exception) when (!pass.Token.IsCancellationRequested)
+            {
+                // Values go even if names cannot.
+                pass.Fail(exception.Message);
+            }
             cleared.Clear();
         }
     }

@@ -35,7 +35,10 @@ public sealed class ExpiryTests(SweptCluster cluster)
         Assert.All(await Task.WhenAll(idle.StoredAsync(), hashed.StoredAsync(), large.StoredAsync()), Assert.Null);
         Assert.Equal("2", await busy.StoredAsync());
         Assert.All(kept, each => Assert.Equal([0], cluster.SlotsOf(each.Log)));
-        await Assert.ThrowsAsync<InconsistentStateException>(() => idle.WriteAsync("unconfirmed"));
+        // The second if its slot is trimmed on only some nodes.
+        Assert.True(
+            await Record.ExceptionAsync(() => idle.WriteAsync("unconfirmed")) is InconsistentStateException or UnknownOutcomeException
+        );
         Assert.Null(await idle.ReadAsync());
         await idle.WriteAsync("confirmed");
         await ExpireAsync();
@@ -46,14 +49,10 @@ public sealed class ExpiryTests(SweptCluster cluster)
     public async Task A_note_clears_only_its_own_version()
     {
         var state = await cluster.WriteAsync(Expiring, "raced", "1");
-        var etag = (await cluster.Get<IGrainStates>().FindAsync<Wishes>(state.Id, End))!.ETag;
+        var first = await LatestAsync(state);
         await state.WriteAsync("2");
         // As if the write had come between the page and the clear.
-        var note = new ExpiryNote(etag, DateTimeOffset.UnixEpoch).ToRecord(version: 1);
-        await (await cluster.Get<GrainLogs>().StateOf(state.Log).FindAsync(0)).Life.DecideAsync(
-            2,
-            new(Protocol.Register.ProposalId.New(), note)
-        );
+        await NoteAsync(state, new(first.ETag!, DateTimeOffset.UnixEpoch));
 
         await ExpireAsync();
 
@@ -77,12 +76,7 @@ public sealed class ExpiryTests(SweptCluster cluster)
     public async Task A_note_from_the_future_is_made_anew()
     {
         var state = await cluster.WriteAsync(Expiring, "future", "1");
-        var etag = (await cluster.Get<IGrainStates>().FindAsync<Wishes>(state.Id, End))!.ETag;
-        var note = new ExpiryNote(etag, DateTimeOffset.MaxValue).ToRecord(version: 0);
-        await (await cluster.Get<GrainLogs>().StateOf(state.Log).FindAsync(0)).Life.DecideAsync(
-            1,
-            new(Protocol.Register.ProposalId.New(), note)
-        );
+        await NoteAsync(state, new((await LatestAsync(state)).ETag!, DateTimeOffset.MaxValue));
 
         await ExpireAsync();
         Advance(ExpireAfter);
@@ -111,10 +105,14 @@ public sealed class ExpiryTests(SweptCluster cluster)
     [InlineData("40000.00:00:00", null, "it must be 1 second to")]
     [InlineData("a month", null, "ExpireAfter is 'a month', which is no time")]
     [InlineData("1.00:00:00", "old", "states would not expire in 'old'")]
-    public void The_setting_is_checked(string expireAfter, string? moveFrom, string? problem)
+    [InlineData("1.00:00:00", null, "only in a node or a guest", false)]
+    public void The_setting_is_checked(string expireAfter, string? moveFrom, string? problem, bool isNode = true)
     {
         using var host = NodeSet.Build(
-            builder => builder.UseOrleans(silo => silo.UseLocalhostClustering().AddWriteOnceGrainStorage("old")),
+            builder =>
+                builder.UseOrleans(silo =>
+                    (isNode ? silo.UseWriteOnceLocalhost() : silo.UseLocalhostClustering()).AddWriteOnceGrainStorage("old")
+                ),
             [
                 new("Orleans:GrainStorage:carts:ProviderType", "WriteOnce"),
                 new("Orleans:GrainStorage:carts:ExpireAfter", expireAfter),
@@ -124,6 +122,14 @@ public sealed class ExpiryTests(SweptCluster cluster)
         var validator = ActivatorUtilities.CreateInstance<GrainState.WriteOnceGrainStorageOptionsValidator>(host.Services, "carts");
         var refusal = Record.Exception(validator.ValidateConfiguration)?.Message;
         Assert.True(problem is null ? refusal is null : refusal?.Contains(problem, StringComparison.Ordinal), refusal);
+    }
+
+    private Task<StateVersion> LatestAsync(Activation state) => cluster.Get<GrainLogs>().StateOf(state.Log).FindAsync(0);
+
+    private async Task NoteAsync(Activation state, ExpiryNote note)
+    {
+        var latest = await LatestAsync(state);
+        await latest.Life.DecideAsync(latest.End, new(Protocol.Register.ProposalId.New(), note.ToRecord(latest.Slot)));
     }
 
     private void Advance(TimeSpan time)

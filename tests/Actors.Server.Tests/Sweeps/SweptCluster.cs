@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Actors.Log.GrainStorage;
 using Actors.Protocol.Register;
+using Actors.Server.Sweeps;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -27,8 +28,8 @@ public sealed class SweptCluster : IAsyncLifetime
             silo: silo =>
                 silo.AddWriteOnceGrainStorage(Kept)
                     .AddWriteOnceGrainStorage(Expiring, options => options.ExpireAfter = ExpireAfter)
-                    .Services.AddSingleton<TimeProvider>(services =>
-                        Clock(services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName)
+                    .Services.AddSingleton<TimeOfDay>(services =>
+                        Clock(services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName).GetUtcNow
                     )
         );
 

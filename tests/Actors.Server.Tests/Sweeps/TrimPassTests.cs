@@ -88,6 +88,18 @@ public sealed class TrimPassTests(SweptCluster cluster)
         Assert.Equal("3", await unfinished.StoredAsync());
     }
 
+    [Fact(Timeout = 600_000)]
+    public async Task A_collector_that_fails_keeps_no_value()
+    {
+        var live = await cluster.WriteAsync(Kept, "uncollected", "1", "2");
+
+        await Eventually.IsAsync("the old version is gone", async () =>
+        {
+            Assert.NotEqual(0, (await SweepAsync(TimeSpan.Zero, new Collector { Fails = true }, End)).Failed);
+            return cluster.SlotsOf(live.Log) is [1];
+        });
+    }
+
     [Fact]
     public void A_vote_behind_a_tombstone_does_not_hide_it()
     {
@@ -118,6 +130,8 @@ public sealed class TrimPassTests(SweptCluster cluster)
 
     private sealed class Collector : IClearedLogs
     {
+        public bool Fails { get; init; }
+
         public List<ClearedLog> Logs { get; } = [];
 
         public TaskCompletionSource Ended { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -127,7 +141,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
             Logs.AddRange(logs);
             if (isLast)
                 Ended.SetResult();
-            return Task.CompletedTask;
+            return Fails ? Task.FromException(new TimeoutException()) : Task.CompletedTask;
         }
     }
 }
