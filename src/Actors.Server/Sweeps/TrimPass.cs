@@ -155,7 +155,8 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
         do
         {
             var (layout, answers) = await ReadAsync(States, after);
-            var page = RangeMerge.Merge(layout, RangeKind.Rows, answers);
+            // A node that lags by a purge has missed trims, too.
+            var page = RangeMerge.MergeAllLives(layout, RangeKind.Rows, answers);
             foreach (var (key, row) in page.Registers)
             {
                 if (!SlotKey.TryParse(key, out var slot))

@@ -111,6 +111,7 @@ public sealed class StoreGenerationTests
         var list = RangeMerge.Merge(Three, request.Kind, answers);
         Assert.Equal([new SlotKey(Purged, 0).Key, new SlotKey(Spared, 7).Key], list.Registers.Select(row => row.Key));
         Assert.Equal(1, list.Generation);
+        Assert.Contains(new SlotKey(Purged, 7).Key, RangeMerge.MergeAllLives(Three, request.Kind, answers).Registers.ToDictionary().Keys);
 
         NodeRange RangeOf(MemoryStore store) => new(new StoreRange(store, request).Read(), Inherits: false);
     }

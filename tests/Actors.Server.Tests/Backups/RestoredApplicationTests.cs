@@ -1,10 +1,14 @@
 using System.Text;
 using Actors.Log.Locks;
+using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
+using Actors.Server.Node;
+using Actors.Server.Sweeps;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using NightlyJob;
+using Orleans.Storage;
 
 namespace Actors.Server.Tests;
 
@@ -26,6 +30,7 @@ public sealed class RestoredApplicationTests
         await services.GetRequiredService<IRegisters>().ProposeAsync(new RegisterKey("orders/17"), shipped, Token);
         Assert.Equal(2, await services.GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("Ada").AddAsync(2));
         var (door, leader) = (await LockAsync(services), await LeaderAsync(services));
+        await PurgeAsync(services);
         var file = await BackUpAsync(services.GetRequiredService<IClusterOperator>(), new DirectoryInfo(files.Path));
         // Decided after the backup, and known to callers.
         var later = await LockAsync(services);
@@ -51,6 +56,8 @@ public sealed class RestoredApplicationTests
         Assert.Equal(3, await services.GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("Ada").AddAsync(1));
         Assert.True(await LockAsync(services) > Math.Max(door, later));
         Assert.True(await LeaderAsync(services) > leader);
+        Assert.Equal(0, GenerationOf(services));
+        await PurgeAsync(services);
 
         // From now on the option has no effect, not even on a node that has lost its disk. That one says what to do.
         await nodes.StopAsync("n3");
@@ -60,6 +67,7 @@ public sealed class RestoredApplicationTests
         Assert.Contains($"run 'actors replace n3 --node {nodes.Nodes["n3"]}'", (await ProblemsAsync())[2], StringComparison.Ordinal);
         Assert.Null(await cluster.ReplaceAsync("n3", cancellationToken: Token));
         await Eventually.IsAsync("it votes", async () => (await cluster.GetStatusAsync(Token)).Nodes[2].Votes);
+        Assert.InRange(GenerationOf(nodes.Services("n3")), 2, long.MaxValue);
 
         IHost Build(string node, bool restore) =>
             NodeSet.Build(builder =>
@@ -117,6 +125,22 @@ public sealed class RestoredApplicationTests
     }
 
     /// <summary>The token of a lock that is taken and released.</summary>
+    private static async Task PurgeAsync(IServiceProvider services)
+    {
+        var activation = new SweptCluster.Activation(services.GetRequiredKeyedService<IGrainStorage>("Default"), "Default", "erased");
+        await activation.WriteAsync("state");
+        await activation.ClearAsync();
+        await Eventually.IsAsync("its log is purged", async () =>
+        {
+            await services.GetRequiredService<Sweeper>().RunAsync(onLogs: null, Token);
+            var rows = services.GetRequiredService<RegisterHost>().Node.ReadPage(null, int.MaxValue).Registers;
+            return !rows.Any(row => PurgeList.LogOf(row.Key) == activation.Log);
+        });
+    }
+
+    private static long GenerationOf(IServiceProvider services) =>
+        StorePurges.GenerationOf(services.GetRequiredService<RegisterHost>().Node.Inspect);
+
     private static async Task<long> LockAsync(IServiceProvider services)
     {
         await using var locks = new LockService(services.GetRequiredService<IRegisters>());

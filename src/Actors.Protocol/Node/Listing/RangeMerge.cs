@@ -34,7 +34,14 @@ internal static class RangeMerge
     public static StorePage Merge(ClusterLayout layout, RangeKind kind, IReadOnlyDictionary<string, NodeRange> answers)
     {
         var generation = answers.Values.GroupBy(answer => answer.Page.Generation).MaxBy(some => CountOf(layout, some))!.Key;
-        answers = answers.Where(answer => answer.Value.Page.Generation == generation).ToDictionary();
+        var counted = answers.Where(answer => answer.Value.Page.Generation == generation).ToDictionary();
+        return MergeAllLives(layout, kind, counted) with { Generation = generation };
+    }
+
+    /// <summary>Like <see cref="Merge"/>, with the pages of every generation. Its rows are only hints: they may be of a purged
+    /// life.</summary>
+    public static StorePage MergeAllLives(ClusterLayout layout, RangeKind kind, IReadOnlyDictionary<string, NodeRange> answers)
+    {
         StorePage[] pages = [.. answers.Values.Select(answer => answer.Page)];
         int[] voters = [.. answers.Select(answer => answer.Value.Inherits ? -1 : layout.IndexOf(answer.Key))];
         var upto = StorePage.EndOf(pages);
@@ -45,7 +52,7 @@ internal static class RangeMerge
             else
                 rows.Add(new(key, Judge(layout, key, voters, states)));
         var shortest = pages.First(page => page.Upto == upto);
-        return new StorePage(rows, upto, shortest.Total * rows.Count / Math.Max(1, shortest.Registers.Count)) { Generation = generation };
+        return new StorePage(rows, upto, shortest.Total * rows.Count / Math.Max(1, shortest.Registers.Count));
     }
 
     /// <summary>Adds the next slot, in the place of an earlier one of its log.</summary>
