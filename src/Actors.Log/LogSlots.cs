@@ -91,7 +91,7 @@ internal sealed class LogSlots(IRegisters registers, string log, LogLife? life =
     /// <summary>The first undecided slot. All slots below <paramref name="known"/> are known to be decided. Linearizable.</summary>
     public async Task<long> FindEndAsync(long known, CancellationToken cancellationToken)
     {
-        var search = new EndSearch(known, Random.Shared);
+        var search = new EndSearch(known, _registers.Random);
         while (search.Next is { Count: > 0 } slots)
             search.OnLooked([.. (await ReadAsync(slots, cancellationToken).ConfigureAwait(false)).Select(winner => winner is not null)]);
         return search.End;

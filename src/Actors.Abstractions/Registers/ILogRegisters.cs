@@ -29,6 +29,9 @@ public interface ILogRegisters : IRegisters
     /// <summary>Where machines tell of their health; null if nothing asks for it.</summary>
     internal RunningMachines? Machines => null;
 
+    /// <summary>Picks the slots that a search for the end of a log reads. The simulation gives a seeded one.</summary>
+    internal Random Random => Random.Shared;
+
     /// <summary>Whether a node tells this process when a slot is decided, and has shown no gap at it. Then a follower that waits for the
     /// slot need not read. Asks no other node.</summary>
     internal bool IsRelayed(SlotKey slot) => false;

@@ -1,3 +1,4 @@
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Simulation.Checkers;
@@ -24,6 +25,9 @@ internal static class Name
 
     public static string Of(AcceptedPair? pair) => pair is null ? "nothing" : $"{Of(pair.Proposal)} at {pair.Ballot}";
 
+    public static string Of(RegisterMessage message) =>
+        message.Generation == 0 ? Of(message.Message) : $"{Of(message.Message)} in generation {message.Generation}";
+
     public static string Of(AcceptorMessage message) =>
         message switch
         {
@@ -47,6 +51,7 @@ internal static class Name
             LastSlot { State.Chosen: { } chosen } last => $"last slot {last.Slot}, chosen {Of(chosen)}",
             LastSlot last => $"last slot {last.Slot}, has {Of(last.State.Accepted)}",
             NotReady => "not ready",
+            OtherGeneration other => $"is in generation {other.Generation}",
             _ => "learned",
         };
 }

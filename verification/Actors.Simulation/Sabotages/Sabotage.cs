@@ -1,3 +1,5 @@
+using Actors.Protocol.Register;
+using Actors.Simulation.Purges;
 using Actors.Simulation.Worlds;
 
 namespace Actors.Simulation.Sabotages;
@@ -104,6 +106,19 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("last-slot-before-inheriting", "report no last slot of a log that is yet to be inherited", () =>
             new LastSlotBeforeInheriting()
         ),
+        // Purges.cs
+        new("late-accept", "accept a value that was meant for a purged life of its log", () => new LateMessage<Accept>()),
+        new("late-learn", "learn a decision of a purged life", () => new LateMessage<Learn>()),
+        new("late-trim", "trim a log by the floor of a purged life", () => new LateMessage<Trim>()),
+        new("answer-while-lagging", "answer about a log before the purge that the sender knows of", () => new AnswerWhileLagging()),
+        new("write-in-any-life", "write the next slot of an old activation in a log that was purged", () => new WriteInAnyLife()),
+        new("purge-without-closed", "purge a log that a writer has taken", () => new PurgeWithoutClosed()),
+        new("ignore-closed", "read and write a closed log without a look at the list", () => new IgnoreClosed()),
+        new("purge-without-all", "begin a purge before all nodes have applied the last one", () => new PurgeWithoutAll()),
+        new("inherit-two-lives", "inherit from a store that lags by a purge", () => new MergeTwoLives(PageUse.Inheritance)),
+        new("back-up-two-lives", "back up such a store as it is", () => new MergeTwoLives(PageUse.Backup)),
+        new("recover-two-lives", "recover from such a store as it is", () => new MergeTwoLives(PageUse.Recovery)),
+        new("list-two-lives", "list such a store beside the others", () => new MergeTwoLives(PageUse.List)),
         // Callers.cs
         new("repeat-under-a-new-id", "repeat a call that was not answered as a new proposal", () => new RepeatUnderANewId()),
         new("join-sent-reads", "join a read that has been sent already", () => new JoinSentReads()),

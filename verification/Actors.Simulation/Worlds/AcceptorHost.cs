@@ -46,6 +46,11 @@ internal sealed class AcceptorHost
             Refuse([rpc]);
             return;
         }
+        if (_world.Purges?.Loses(_node, rpc.Messages) == true)
+        {
+            Refuse([rpc]);
+            return;
+        }
         _inbox.Enqueue(rpc);
         Drain();
     }
@@ -58,6 +63,16 @@ internal sealed class AcceptorHost
             return;
         _trims.Enqueue(message);
         Drain();
+    }
+
+    /// <summary>Another node asks something that changes nothing, and is answered at once.</summary>
+    /// <returns>Null if it is refused, or if the node has just crashed.</returns>
+    public AcceptorReply? Ask(long epoch, RegisterMessage message)
+    {
+        AcceptorReply? reply = null;
+        if (epoch == _engine.Epoch && Admits(_rules.Request(null, message)))
+            Try(() => reply = _engine.Process([message], default).Replies[0], "while it is asked");
+        return reply;
     }
 
     /// <summary>Moves the store to another epoch. One that is behind stays where it is: it answers nothing in any epoch, and its node's
@@ -252,7 +267,8 @@ internal sealed class AcceptorHost
     {
         try
         {
-            var result = _engine.Process(messages, _world.Boundary.Seen(seen));
+            var taken = Array.ConvertAll(messages, message => _world.Boundary.OnArrival(message, _engine.Purges.Generation));
+            var result = _engine.Process(taken, _world.Boundary.Seen(seen));
             foreach (var violation in result.Violations)
                 _world.Report("Invariant", violation);
             return result;
@@ -292,7 +308,12 @@ internal sealed class AcceptorHost
             }
             for (var i = 0; i < replies.Length; i++)
             {
-                if (replies[i] is LastSlot last && _world.State.VoteIn(last) is { } vote && StateWorkload.KeyOf(last.Slot) is var key)
+                if (
+                    replies[i] is LastSlot last
+                    && !_world.Plan.Purges
+                    && _world.State.VoteIn(last) is { } vote
+                    && StateWorkload.KeyOf(last.Slot) is var key
+                )
                     _world.Monitor.OnLastVote(_node, rpc.Request.Epoch, key, vote, _node.Disk.Durable(key));
                 _world.Monitor.OnReply(_node, rpc.Request.Epoch, rpc.Messages[i], replies[i], _node.Disk.Durable(rpc.Messages[i].Key));
                 _world.Trace?.Add(_world.Now, _node.Index, $"{rpc.Messages[i].Key} ← {rpc.Host.Node.Name} {Checkers.Name.Of(replies[i])}");

@@ -3,6 +3,7 @@ using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Tables;
 using Actors.Protocol.Register;
+using Actors.Simulation.Purges;
 
 namespace Actors.Simulation.Worlds;
 
@@ -157,6 +158,21 @@ internal class Boundary
 
     /// <summary>What a backup has of the same page of some stores.</summary>
     public virtual StorePage BackUp(ClusterLayout layout, IReadOnlyDictionary<string, StorePage> pages) => BackupPages.Merge(layout, pages);
+
+    /// <summary>What acceptors whose store is in a generation take a message for.</summary>
+    public virtual RegisterMessage OnArrival(RegisterMessage message, long generation) => message;
+
+    /// <summary>The key under which a writer or collector of states proposes.</summary>
+    public virtual SystemKey OnWrite(SystemKey key) => key;
+
+    /// <summary>What a reader, writer or collector of states is told.</summary>
+    public virtual Outcome OnAnswer(RegisterKey key, Proposal? own, Outcome outcome) => outcome;
+
+    /// <summary>What a collector takes for the generations of the nodes.</summary>
+    public virtual IReadOnlyDictionary<string, long?> OnGenerations(IReadOnlyDictionary<string, long?> generations) => generations;
+
+    /// <summary>What is merged of the pages of some nodes.</summary>
+    public virtual IReadOnlyDictionary<string, StorePage> OnPages(PageUse use, IReadOnlyDictionary<string, StorePage> pages) => pages;
 
     /// <summary>Whether a caller is told that it won.</summary>
     public virtual bool Won(Proposal own, Proposal holds) => own.Id == holds.Id;

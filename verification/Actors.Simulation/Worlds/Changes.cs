@@ -147,6 +147,7 @@ internal sealed class Changes
     /// <returns>Whether that is chosen.</returns>
     public bool OnShown(SimulatedNode node, long epoch, RegisterKey key, AcceptedPair? pair) =>
         pair is { Inherited: false }
+        && !PurgeList.Covers(key)
         && Of(epoch).SinceOf(node.Index, key) is { } since
         && _votes.OnVote(key, pair, new(node.Index, since, epoch), Configurations.All);
 

@@ -1,6 +1,7 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Simulation.Purges;
 
 namespace Actors.Simulation.Worlds;
 
@@ -77,7 +78,9 @@ internal sealed class InheritanceHost
             _asked++;
             try
             {
-                if (_sweep.Take(pages) is { } step)
+                if (pages.Values.DistinctBy(page => page.Generation).Count() > 1)
+                    _world.Purges?.Count("heirs during a purge");
+                if (_sweep.Take(_world.Boundary.OnPages(PageUse.Inheritance, pages)) is { } step)
                     Store(step);
                 else
                     _node.After(Pause, Ask);
@@ -105,7 +108,7 @@ internal sealed class InheritanceHost
             );
         try
         {
-            var page = other.Disk.ReadPage(after, size);
+            var page = StoreGeneration.ReadPage(other.Disk, after, size);
             foreach (var (key, state) in page.Registers)
                 _world.Changes.OnShown(other, other.Present.Epoch, key, state.Accepted);
             return page;
@@ -121,7 +124,7 @@ internal sealed class InheritanceHost
     {
         try
         {
-            var page = _node.Disk.ReadPage(after, size);
+            var page = StoreGeneration.ReadPage(_node.Disk, after, size);
             if (_node.Present.Succession!.IsNarrowing)
                 foreach (var (key, state) in page.Registers)
                     _world.Changes.OnShown(_node, _node.Present.Epoch, key, state.Accepted);

@@ -5,7 +5,8 @@ using Actors.Testing.Histories;
 
 namespace Actors.Simulation.Worlds;
 
-/// <summary>Watches a world with all the checkers at once.</summary>
+/// <summary>Watches a world with all the checkers at once. It leaves slots that may be purged and decided anew to the
+/// <see cref="Purges.Ledger"/>.</summary>
 /// <param name="registers">The right quorums of what callers ask for.</param>
 /// <param name="clustering">Those of the registers of identity and of the membership table.</param>
 /// <param name="trimming">What may be forgotten.</param>
@@ -29,11 +30,17 @@ internal sealed class Monitor(
 
     public void OnProposed(RegisterKey key, Proposal proposal) => _validity.OnProposed(key, proposal);
 
-    public void OnSent(object? sender, RegisterMessage message) => Note("Ballot", _ballot.OnSent(sender, message.Key, message.Message));
+    public void OnSent(object? sender, RegisterMessage message)
+    {
+        if (!PurgeList.Covers(message.Key))
+            Note("Ballot", _ballot.OnSent(sender, message.Key, message.Message));
+    }
 
     /// <summary>An acceptor sends a reply to a request of an epoch, while its disk holds <paramref name="durable"/>.</summary>
     public void OnReply(SimulatedNode node, long epoch, RegisterMessage message, AcceptorReply reply, AcceptorState durable)
     {
+        if (PurgeList.Covers(message.Key))
+            return;
         var acceptor = changes.AcceptorsOf(node, epoch, message.Key);
         if (!changes.MayAnswer(node, epoch, message.Key, reply))
             Note("Inheritance", $"{node.Name} has not inherited what its store must know, and yet its acceptor of {message.Key} answers");
@@ -60,6 +67,8 @@ internal sealed class Monitor(
 
     public void OnLearned(RegisterKey key, Proposal proposal)
     {
+        if (PurgeList.Covers(key))
+            return;
         if (proposal == TrimmedSlot.Proposal)
         {
             Note("Trimming", trimming.IsTrimmed(key) ? null : $"{key} is said to be forgotten, and no caller has trimmed it");

@@ -125,7 +125,9 @@ internal sealed class ProposerHost
         });
 
     private ClusterLayout InFormat(ClusterLayout layout) =>
-        _world.Plan.Writers == 0 ? layout : new ClusterLayout(layout.Nodes, layout.Quorums, layout.Epoch, Rounds.OwnersFormat);
+        _world.Plan is { Writers: 0, Purges: false }
+            ? layout
+            : new ClusterLayout(layout.Nodes, layout.Quorums, layout.Epoch, FormatRange.Present.Max);
 
     private void Run(Action<TimeSpan> call)
     {
@@ -176,13 +178,16 @@ internal sealed class ProposerHost
         {
             Epoch = batch.Epoch,
         };
-        if (_world.Plan.Encoded)
-            request = BatchCodec.DecodeRequest(BatchCodec.Encode(request, _bound, confirmedFrom: 0), _bound);
+        if (_world.Plan.Encoded && InFormat(_bound) is var bound)
+            request = BatchCodec.DecodeRequest(BatchCodec.Encode(request, bound, confirmedFrom: 0), bound);
+        foreach (var (key, message, generation) in messages)
+            if (message is Learn learn)
+                _world.Purges?.Ledger.OnLearned(key, generation, learn.Proposal);
         var rpc = new Rpc(this, batch, request, Known.Copy(), _world.FingerprintOf(_node));
         foreach (var (message, envelope) in rpc.Messages.Zip(batch.Envelopes))
         {
             _world.Monitor.OnSent(envelope.Operation, message);
-            _world.Trace?.Add(_world.Now, _node.Index, $"{message.Key} → {batch.Node} {Name.Of(message.Message)}");
+            _world.Trace?.Add(_world.Now, _node.Index, $"{message.Key} → {batch.Node} {Name.Of(message)}");
         }
         _world.Boundary.OnLeaving(batch);
         if (_world.Find(batch.Node) is { } to)

@@ -40,6 +40,11 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
     public Func<IEnumerable<DiskWrite?>, IEnumerable<DiskWrite>> Recovered { get; set; } =
         log => log.TakeWhile(write => write is not null).OfType<DiskWrite>();
 
+    /// <summary>Whether it can be read: no write has failed since it was opened.</summary>
+    public bool IsOpen => !_mustReopen;
+
+    bool IRegisterStore.CanPurge => true;
+
     /// <summary>How long the disk was busy since the last call.</summary>
     public TimeSpan TakeBusy() => (_busy, _busy = TimeSpan.Zero).Item1;
 
@@ -78,6 +83,12 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
         Write(Below(below), durable: false, counts: false);
     }
 
+    void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records)
+    {
+        var rows = _view.Keys.Where(key => PurgeList.LogOf(key) is { } log && logs.Contains(log));
+        Write([.. rows.Select(key => KeyValuePair.Create(key, AcceptorState.Initial)), .. records], durable: true);
+    }
+
     /// <summary>The write that deletes all slots of a log below one. A missing slot reads as <see cref="AcceptorState.Initial"/>.</summary>
     public KeyValuePair<RegisterKey, AcceptorState>[] Below(SlotKey below) =>
         [
@@ -94,7 +105,7 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
         var write = new DiskWrite([.. batch.Select(Recode)], counts);
         _unsynced.Add(write);
         foreach (var (key, state) in write.Batch)
-            _view[key] = state;
+            Put(_view, key, state);
         CrashIf(Fault.CrashInWrite);
         FailIf(Fault.WriteErrorAfter, "all was written");
         if (durable)
@@ -188,9 +199,18 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
             if (counts)
                 Sequence++;
             foreach (var (key, state) in batch)
-                _durable[key] = state;
+                Put(_durable, key, state);
         }
         _unsynced.Clear();
+    }
+
+    /// <summary>A deleted row of a state leaves no key.</summary>
+    private static void Put(Dictionary<RegisterKey, AcceptorState> states, RegisterKey key, AcceptorState state)
+    {
+        if (state == AcceptorState.Initial && PurgeList.LogOf(key) is not null)
+            states.Remove(key);
+        else
+            states[key] = state;
     }
 
     private KeyValuePair<RegisterKey, AcceptorState> Recode(KeyValuePair<RegisterKey, AcceptorState> entry)

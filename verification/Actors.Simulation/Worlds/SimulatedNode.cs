@@ -39,6 +39,9 @@ internal sealed class SimulatedNode : Machine
 
     public IRegisterStore Store { get; }
 
+    /// <summary>The nodes and acceptors of the callers' registers, in the epoch that it is in.</summary>
+    public ClusterLayout Layout => _world.Changes.Any ? Present.Layout : Layouts.In(Layouts.Registers, Present.Epoch);
+
     public ClusterIdentity Identity => _world.IdentityOf(Bound.Clustering);
 
     /// <summary>What the node itself uses on registers of identity, and its silos on the membership table: shared with no callers, as in

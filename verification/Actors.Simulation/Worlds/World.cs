@@ -2,6 +2,7 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Simulation.Checkers;
+using Actors.Simulation.Purges;
 
 namespace Actors.Simulation.Worlds;
 
@@ -43,6 +44,7 @@ internal sealed class World
         Clients = [.. Enumerable.Range(0, plan.Clients).Select(number => new SimulatedClient(this, number))];
         if (plan.Writers > 0)
             Writer.Begin(this, _workload);
+        Purges = plan.Purges ? new PurgeWorkload(this, _workload) : null;
         if (plan.Probability(Fault.Forgery) > 0)
             _ = new Stranger(this, _workload);
         Silos = [.. Enumerable.Range(0, plan.Silos).Select(number => new SimulatedSilo(this, _table, number))];
@@ -58,6 +60,7 @@ internal sealed class World
     public Monitor Monitor { get; }
     public Trimming Trimming { get; }
     public StateWorkload State { get; }
+    public PurgeWorkload? Purges { get; }
     public Forgetting Forgetting { get; }
     public Changes Changes { get; }
     public Statistics Statistics { get; } = new() { Worlds = 1 };
@@ -85,6 +88,8 @@ internal sealed class World
         RunUntil(Plan.FaultsEnd);
         if (!Ended)
             Heal();
+        if (!Ended)
+            Purges?.Finish();
         if (!Ended)
             Monitor.OnEnd();
         if (!Ended && _table.Check() is { } problem)

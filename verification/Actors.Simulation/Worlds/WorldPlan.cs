@@ -119,6 +119,9 @@ internal sealed class WorldPlan
     /// <summary>How many activations of a grain read and write its state. Default: none, whatever the seed.</summary>
     public int Activations { get; set; }
 
+    /// <summary>Whether states are cleared and purged: see <see cref="HavePurges"/>.</summary>
+    public bool Purges { get; private set; }
+
     /// <summary>How many disks are lost for good, so that their nodes are replaced. Only where no other registers than those of callers
     /// matter.</summary>
     public int Replacements
@@ -189,6 +192,19 @@ internal sealed class WorldPlan
 
     /// <summary>Makes the registers slots of a log to which some writers append. Other callers come only beside a write.</summary>
     public void HaveWriters() => (Writers, Trims, Keys, CallsPerKey) = (1 + (int)(Seed % 3), true, 24, 0);
+
+    /// <summary>Has activations and collectors work on states, for long enough that logs have several lives.</summary>
+    public void HavePurges()
+    {
+        (Purges, Keys, CallsPerKey, Clustered, Silos, BytesPerSecond) = (true, 1, 0, false, 0, null);
+        FaultsEnd = TimeSpan.FromSeconds(1.5) + (300 * (Latency + SyncTime));
+        // A purge needs all nodes, and only a message that comes very late meets another life.
+        var random = new SeededRandom(Seed, "plan of the purges");
+        var share = 0.3 * Math.Pow(0.03, random.NextDouble());
+        foreach (var fault in Enum.GetValues<Fault>().Except([Fault.LoseUnsynced, Fault.Duplicate, Fault.ReturningDisk]))
+            _probabilities[(int)fault] *= share;
+        _probabilities[(int)Fault.LateDuplicate] = 0.1 * random.NextDouble();
+    }
 
     private static ProposerOptions DrawOptions(SeededRandom random)
     {
