@@ -51,8 +51,8 @@ public sealed class GrainLogTrimsTests
         for (var version = 0; version < 200; version++)
         {
             await log.WriteAsync(position, new byte[100]);
-            _time.Advance(TimeSpan.FromMilliseconds(300));
-            await Task.Yield();
+            // Outside the test's context, a timer's continuation runs at once.
+            await Task.Run(() => _time.Advance(TimeSpan.FromMilliseconds(150)), TestContext.Current.CancellationToken);
         }
         var ended = _time.GetUtcNow();
 
