@@ -34,7 +34,7 @@ internal sealed class WriteOnceGrainStorageProvider : IProviderBuilder<ISiloBuil
                 {
                     options.StateBytesMax = section.Number(nameof(options.StateBytesMax)) ?? options.StateBytesMax;
                     options.MoveFrom = section[nameof(options.MoveFrom)] ?? options.MoveFrom;
-                    options.ExpireAfter = section.Time(nameof(options.ExpireAfter)) ?? options.ExpireAfter;
+                    options.ExpireAfter = section.LongTime(nameof(options.ExpireAfter)) ?? options.ExpireAfter;
                     if (section[SerializerKey] is { Length: > 0 } key)
                         options.GrainStorageSerializer = services.GetRequiredKeyedService<IGrainStorageSerializer>(key);
                 }

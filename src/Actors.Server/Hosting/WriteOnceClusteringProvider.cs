@@ -58,7 +58,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Join = section.Flag(nameof(options.Join)) ?? options.Join;
                 options.Restore = section.Flag(nameof(options.Restore)) ?? options.Restore;
                 options.StartTimeout = section.Time(nameof(options.StartTimeout)) ?? options.StartTimeout;
-                options.CompactWithin = section.Time(nameof(options.CompactWithin)) ?? options.CompactWithin;
+                options.CompactWithin = section.LongTime(nameof(options.CompactWithin)) ?? options.CompactWithin;
                 options.Tls = Tls(section) ?? options.Tls;
                 options.Insecure = section.Flag(nameof(options.Insecure)) ?? options.Insecure;
             }

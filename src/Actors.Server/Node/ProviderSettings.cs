@@ -26,6 +26,12 @@ internal static class ProviderSettings
         : TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out var value) ? value
         : throw section.NotA("time (hh:mm:ss)", key);
 
+    /// <summary>A time that is often a day or more. .NET would read 24:00:00 as 24 days.</summary>
+    public static TimeSpan? LongTime(this IConfigurationSection section, string key) =>
+        section.Time(key) is var time && time?.Days > 0 && section[key]!.Split(':') is [var first, _, _] && !first.Contains('.')
+            ? throw section.NotA("time (d.hh:mm:ss): a day is 1.00:00:00", key)
+            : time;
+
     public static OrleansConfigurationException NotA(this IConfigurationSection section, string kind, string key) =>
         new($"{section.Path}:{key} is '{section[key]}', which is no {kind}.");
 }

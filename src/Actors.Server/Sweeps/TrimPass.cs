@@ -51,8 +51,8 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
         var cleared = new List<HeldLog>();
         await foreach (var log in ReadStatesAsync(after: null))
         {
-            if (++_logs % ClearedMax == 0)
-                onLogs?.Invoke(_logs);
+            _logs++;
+            onLogs?.Invoke(_logs);
             if (log.Cleared is null)
             {
                 LiveBytes += log.Bytes;
@@ -64,7 +64,6 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
                 await HandOverAsync(isLast: false);
         }
         await HandOverAsync(isLast: true);
-        onLogs?.Invoke(_logs);
 
         async Task HandOverAsync(bool isLast)
         {

@@ -48,9 +48,10 @@ internal static class CompactCommand
     {
         string[] left = [.. status.Nodes.Where(node => node.State != CompactionState.Done).Select(node => node.Name)];
         var isDone = left is [] && status.SweepProblem is null;
+        var isDown = status.Nodes.Any(node => node.State == CompactionState.Down);
         var answer = new Answer(
             isDone ? ExitCode.Done
-                : status.Nodes.Any(node => node.State == CompactionState.Down) ? ExitCode.Unknown
+                : isDown ? ExitCode.Unknown
                 : ExitCode.Lost,
             new
             {
@@ -64,7 +65,9 @@ internal static class CompactCommand
         return answer.Noting(
             isDone ? $"No node's files have what was cleared or overwritten before this command. It took {seconds:0.0} s."
             : status.SweepProblem is { } problem ? $"Any node may still have cleared state, because the sweep is incomplete. {problem}"
-            : $"{string.Join(", ", left)} may still have cleared state, and all nodes the ids. Run the command again when all are back."
+            : $"{string.Join(", ", left)} may still have cleared state. "
+                + (isDown ? "While a node is down, all nodes keep the ids of cleared states. " : "")
+                + "Fix that, and run the command again."
         );
     }
 

@@ -1,5 +1,7 @@
 using System.Text;
+using Actors.Log.GrainStorage;
 using Actors.Operations;
+using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Storage.RocksDb;
@@ -36,6 +38,10 @@ public sealed class ErasureTests : IAsyncDisposable
             (new string('x', 500) + "eve-the-customer", "a-secret-with-a-hashed-name"),
         ];
         string[] values = ["a-small-secret", "a-secret-in-parts", "a-secret-with-a-hashed-name", "an-earlier-value"];
+        // A table leaves out what a key shares with the one before it, so these differ from their first letter on.
+        var hash = GrainLogNames.Of(new(GrainId.Create("erased", cleared[2].Key), "notes"))[^40..];
+        string[] names = ["ada-the-customer", "bob-the-customer", "eve-the-customer", hash];
+        string[] all = [.. values, .. names];
         foreach (var (key, value) in cleared.Append(("stays", "an-earlier-value")))
         {
             var state = new GrainState<Wishes>(new() { Note = value });
@@ -45,7 +51,7 @@ public sealed class ErasureTests : IAsyncDisposable
         await Eventually.IsAsync("each node has each value", () =>
             Task.FromResult(_nodes.Nodes.Keys.All(node => values.All(value => Files.With(_nodes.DataOf(node), value).Length > 0)))
         );
-        Assert.Equal(values, await FindInBackupAsync(values));
+        Assert.Equal(all, await FindInBackupAsync(all));
 
         await _nodes.StopAsync("n3");
         foreach (var (key, _) in cleared)
@@ -55,14 +61,29 @@ public sealed class ErasureTests : IAsyncDisposable
         Assert.Equal("It does not answer.", status.Nodes[2].Detail);
         Assert.Empty(FindOn("n1", values).Concat(FindOn("n2", values)));
         Assert.Equal(values, FindOn("n3", values));
+        Assert.All(_nodes.Nodes.Keys, node => Assert.Equal(names, FindOn(node, names)));
 
         await _nodes.StartAsync("n3", Build("n3"));
         await Eventually.IsAsync("n3 votes", async () => (await Operator.GetStatusAsync(Token)).Nodes.All(node => node.Votes));
-        Assert.Equal([Kept], await FindInBackupAsync([.. values, Kept]));
+        Assert.Equal(Kept, Assert.Single(await FindInBackupAsync([.. values, Kept])));
         await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Done);
-        Assert.All(_nodes.Nodes.Keys, node => Assert.Empty(FindOn(node, values)));
+        Assert.All(_nodes.Nodes.Keys, node => Assert.Empty(FindOn(node, all)));
+        Assert.Equal(Kept, Assert.Single(await FindInBackupAsync([.. all, Kept])));
         Assert.NotEmpty(FindOn("n1", [Kept]));
         await _log.WaitAsync("compact: n1 done, n2 done, n3 done");
+    }
+
+    [Fact]
+    public async Task It_is_no_success_while_names_cannot_be_purged()
+    {
+        await _nodes.StartInFormatAsync(PurgeList.Format - 1);
+        await ChangeAsync("ada", "a-secret");
+        await ChangeAsync("ada", null);
+        using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
+        await Eventually.IsAsync("it says why", async () =>
+            (await node.CompactAsync(_ => { }, Token)).SweepProblem?.Contains("ids of cleared states stay", StringComparison.Ordinal)
+            == true
+        );
     }
 
     private IGrainStorage Storage => _nodes.Services("n1").GetRequiredService<IGrainStorage>();

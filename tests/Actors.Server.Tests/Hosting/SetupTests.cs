@@ -161,6 +161,11 @@ public sealed class SetupTests
     [Theory]
     [InlineData("Acceptors", "three", "Orleans:Clustering:Acceptors is 'three', which is no number.")]
     [InlineData("ListenAddress", "everywhere", "Orleans:Clustering:ListenAddress is 'everywhere', which is no IP address.")]
+    [InlineData(
+        "CompactWithin",
+        "24:00:00",
+        "Orleans:Clustering:CompactWithin is '24:00:00', which is no time (d.hh:mm:ss): a day is 1.00:00:00."
+    )]
     public void A_setting_that_cannot_be_read_is_named(string key, string value, string expected)
     {
         using var host = NodeSet.Build(

@@ -43,6 +43,8 @@ public sealed class MalformedBatchTests
         Wire.Hold,
         Wire.Release,
         Wire.FrozenPage,
+        Wire.EndBackup,
+        Wire.Compact,
         Wire.FindRestore,
         Wire.BeginRestore,
         Wire.RestorePage,
