@@ -6,6 +6,7 @@ using Actors.Bench.Inheritance;
 using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Results;
+using Actors.Bench.Soak;
 using Actors.Bench.States;
 using Actors.Bench.Storage;
 
@@ -127,6 +128,13 @@ internal sealed class App(TextWriter output, TextWriter error)
             return await ReportAsync(
                 new StatesRun(_options.Own(parsed), BenchOptions.Tool, states, settings, progress).RunAsync,
                 result => StatesTable.Write(result, output),
+                json,
+                cancellationToken
+            );
+        if (_options.Instead.Soak(parsed) is { } churned)
+            return await ReportAsync(
+                new SoakRun(BenchOptions.Tool, churned, settings, progress).RunAsync,
+                result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
                 json,
                 cancellationToken
             );

@@ -56,6 +56,13 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
+    private readonly Option<int?> _soak = OptionKinds.Count(
+        "--soak",
+        "Instead: create, write and clear so many states while nodes are killed, and check that our nodes stay level.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<bool> _grains = new("--grains")
     {
         Description = "Instead: compare a write-once grain with the registers of its own silo, at 64 callers.",
@@ -121,6 +128,7 @@ internal sealed class InsteadOptions
             _inherit,
             _backup,
             _states,
+            _soak,
             _grains,
             _tls,
             _storage,
@@ -148,6 +156,9 @@ internal sealed class InsteadOptions
 
     /// <summary>How many states to list; null to compare systems.</summary>
     public int? States(ParseResult parsed) => parsed.GetValue(_states);
+
+    /// <summary>How many states come and go; null to compare systems.</summary>
+    public int? Soak(ParseResult parsed) => parsed.GetValue(_soak);
 
     /// <summary>The run that compares something else than systems; null if none was asked for.</summary>
     /// <param name="parsed">The command line.</param>

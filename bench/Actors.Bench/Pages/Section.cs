@@ -9,6 +9,7 @@ using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Reminders;
 using Actors.Bench.Results;
+using Actors.Bench.Soak;
 using Actors.Bench.Starts;
 using Actors.Bench.States;
 using Actors.Bench.Storage;
@@ -45,6 +46,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         {
             Name = "more-states",
         },
+        Sized<SoakResult>("soak", 1_000_000, result => Table(result.Figures(), result.Rows())),
     ];
 
     public string FileName => $"{Name}.jsonl";

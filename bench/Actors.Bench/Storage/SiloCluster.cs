@@ -21,6 +21,9 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <summary>Whether the silos also have the storages of <see cref="Databases"/>.</summary>
     public bool HasDatabases { get; init; }
 
+    /// <inheritdoc cref="SiloSettings.Sweeps"/>
+    public bool Sweeps { get; init; } = true;
+
     /// <summary>The disk of <see cref="Faulty"/>; null for an ordinary one.</summary>
     public SlowDisk? Disk { get; init; }
 
@@ -86,7 +89,7 @@ internal sealed record SiloCluster(string Program) : IServers
     private ServerSpec Server(string directory, int node)
     {
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
-        var settings = new SiloSettings(node, Path.Combine(directory, name), HasDatabases, Network is not null);
+        var settings = new SiloSettings(node, Path.Combine(directory, name), HasDatabases, Network is not null, Sweeps);
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);
         if (node == Faulty && Disk is not null)

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Text.Json;
 using Actors.Bench.Results;
 using Actors.Bench.Systems.Actors;
+using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -35,6 +36,8 @@ internal static class SiloProcess
                 silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
                 if (settings.HasDatabases)
                     Databases.AddStorages(silo);
+                if (!settings.Sweeps)
+                    silo.Configure<WriteOnceOptions>(options => options.SweepInterval = TimeSpan.FromDays(1));
             }
         );
         await host.StartAsync(cancellationToken);

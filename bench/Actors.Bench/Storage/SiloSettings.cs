@@ -7,7 +7,8 @@ namespace Actors.Bench.Storage;
 /// <param name="Directory">Its data.</param>
 /// <param name="HasDatabases">Whether it also has the storages of <see cref="Databases"/>.</param>
 /// <param name="IsPlaced">Whether the silos are in the places of a <see cref="DelayedNetwork"/>.</param>
-internal sealed record SiloSettings(int Node, string Directory, bool HasDatabases, bool IsPlaced)
+/// <param name="Sweeps">Whether it sweeps as often as by default, or only after a start.</param>
+internal sealed record SiloSettings(int Node, string Directory, bool HasDatabases, bool IsPlaced, bool Sweeps)
 {
     public const int Count = 3;
 
