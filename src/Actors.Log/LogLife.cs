@@ -29,8 +29,10 @@ internal sealed class LogLife(long? generation = null)
 
 /// <summary>A log may have been purged since it was read. Its reader or writer must read it again.</summary>
 /// <param name="wentOn">Whether a proposal was under way for more than one round.</param>
+[GenerateSerializer, Alias("actors.other-generation-exception")]
 internal sealed class OtherGenerationException(bool wentOn = false) : Exception("The log may have been purged since it was read.")
 {
     /// <inheritdoc cref="OtherGenerationException" path="/param[@name='wentOn']"/>
-    public bool WentOn => wentOn;
+    [Id(0)]
+    public bool WentOn { get; } = wentOn;
 }

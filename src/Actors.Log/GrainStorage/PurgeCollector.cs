@@ -96,7 +96,7 @@ internal sealed class PurgeCollector(
         {
             var nodes = await generations(cancellationToken).ConfigureAwait(false);
             if (nodes.Where(node => node.Value is null).Select(node => node.Key).ToList() is [_, ..] missing)
-                throw new PurgeWaitsException(missing);
+                throw PurgeWaitsException.For(missing);
             var lowest = nodes.Values.Min()!.Value;
             // The read also tells the list to the nodes that lack it.
             if (await lists.ReadAsync(PurgeList.SlotOf(lowest + 1).Slot).ConfigureAwait(false) is null)
@@ -105,7 +105,7 @@ internal sealed class PurgeCollector(
                 return lowest;
             }
             if (looks == LooksMax)
-                throw new PurgeWaitsException(nodes.Where(node => node.Value == lowest).Select(node => node.Key));
+                throw PurgeWaitsException.For(nodes.Where(node => node.Value == lowest).Select(node => node.Key));
             await Task.Delay(LookPause, time, cancellationToken).ConfigureAwait(false);
         }
     }
@@ -169,12 +169,14 @@ internal sealed class PurgeCollector(
 /// <summary>Nothing can be purged at present.</summary>
 /// <param name="what">For what it waits.</param>
 /// <param name="remedy">What an operator can do.</param>
+[GenerateSerializer, Alias("actors.purge-waits-exception")]
 internal sealed class PurgeWaitsException(string what, string remedy)
     : Exception($"The ids of cleared states stay on all nodes, because purges wait for {what}.")
 {
     /// <summary>Some nodes are down, inherit, or have a store that cannot purge.</summary>
-    public PurgeWaitsException(IEnumerable<string> nodes)
-        : this(string.Join(", ", nodes), "Start the node. If it is lost, replace or remove it. A store of your own cannot purge.") { }
+    public static PurgeWaitsException For(IEnumerable<string> nodes) =>
+        new(string.Join(", ", nodes), "Start the node. If it is lost, replace or remove it. A store of your own cannot purge.");
 
-    public string Remedy => remedy;
+    [Id(0)]
+    public string Remedy { get; } = remedy;
 }

@@ -57,7 +57,7 @@ internal sealed class Purger(
         {
             // First, because a silo that has just died would keep the next question waiting.
             if (await MissingAsync(cancellationToken) is [_, ..] missing)
-                throw new PurgeWaitsException(missing);
+                throw PurgeWaitsException.For(missing);
             await Collector.TakeAsync(await AllowedAsync(names, cancellationToken), isLast, cancellationToken);
             _wait = null;
             if (Collector.GivenUp > givenUp)

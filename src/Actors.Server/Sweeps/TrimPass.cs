@@ -172,26 +172,11 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
             yield return log;
     }
 
-    private async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> ReadAsync(
-        string prefix,
-        RegisterKey? after,
-        int attempts = 10
-    )
+    private async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> ReadAsync(string prefix, RegisterKey? after)
     {
         var request = new RangeRequest(RangeKind.Rows, prefix, after, int.MaxValue);
         var (layout, answers) = await pass.AskAsync(() => host.Ranges.AskAllAsync(host.RequireRanges(), request, pass.Token));
-        // A merge leaves out the pages of another generation.
-        if (RangeMerge.MissingPurge(answers.Values) is { } list && attempts > 1)
-        {
-            await host.ReadAsync(list, pass.Token);
-            return await ReadAsync(prefix, after, attempts - 1);
-        }
-        var generation = answers.Values.Max(answer => answer.Page.Generation);
-        _missed.UnionWith(
-            layout.Nodes.Where(node =>
-                answers.GetValueOrDefault(node) is not { Inherits: false } answer || answer.Page.Generation < generation
-            )
-        );
+        _missed.UnionWith(layout.Nodes.Where(node => answers.GetValueOrDefault(node) is not { Inherits: false }));
         await pass.PayAsync(answers.Values.Select(answer => answer.Page).MaxBy(page => page.Registers.Count)!);
         return (layout, answers);
     }
