@@ -64,8 +64,9 @@ public sealed class HeldLock : IAsyncDisposable
     /// <param name="early">How long before the end of the lease the lock is lost.</param>
     internal void Rely(long askedAt, TimeSpan early = default)
     {
-        Volatile.Write(ref _endsAt, askedAt + (long)((Int128)(Lease - early).Ticks * _time.TimestampFrequency / TimeSpan.TicksPerSecond));
-        _end.Change(Remaining, Timeout.InfiniteTimeSpan);
+        var endsAt = _time.After(askedAt, Lease - early);
+        Volatile.Write(ref _endsAt, endsAt);
+        _time.FireAt(_end, endsAt);
     }
 
     /// <summary>A renewal has found the lock lost. What callers have registered runs elsewhere, so it delays no other renewal.</summary>

@@ -26,6 +26,7 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
     /// <summary>Renews a lock until it is lost or disposed.</summary>
     public async Task KeepAsync(HeldLock held, long askedAt)
     {
+        var lost = Task.Delay(Timeout.InfiniteTimeSpan, held.Lost);
         Interlocked.Increment(ref _held);
         try
         {
@@ -33,12 +34,13 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
             {
                 if (Volatile.Read(ref _held) > 1)
                     _ = BringGroupsAsync();
-                askedAt = await RenewAloneAsync(held, askedAt).ConfigureAwait(false);
+                await PauseAsync(askedAt, held.Lease, lost).ConfigureAwait(false);
+                askedAt = await RenewAloneAsync(held).ConfigureAwait(false);
             }
             if (held.Lost.IsCancellationRequested)
                 return;
             var group = Join(held, askedAt);
-            await Task.Delay(Timeout.InfiniteTimeSpan, held.Lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await lost.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             Leave(group, held);
         }
         finally
@@ -49,15 +51,20 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
 
     private async Task BringGroupsAsync() => await machine.BringGroupsAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <summary>Counts from the last request, so a slow answer does not put off the next one.</summary>
-    private TimeSpan PauseAfter(long askedAt, TimeSpan lease) =>
-        (lease / RenewalsPerLease) - time.GetElapsedTime(askedAt) is { Ticks: > 0 } pause ? pause : TimeSpan.Zero;
+    /// <summary>Waits until a renewal is due, or a task has ended. Counts from the last request, so a slow answer does not put off the next
+    /// one.</summary>
+    private async Task PauseAsync(long askedAt, TimeSpan lease, Task interruption)
+    {
+        var due = new TaskCompletionSource();
+        using var timer = time.CreateTimer(_ => due.TrySetResult(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        time.FireAt(timer, time.After(askedAt, lease / RenewalsPerLease));
+        await Task.WhenAny(due.Task, interruption).ConfigureAwait(false);
+    }
 
     /// <returns>When it asked.</returns>
-    private async Task<long> RenewAloneAsync(HeldLock held, long askedAt)
+    private async Task<long> RenewAloneAsync(HeldLock held)
     {
-        await Task.Delay(PauseAfter(askedAt, held.Lease), time, held.Lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        askedAt = time.GetTimestamp();
+        var askedAt = time.GetTimestamp();
         if (held.Lost.IsCancellationRequested)
             return askedAt;
         try
@@ -109,14 +116,15 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
         while (true)
         {
             Task changed;
+            long askedAt;
             lock (_lock)
             {
                 if (group.Locks.Count == 0)
                     return;
                 group.Changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-                changed = group.Changed.Task.WaitAsync(PauseAfter(group.AskedAt, group.Lease), time);
+                (changed, askedAt) = (group.Changed.Task, group.AskedAt);
             }
-            await changed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
+            await PauseAsync(askedAt, group.Lease, changed).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             // If the outcome is unknown, the last known renewal counts. The next attempt comes before its lease ends.
             if (!changed.IsCompletedSuccessfully)
                 await RenewAsync(group).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

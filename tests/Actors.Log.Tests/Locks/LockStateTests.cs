@@ -303,8 +303,7 @@ public sealed class LockStateTests
         for (var i = 0; i < 40; i++)
         {
             time.Advance(TimeSpan.FromSeconds(1));
-            while (held.Remaining < Lease * 0.6)
-                await Task.Delay(1, Token);
+            await UntilAsync(time, () => held.Remaining >= Lease * 0.6);
         }
         Assert.False((await locks.Leases.AcquireAsync("lock", "b", Lease, Token)).Done);
         Assert.False(held.Lost.IsCancellationRequested);
@@ -333,11 +332,34 @@ public sealed class LockStateTests
         await asked.Task;
         time.Advance(Lease / 4);
         open.SetResult();
-        while (held.Remaining < Lease / 2)
-            await Task.Delay(1, Token);
+        await UntilAsync(time, () => held.Remaining >= Lease / 2);
         time.Advance(Lease / 6);
-        while (held.Remaining < Lease * 0.9)
-            await Task.Delay(1, Token);
+        await UntilAsync(time, () => held.Remaining >= Lease * 0.9);
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_pause_while_its_timer_is_set_does_not_put_off_a_renewal()
+    {
+        var time = new PausingClock(Lease / 3, Lease / 10);
+        await using var locks = new LockService(new MemoryRegisters(), options: Short, time: time);
+        await using var held = await locks.AcquireAsync("lock", cancellationToken: Token);
+        await UntilAsync(time, () => time.HasPaused);
+        time.Advance((Lease / 3) - (Lease / 10));
+        await UntilAsync(time, () => held.Remaining == Lease);
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_pause_while_its_timer_is_set_does_not_put_off_the_end_of_a_lease()
+    {
+        var (registers, time) = (new MemoryRegisters(), new PausingClock(Lease * 1.1, Lease / 10));
+        await using var locks = new LockService(registers, options: new() { Lease = Lease * 1.1 }, time: time);
+        await using var held = await locks.AcquireAsync("lock", cancellationToken: Token);
+        var open = new TaskCompletionSource();
+        registers.Fault = RegisterFaults.DelayUntil(open.Task);
+        time.Advance(Lease);
+        var (hasPaused, isLost) = (time.HasPaused, held.Lost.IsCancellationRequested);
+        open.SetResult();
+        Assert.Equal((true, true), (hasPaused, isLost));
     }
 
     [Fact(Timeout = 600_000)]
@@ -367,8 +389,7 @@ public sealed class LockStateTests
         await using var held = await locks.AcquireAsync("lock", cancellationToken: Token);
         Assert.True((await locks.Leases.ReleaseAsync("lock", held.Token, Token)).Done);
         time.Advance(Lease / 2);
-        while (!held.Lost.IsCancellationRequested)
-            await Task.Delay(1, Token);
+        await UntilAsync(time, () => held.Lost.IsCancellationRequested);
     }
 
     [Fact(Timeout = 600_000)]
@@ -443,5 +464,47 @@ public sealed class LockStateTests
     {
         (_state, var result) = _state.Apply(command);
         return result;
+    }
+
+    /// <summary>Waits while the clock stands. The fake clock may overlook a timer that becomes due while another thread sets one.</summary>
+    private static async Task UntilAsync(FakeTimeProvider time, Func<bool> condition)
+    {
+        for (; !condition(); time.Advance(TimeSpan.Zero))
+            await Task.Delay(1, Token);
+    }
+
+    /// <summary>Pauses the process once, just before a timer is set to a certain time.</summary>
+    private sealed class PausingClock(TimeSpan setTo, TimeSpan pause) : FakeTimeProvider(Noon)
+    {
+        private volatile bool _hasPaused;
+
+        public bool HasPaused => _hasPaused;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            OnSetting(dueTime);
+            return new Watched(this, base.CreateTimer(callback, state, dueTime, period));
+        }
+
+        private void OnSetting(TimeSpan dueTime)
+        {
+            if (_hasPaused || (dueTime - setTo).Duration() >= Moment)
+                return;
+            Advance(pause);
+            _hasPaused = true;
+        }
+
+        private sealed class Watched(PausingClock clock, ITimer timer) : ITimer
+        {
+            public bool Change(TimeSpan dueTime, TimeSpan period)
+            {
+                clock.OnSetting(dueTime);
+                return timer.Change(dueTime, period);
+            }
+
+            public void Dispose() => timer.Dispose();
+
+            public ValueTask DisposeAsync() => timer.DisposeAsync();
+        }
     }
 }
