@@ -80,16 +80,29 @@ public sealed partial class ClusterTests(Browser browser, SharedSilo silo)
         await silo.HealedAsync();
         await using var visitor = await browser.VisitAsync(url: silo.Url);
         await visitor.OpenAsync("/cluster-view");
+        // A click is lost if its button moves between the press and the release.
+        var place = await TopOfLastSwitchAsync(visitor);
         foreach (var node in Nodes)
+        {
             await visitor.Page.Locator($"[data-switch={node}] [data-stop]").ClickAsync();
+            await Expect(visitor.Page.Locator("[data-problem=node-not-voting]").First).ToBeVisibleAsync();
+            Assert.Equal(place, await TopOfLastSwitchAsync(visitor));
+        }
         foreach (var node in Nodes)
             await Expect(Card(visitor, node)).ToHaveAttributeAsync("data-how", "does not answer");
         foreach (var node in Nodes)
+        {
+            Assert.Equal(place, await TopOfLastSwitchAsync(visitor));
             await visitor.Page.Locator($"[data-switch={node}] [data-start]").ClickAsync();
+            await Expect(visitor.Page.Locator($"[data-switch={node}]")).Not.ToHaveAttributeAsync("data-power", "Stopped");
+        }
         foreach (var node in Nodes)
             await Expect(Card(visitor, node)).ToHaveAttributeAsync("data-how", "votes");
         visitor.AssertQuiet();
     }
+
+    private static Task<int> TopOfLastSwitchAsync(Visitor visitor) =>
+        visitor.Page.Locator("[data-switch=n3] .group").EvaluateAsync<int>("group => group.offsetTop");
 
     private static ILocator Card(Visitor visitor, string node) => visitor.Page.Locator($"[data-node={node}]");
 
