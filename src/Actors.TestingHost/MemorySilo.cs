@@ -53,7 +53,8 @@ internal sealed class MemorySilo : IHostedLifecycleService, IDisposable
         ShareMachine(services);
 
         services.Replace(ServiceDescriptor.Singleton<RegisterStoreFactory>(provider => _ => Of(provider)._node!.Disk.Open()));
-        Decorate<MembershipSettings>(services, (own, real) => real with { OpenStore = own._node!.MembershipDisk.Open });
+        // A guest has these settings too, and opens no store.
+        Decorate<MembershipSettings>(services, (own, real) => real with { OpenStore = () => own._node!.MembershipDisk.Open() });
         services.AddSingleton<DiskSpace>(static _ => (Used: 0, Free: long.MaxValue));
 
         Decorate<SiloRegisters>(services, (own, real) => real with { Registers = new FaultyRegisters(real.Registers, own.Calls) });

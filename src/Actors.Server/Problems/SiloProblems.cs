@@ -31,7 +31,7 @@ internal sealed partial class SiloProblems
     )
     {
         (_silo, _patience, _time, _logger) = (silo, patience, time, logger);
-        _sources = new(() => [.. sources().Select(source => new Source(source))], LazyThreadSafetyMode.PublicationOnly);
+        _sources = new(() => Make(sources), LazyThreadSafetyMode.PublicationOnly);
         _report = new(
             async () => ProblemReport.Of((await Task.WhenAll(_sources.Value.Select(AskAsync))).SelectMany(x => x)),
             Interval,
@@ -40,6 +40,19 @@ internal sealed partial class SiloProblems
     }
 
     public Task<ProblemReport> FindAsync() => _report.GetAsync();
+
+    private static Source[] Make(Func<IEnumerable<IProblemSource>> sources)
+    {
+        try
+        {
+            return [.. sources().Select(source => new Source(source))];
+        }
+        catch (Exception exception)
+        {
+            // Otherwise the silo would only seem not to answer, and no log would have the cause.
+            return [new(new ProblemSources(exception))];
+        }
+    }
 
     private async Task<IReadOnlyList<ClusterProblem>> AskAsync(Source source)
     {
@@ -85,6 +98,13 @@ internal sealed partial class SiloProblems
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The list of problems lacks those of {Part}, which has failed.")]
     private partial void LogFailure(Exception exception, string part);
+
+    /// <summary>Stands for all sources if one of them cannot be made.</summary>
+    private sealed class ProblemSources(Exception failure) : IProblemSource
+    {
+        public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
+            Task.FromException<IReadOnlyList<Finding>>(failure);
+    }
 
     private sealed class Source(IProblemSource part)
     {

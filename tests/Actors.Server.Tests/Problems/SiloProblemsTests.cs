@@ -51,6 +51,19 @@ public sealed class SiloProblemsTests
     }
 
     [Fact]
+    public async Task A_source_that_cannot_be_made_is_a_problem()
+    {
+        var silo = new SiloProblems(
+            "n1",
+            () => throw new FormatException(),
+            TimeSpan.FromSeconds(1),
+            _time,
+            NullLogger<SiloProblems>.Instance
+        );
+        Assert.Contains(nameof(FormatException), Assert.Single(await LookAsync(silo)).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_source_that_hangs_is_a_problem_and_is_not_called_again()
     {
         var (called, end) = (new TaskCompletionSource(), new TaskCompletionSource());
