@@ -24,6 +24,12 @@ internal sealed class SiloCommand
             "Run this one node of the cluster, with --data for it alone. [default: all nodes in one process]"
         );
         Add(
+            "--zone",
+            "NAME",
+            SiloSettings.ZoneKey,
+            "The zone of this node. No zone holds a majority of a register's acceptors. [default: none]"
+        );
+        Add(
             "--join",
             null,
             SiloSettings.JoinKey,

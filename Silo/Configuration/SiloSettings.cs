@@ -14,6 +14,7 @@ namespace Actors.Silo.Configuration;
 /// <param name="Acceptors">How many nodes keep each register.</param>
 /// <param name="Nodes">All nodes of the cluster.</param>
 /// <param name="Node">The node that this process is; null if it is all of them.</param>
+/// <param name="Zone">The zone of that node; null if it has none.</param>
 /// <param name="Join">Whether this node waits until a cluster that exists adds it.</param>
 /// <param name="Listen">The address to listen on for other nodes; null for each node's own.</param>
 /// <param name="Tls">The certificates of the node; null without TLS.</param>
@@ -30,6 +31,7 @@ internal sealed record SiloSettings(
     int Acceptors,
     IReadOnlyList<NodeEntry> Nodes,
     string? Node,
+    string? Zone,
     bool Join,
     IPAddress? Listen,
     ClusterTlsOptions? Tls,
@@ -46,6 +48,7 @@ internal sealed record SiloSettings(
         AcceptorsKey = "Actors:Acceptors",
         ClusterKey = "Actors:Cluster",
         NodeKey = "Actors:Node",
+        ZoneKey = "Actors:Zone",
         JoinKey = "Actors:Join",
         ListenKey = "Actors:Listen",
         TlsCaKey = "Actors:Tls:CaFile",
@@ -85,6 +88,7 @@ internal sealed record SiloSettings(
             acceptors,
             nodes,
             configuration[NodeKey],
+            configuration[ZoneKey],
             Flag(configuration, JoinKey),
             Address(configuration[ListenKey]),
             tls,
@@ -190,6 +194,10 @@ internal sealed record SiloSettings(
             );
         if (Join && Node is null)
             throw new SettingsException("--join is for one node: name it with --node.");
+        if (ZoneRules.ProblemOf(Zone) is { } zone)
+            throw new SettingsException($"--zone: {zone}");
+        if (!string.IsNullOrWhiteSpace(Zone) && Node is null)
+            throw new SettingsException("--zone is for one node: name it with --node.");
         if (Tls is not null && Node is null)
             throw new SettingsException("--tls-cert needs --node: a certificate is of one node, so each node is a process of its own.");
         if (Tls?.ProblemOf(SiloClustering.Cluster, ClusterRole.Node, Node) is { } untrusted)

@@ -20,7 +20,7 @@ internal static class SiloClustering
             options.Node = self.Name;
             foreach (var node in settings.Nodes)
                 options.Nodes[node.Name] = node.Ports.Base.ToString();
-            options.Join = settings.Join;
+            (options.Zone, options.Join) = (settings.Zone, settings.Join);
             options.DataDirectory = settings.DataOf(self.Name);
             options.Acceptors = settings.Acceptors;
             options.ListenAddress = settings.Listen;

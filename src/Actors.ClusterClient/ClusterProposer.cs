@@ -41,7 +41,7 @@ internal sealed class ClusterProposer : IDisposable
             var nodes = new RelayNodes(route => GreetAsync(routes(route), handshake.Fingerprint), time);
             _relayed = new RelayListener(nodes, _decided, LookAsync, End, time);
         }
-        var layout = new ClusterLayout(handshake.Nodes, handshake.Acceptors, handshake.Epoch, handshake.Format, handshake.Remaining);
+        var layout = handshake.ToLayout();
         (Cluster, Format) = (handshake.Fingerprint.Split('@')[0], handshake.Format);
         // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
         var ids = new ProposerIds(_name, incarnation: 1, Random.Shared);

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node.Identity;
 
@@ -60,6 +61,7 @@ internal interface IClientEndpointGrain : IGrainWithIntegerKey
 /// <param name="Format">The format that the cluster works in: see <see cref="FormatRange"/>.</param>
 /// <param name="Remaining">How many acceptors a register has in the next epoch, if those are fewer; null otherwise.</param>
 /// <param name="Direct">The <c>host:port</c> at which the node takes direct connections; null if it takes none.</param>
+/// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
 [GenerateSerializer, Immutable, Alias("actors.greeting")]
 internal sealed record Handshake(
     [property: Id(0)] string Node,
@@ -69,8 +71,27 @@ internal sealed record Handshake(
     [property: Id(4)] long Epoch = 0,
     [property: Id(5)] int Format = FormatRange.First,
     [property: Id(6)] int? Remaining = null,
-    [property: Id(7)] string? Direct = null
-);
+    [property: Id(7)] string? Direct = null,
+    [property: Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null
+)
+{
+    /// <summary>The handshake of a node in a layout.</summary>
+    public static Handshake Of(string node, string fingerprint, ClusterLayout layout, string? direct = null) =>
+        new(
+            node,
+            fingerprint,
+            layout.Nodes,
+            layout.Quorums.Acceptors,
+            layout.Epoch,
+            layout.Format,
+            layout.Quorums.Remaining,
+            direct,
+            layout.Zones.Count > 0 ? layout.Zones.ToDictionary() : null
+        );
+
+    /// <exception cref="ArgumentException">The handshake describes no valid layout.</exception>
+    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format, Remaining, Zones);
+}
 
 /// <summary>A node's answer to a client's batch.</summary>
 /// <param name="Batch">The answer in the wire format of the engine; null if the request carries the fingerprint of another cluster.</param>

@@ -11,6 +11,9 @@ public sealed record NodeStatus
     /// <summary>Its host and base port; null if that is not known.</summary>
     public string? Address { get; init; }
 
+    /// <summary>The zone that the cluster has decided for it; null if it has none.</summary>
+    public string? Zone { get; init; }
+
     /// <summary>How it is.</summary>
     public NodeState State { get; init; }
 

@@ -24,16 +24,17 @@ internal static class ClusterRoutes
             .WithTags("Cluster")
             .WithSummary("Shows the problems and the nodes")
             .Produces<ClusterStatus>();
-        var changes = routes
+        var all = routes
             .MapOperators(api)
             .AddEndpointFilter(PointToStatusAsync)
+            .WithMetadata(new ProducesResponseTypeMetadata(StatusCodes.Status202Accepted, typeof(void)))
+            .ProducesProblem(StatusCodes.Status409Conflict);
+        var changes = all.MapGroup("")
             .WithQuery(
                 OthersMayBeDown,
                 JsonSchemaType.Boolean,
                 "Go on while another node does not vote. If its disk is lost too, what only the lost stores held is lost permanently."
-            )
-            .WithMetadata(new ProducesResponseTypeMetadata(StatusCodes.Status202Accepted, typeof(void)))
-            .ProducesProblem(StatusCodes.Status409Conflict);
+            );
         changes
             .MapPost("/replace/{name}", (HttpContext context, string name) =>
                 cluster.ReplaceAsync(context, name, context.Request.Query["address"], IsForced(context))
@@ -65,6 +66,11 @@ internal static class ClusterRoutes
             )
             .WithSummary("Sets the number of acceptors")
             .WithDescription("3 or 5. It is done when GET cluster shows that number, and that the change is settled.");
+        Func<HttpContext, Task> setZones = cluster.SetZonesAsync;
+        all.MapPost("/zones", setZones)
+            .WithSummary("Moves nodes to zones")
+            .WithDescription("All nodes must vote. It is done when GET cluster shows that the change is settled.")
+            .WithQuery(ZoneList.Parameter, JsonSchemaType.String, "As in n1=a,n2=b,n3=c. Default: the zones in the nodes' settings.");
     }
 
     /// <summary>A group for the calls of operators. These have no body or a simple one, so a browser would send them for any page, with its
@@ -98,7 +104,9 @@ internal static class ClusterRoutes
     {
         var (result, request) = (await next(call), call.HttpContext.Request);
         var path = (request.PathBase + request.Path).ToUriComponent().TrimEnd('/');
-        call.HttpContext.Response.Headers.Location = string.Join('/', path.Split('/')[..^2]);
+        call.HttpContext.Response.Headers.Location = path[
+            ..(path.LastIndexOf($"{Cluster}/", StringComparison.OrdinalIgnoreCase) + Cluster.Length)
+        ];
         return result;
     }
 }

@@ -34,7 +34,7 @@ internal sealed class StoresLeft : IDisposable
                 throw new BackupException(refusal);
             _generation = StoreGeneration.LatestOf(ReadPages(null));
             Nodes = [.. owners.Select(owner => owner.Node).Distinct().Order(StringComparer.Ordinal)];
-            if (Nodes.Count >= BackupPages.SourcesMin(new ClusterLayout(Owner.Nodes, Owner.Acceptors)))
+            if (new ClusterLayout(Owner.Nodes, Owner.Acceptors, zones: Owner.Zones).Covers(Nodes))
                 throw new BackupException(
                     $"{string.Join(" and ", Nodes)} have everything. Start them, and replace the others with the command 'replace'."
                 );

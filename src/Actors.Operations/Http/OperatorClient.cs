@@ -190,6 +190,15 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
     public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown, CancellationToken cancellationToken) =>
         ChangeAsync($"acceptors/{acceptors}?", othersMayBeDown, cancellationToken);
 
+    /// <summary>Asks the cluster to move nodes to zones; without any, to those in the nodes' settings.</summary>
+    /// <inheritdoc cref="ReplaceAsync"/>
+    public Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones, CancellationToken cancellationToken) =>
+        PostAsync(
+            $"cluster/zones?{ZoneList.ToQuery(zones)}",
+            cancellationToken,
+            "The node runs an earlier release, which has no zones. Upgrade all nodes first."
+        );
+
     public void Dispose() => http.Dispose();
 
     private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken cancellationToken)
@@ -246,11 +255,19 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
         PostAsync($"cluster/{change}othersMayBeDown={(othersMayBeDown ? "true" : "false")}", cancellationToken);
 
     /// <summary>Asks for a change. Returns why it is refused; null if it is not.</summary>
+    /// <param name="path">The path of the change, with its query.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <param name="ifUnknown">What to say if the node does not know the call; null for its own words.</param>
     /// <exception cref="RegisterException">The change may still take effect.</exception>
-    private async Task<string?> PostAsync(string path, CancellationToken cancellationToken)
+    private async Task<string?> PostAsync(string path, CancellationToken cancellationToken, string? ifUnknown = null)
     {
         using var answer = await SendAsync(HttpMethod.Post, path, null, cancellationToken);
-        return answer.StatusCode == HttpStatusCode.Accepted ? null : await RefusalOf(answer, cancellationToken);
+        return answer.StatusCode switch
+        {
+            HttpStatusCode.Accepted => null,
+            HttpStatusCode.NotFound when ifUnknown is not null => ifUnknown,
+            _ => await RefusalOf(answer, cancellationToken),
+        };
     }
 
     /// <summary>Why a node refuses a change.</summary>

@@ -24,7 +24,7 @@ internal sealed class InheritanceSweep
 
     private readonly Succession _succession;
     private readonly string _node;
-    private readonly int _enough;
+    private readonly Predicate<IEnumerable<string>> _areEnough;
     private readonly Func<QuorumSystem, IReadOnlyCollection<AcceptorState>, AcceptorState> _merge = Inheritance.Merge;
     private InheritanceRecord _record;
     private int _missing;
@@ -34,7 +34,7 @@ internal sealed class InheritanceSweep
     /// <param name="noted">What its store has noted; null if nothing.</param>
     public InheritanceSweep(Succession succession, string node, InheritanceRecord? noted)
     {
-        (_succession, _node, _enough) = (succession, node, succession.SourcesMin);
+        (_succession, _node, _areEnough) = (succession, node, succession.AreEnough);
         // What was inherited in an earlier epoch is no part of it.
         _record =
             noted?.Epoch == succession.Present.Epoch
@@ -50,7 +50,7 @@ internal sealed class InheritanceSweep
         Func<QuorumSystem, IReadOnlyCollection<AcceptorState>, AcceptorState> merge,
         int? enough = null
     )
-        : this(succession, node, noted) => (_merge, _enough) = (merge, enough ?? _enough);
+        : this(succession, node, noted) => (_merge, _areEnough) = (merge, enough is null ? _areEnough : nodes => nodes.Count() >= enough);
 
     /// <summary>The key after which the next pages begin: see <see cref="IRegisterStore.ReadPage"/>. Null for the first.</summary>
     public RegisterKey? After =>
@@ -69,7 +69,7 @@ internal sealed class InheritanceSweep
         : [];
 
     /// <summary>Whether the pages of these nodes make the next part: no other node need be waited for.</summary>
-    public bool IsEnough(ICollection<string> nodes) => nodes.Count >= _enough && Needed.All(nodes.Contains);
+    public bool IsEnough(ICollection<string> nodes) => _areEnough(nodes) && Needed.All(nodes.Contains);
 
     /// <summary>Makes the next part of the pages of the sources.</summary>
     /// <param name="pages">By node, each the page after <see cref="After"/>. The heir's own is among them if it is a source.</param>
@@ -81,7 +81,7 @@ internal sealed class InheritanceSweep
         if (!IsEnough([.. pages.Keys]))
         {
             // The store of a source may be lost too. If there are enough without it, they know all that counts.
-            if (pages.Count >= _enough && ++_missing == MissingMax)
+            if (_areEnough(pages.Keys) && ++_missing == MissingMax)
                 (_record, _missing) = (InheritanceRecord.Begin(_record.Epoch, _record.Since), 0);
             return null;
         }

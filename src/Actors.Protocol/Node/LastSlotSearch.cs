@@ -17,7 +17,7 @@ internal sealed class LastSlotSearch(ClusterLayout layout, string log)
     private readonly LastSlot?[] _replies = new LastSlot?[layout.Nodes.Count];
 
     /// <summary>Whether so many nodes have replied that they include a classic quorum of every slot.</summary>
-    public bool HasQuorums => Answered >= _replies.Length - layout.Quorums.Acceptors + layout.Quorums.Classic;
+    public bool HasQuorums => layout.Covers(layout.Nodes.Where((_, node) => _replies[node] is not null));
 
     /// <summary>The outcome without a proof: the latest slot that any node has shown and not forgotten.</summary>
     public Outcome Guess =>

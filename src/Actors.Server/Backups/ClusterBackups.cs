@@ -40,7 +40,7 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
                 NodeRequests.AnswerMax,
                 cancellationToken
             );
-            if (sources.Count >= BackupPages.SourcesMin(layout))
+            if (layout.Covers(sources.Keys))
                 return _backup = new BackupState(backup, layout) { Sources = [.. sources.Keys] };
             if (patience >= PatienceMax)
                 throw TooFew([.. problems, .. late]);
@@ -96,7 +96,7 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
             NodeRequests.AnswerMax,
             cancellationToken
         );
-        if (answers.Count < BackupPages.SourcesMin(backup.Layout))
+        if (!backup.Layout.Covers(answers.Keys))
             throw TooFew(problems);
         // A caller that goes back may get lower floors now.
         if (answers.Count < backup.Sources.Count)

@@ -6,14 +6,16 @@ namespace Actors.Server.Changes;
 
 /// <summary>
 /// Takes the steps from one configuration to the next for which no operator asks. Acceptors leave their registers once the others have
-/// inherited. And the cluster goes on to the latest format that all its nodes and guests read: until then every node can go back to the
-/// version that it had.
+/// inherited. A move to other zones goes on node by node, and a new cluster begins one. And the cluster goes on to the latest format that
+/// all its nodes and guests read: until then every node can go back to the version that it had.
 /// </summary>
 /// <param name="reconfiguration">The configuration that this node is in.</param>
 /// <param name="registers">The registers of the clustering.</param>
 /// <param name="ask">Asks all nodes how they are, this one included.</param>
 /// <param name="guests">Finds the guests, and the latest format of each: see <see cref="GuestFormats"/>.</param>
 /// <param name="all">How many nodes there are at present.</param>
+/// <param name="zone">The zone in this node's settings; null if they name none.</param>
+/// <param name="members">The present nodes; null while this node does not know the acceptors of all stores.</param>
 /// <param name="time">The clock.</param>
 internal sealed class AutomaticChanges(
     Reconfiguration reconfiguration,
@@ -21,31 +23,44 @@ internal sealed class AutomaticChanges(
     Func<CancellationToken, Task<IReadOnlyList<NodeDescription>>> ask,
     Func<CancellationToken, Task<(string Name, int Format)[]>> guests,
     Func<int> all,
+    string? zone,
+    Func<ClusterMembers?> members,
     TimeProvider time
 )
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1),
+        ZonePause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The configuration with which a new cluster begins to serve. If all nodes are there, it has their latest format at once, and
     /// callers meet no change.</summary>
-    public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken) =>
-        await ask(cancellationToken) is var nodes && nodes.Count == all()
-            ? ClusterConfiguration.First.In(nodes.Min(node => node.Formats?.Max ?? FormatRange.First))
-            : ClusterConfiguration.Serving;
+    public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken) => FirstOf(await ask(cancellationToken));
+
+    private ClusterConfiguration FirstOf(IReadOnlyList<NodeDescription> nodes) =>
+        ClusterConfiguration.First.In(
+            nodes.Count == all() ? nodes.Min(node => node.Formats?.Max ?? FormatRange.First) : FormatRange.First
+        ) with
+        {
+            AwaitsZones = nodes.Any(node => node.Zone is not null),
+        };
 
     /// <summary>Takes them until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        var (epoch, pause) = (0L, Pause);
         while (true)
         {
             var (moved, present) = (reconfiguration.Moved, reconfiguration.Present);
+            var isZoning = present.Members?.PlannedZones is not null || (present.AwaitsZones && zone is not null);
             // The start of the nodes takes the step from epoch 0.
-            if (present.Epoch == 0 || (present.Format >= reconfiguration.Formats.Max && present.Members?.Remaining is null))
+            if (present.Epoch == 0 || (present.Format >= reconfiguration.Formats.Max && present.Members?.Remaining is null && !isZoning))
             {
                 await moved.WaitAsync(cancellationToken);
                 continue;
             }
-            await Task.Delay(Pause, time, cancellationToken);
+            // A move to zones has a step for each node, and with little data each takes milliseconds.
+            pause = isZoning && present.Epoch != epoch ? ZonePause : TimeSpan.FromTicks(Math.Min(Pause.Ticks, pause.Ticks * 3 / 2));
+            epoch = present.Epoch;
+            await Task.Delay(pause, time, cancellationToken);
             try
             {
                 // The guests last: one that joins after this look meets the new format before it is a member.
@@ -56,7 +71,7 @@ internal sealed class AutomaticChanges(
                     where silo.Format < reconfiguration.Formats.Max
                     select silo.Name,
                 ];
-                if (Next(reconfiguration.Present, nodes, all(), others.Select(guest => guest.Format)) is not { } next)
+                if (Next(reconfiguration.Present, nodes, all(), others.Select(guest => guest.Format), members()) is not { } next)
                     continue;
                 var decided = await registers.ProposeAsync(NodeKeys.Configuration(next.Epoch), next.Proposal, cancellationToken);
                 reconfiguration.OnConfiguration(ClusterConfiguration.Decode(decided.Value));
@@ -75,7 +90,8 @@ internal sealed class AutomaticChanges(
         ClusterConfiguration present,
         IReadOnlyList<NodeDescription> nodes,
         int all,
-        IEnumerable<int> guests
+        IEnumerable<int> guests,
+        ClusterMembers? members = null
     )
     {
         if (
@@ -87,10 +103,15 @@ internal sealed class AutomaticChanges(
             )
         )
             return null;
-        if (present.Members is { Remaining: { } remaining } members)
-            return present.With(members, remaining);
-        return nodes.Select(node => node.Formats!.Max).Concat(guests).Min() is var latest && latest > present.Format
-            ? present.In(latest)
+        if (present.Members is { Remaining: { } remaining } narrowing)
+            return present.With(narrowing, remaining);
+        if (present.Members?.PlannedZones is not null)
+            return present.NextZone();
+        if (nodes.Select(node => node.Formats!.Max).Concat(guests).Min() is var latest && latest > present.Format)
+            return present.In(latest);
+        var zones = NodeDescription.ZonesOf(nodes);
+        return present is { AwaitsZones: true, Format: >= ZoneRules.Format } && members is not null && members.ProblemOf(zones) is null
+            ? present.Planning(members, zones)
             : null;
     }
 }

@@ -73,7 +73,8 @@ public interface IClusterOperator
     /// </summary>
     /// <param name="node">The name of the node. It must run with its new stores.</param>
     /// <param name="othersMayBeDown">Whether to go on although another node does not vote. If the disk of that node is lost too,
-    /// decisions that only the lost stores held are lost permanently, even if the old disks are found.</param>
+    /// decisions that only the lost stores held are lost permanently, even if the old disks are found. Nodes in the zone of the replaced
+    /// one may be down without this.</param>
     /// <param name="cancellationToken">Ends the call; what it has proposed may be decided all the same.</param>
     /// <returns>Why the node is not replaced, with what to do; null if it is being replaced.</returns>
     /// <exception cref="ClusteringException">No quorum answers.</exception>
@@ -128,6 +129,21 @@ public interface IClusterOperator
     /// <exception cref="ClusteringException">No quorum answers.</exception>
     /// <exception cref="InvalidOperationException">This silo's node is not running.</exception>
     Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown = false, CancellationToken cancellationToken = default);
+
+    /// <summary>
+    /// Moves the nodes to zones, so that no zone holds a majority of a register's acceptors. Callers go on meanwhile. The cluster moves one
+    /// node after the other by itself, each as soon as all nodes vote; it is done when <see cref="ClusterStatus.Settled"/> is true. A
+    /// repeated call changes nothing.
+    /// </summary>
+    /// <param name="zones">The zone of each node that changes, by the node's name; null or empty for the zones in the nodes' settings.
+    /// Afterwards every node must have one.</param>
+    /// <param name="cancellationToken">Ends the call; what it has proposed may be decided all the same.</param>
+    /// <returns>Why the zones do not change, with what to do; null if they are being changed, or were before.</returns>
+    /// <exception cref="ClusteringException">No quorum answers.</exception>
+    /// <exception cref="InvalidOperationException">This silo's node is not running.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
+        throw TooOld();
 
     private static NotSupportedException TooOld() =>
         new("This implementation of IClusterOperator has been written for an earlier version.");

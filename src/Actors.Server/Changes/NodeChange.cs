@@ -39,16 +39,19 @@ internal sealed class NodeChange(
             return Unknown(node);
         if (IsSingleNode)
             return $"{node} is a cluster of one, so it has no node to inherit from. If its data is lost, restore a backup.";
-        var heir = await FindHeirAsync(node, cancellationToken);
-        if (heir == node)
+        var heirs = await FindHeirsAsync([node], cancellationToken);
+        if (heirs.Contains(node))
             return null;
-        return Unsettled(heir)
+        // The other zones have a quorum of every register. Heirs that were lost with this node could never finish, so they go with it.
+        var zone = ZoneOf(node);
+        string[] lost = [.. heirs.Intersect(zone).Except(_present.Replaced).Where(heir => ProblemOf(heir) is null)];
+        return Unsettled(heirs.Except(lost))
             ?? ProblemOf(node)
-            ?? ProblemOfOthers(node)
+            ?? ProblemOfOthers(zone)
             ?? await DecideAsync(
                 address is { } other && other.ToString() != members.Nodes[node]
-                    ? _present.Replacing(members, node, other.ToString())
-                    : _present.Replacing(node),
+                    ? _present.Replacing(members, node, other.ToString(), lost)
+                    : _present.Replacing([node, .. lost]),
                 next => next.Replaced.Contains(node),
                 cancellationToken
             );
@@ -68,9 +71,9 @@ internal sealed class NodeChange(
             return SingleNode.Growth;
         return await FindOtherChangeAsync(cancellationToken)
             ?? ProblemOf(node, address, newcomer)
-            ?? ProblemOfOthers(node)
+            ?? ProblemOfOthers([node])
             ?? await DecideAsync(
-                _present.Adding(members, node, address.ToString()),
+                _present.Adding(members, node, address.ToString(), members.Zones is null ? null : newcomer!.Zone),
                 next => next.Members?.Nodes.ContainsKey(node) == true,
                 cancellationToken
             );
@@ -86,7 +89,8 @@ internal sealed class NodeChange(
             return $"{node} is the only node of the cluster.";
         return await FindOtherChangeAsync(cancellationToken)
             ?? members.Without(node).Problem()
-            ?? ProblemOfOthers(node)
+            ?? ProblemOfHeirs(node)
+            ?? ProblemOfOthers([node])
             ?? await DecideAsync(
                 _present.Removing(members, node),
                 next => next.Members?.Nodes.ContainsKey(node) == false,
@@ -108,9 +112,9 @@ internal sealed class NodeChange(
             ?? (
                 acceptors > members.Nodes.Count
                     ? $"{acceptors} acceptors need {acceptors} nodes, and there are {members.Nodes.Count}. Add nodes first."
-                    : null
+                    : members.With(acceptors).Problem()
             )
-            ?? ProblemOfOthers(null)
+            ?? ProblemOfOthers([])
             ?? await DecideAsync(
                 _present.With(members, acceptors),
                 next => next.Members is { } decided && (decided.Remaining ?? decided.Acceptors.Values.Max()) == acceptors,
@@ -118,29 +122,84 @@ internal sealed class NodeChange(
             );
     }
 
+    /// <summary>Begins a move to other zones. <see cref="AutomaticChanges"/> takes its steps.</summary>
+    /// <param name="asked">The nodes that get another zone; null or empty for those that the nodes' settings name.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <inheritdoc cref="ReplaceAsync" path="/returns|/exception"/>
+    public async Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? asked, CancellationToken cancellationToken)
+    {
+        if (IsSingleNode)
+            return SingleNode.Growth;
+        var named = asked is { Count: > 0 } ? asked : NodeDescription.ZonesOf(nodes.Where(node => members.Nodes.ContainsKey(node.Node)));
+        var zones = (members.PlannedZones ?? members.Zones)?.ToDictionary() ?? [];
+        foreach (var (node, zone) in named)
+        {
+            if (!members.Nodes.ContainsKey(node))
+                return Unknown(node);
+            if (ClusterLayout.ProblemOf(zone?.Trim() ?? "", "zone") is { } problem)
+                return problem;
+            zones[node] = ZoneRules.Normalize(zone)!;
+        }
+        if (named.Count > 0 && IsAsked(members) && (asked is { Count: > 0 } || Silent([]).Count == 0))
+            return null;
+        return await FindOtherChangeAsync(cancellationToken)
+            ?? (Silent([]) is [_, ..] silent ? $"{DoNotVote(silent)} A move to zones needs all nodes." : null)
+            ?? (
+                named.Count == 0
+                    ? "No node has a zone in its settings. Set Zone or --zone on each, or name the zones, as in n1=a n2=b n3=c."
+                    : null
+            )
+            ?? members.ProblemOf(zones)
+            ?? ProblemOfFormat()
+            ?? await DecideAsync(
+                _present.Planning(members, zones),
+                next => next.Members is { } decided && IsAsked(decided),
+                cancellationToken
+            );
+
+        bool IsAsked(ClusterMembers decided) => (decided with { Zones = decided.PlannedZones ?? decided.Zones }).HasZones(zones);
+    }
+
+    private string? ProblemOfFormat() =>
+        _present.Format >= ZoneRules.Format
+            ? null
+            : $"Zones need format {ZoneRules.Format}, and the cluster works in format {_present.Format}. "
+                + (
+                    reconfiguration.Earlier is { Count: > 0 } earlier
+                        ? $"Install this release on {string.Join(", ", earlier)} first."
+                        : "It begins some seconds after all nodes and guests run this release; then ask again."
+                );
+
+    /// <summary>The nodes in the decided zone of a node, that node included.</summary>
+    private string[] ZoneOf(string node) =>
+        members.ZoneOf(node) is { } zone ? [.. members.Nodes.Keys.Where(other => members.ZoneOf(other) == zone)] : [node];
+
     private string Unknown(string node) => $"There is no node '{node}'. The nodes are {string.Join(", ", members.Nodes.Keys)}.";
 
-    /// <summary>A node that has not inherited yet all that it must; null if the present configuration is settled.</summary>
+    /// <summary>The nodes that have not inherited yet all that they must; none if the present configuration is settled.</summary>
     /// <param name="replaced">See <see cref="ClusterConfiguration.ProofsOf"/>.</param>
     /// <param name="cancellationToken">Ends the call.</param>
-    private async Task<string?> FindHeirAsync(string? replaced, CancellationToken cancellationToken)
+    private async Task<List<string>> FindHeirsAsync(string[] replaced, CancellationToken cancellationToken)
     {
+        var heirs = new List<string>();
         foreach (var (heir, key) in _present.ProofsOf(reconfiguration.Heirs, replaced))
             if (await registers.ReadAsync(key, cancellationToken) is null)
-                return heir;
-        return null;
+                heirs.Add(heir);
+        return heirs;
     }
 
     private async Task<string?> FindOtherChangeAsync(CancellationToken cancellationToken) =>
-        Unsettled(await FindHeirAsync(null, cancellationToken))
+        Unsettled(await FindHeirsAsync([], cancellationToken))
         ?? (
             members.Remaining is { } remaining
                 ? $"Another change is under way: each register is about to have {remaining} acceptors. That waits until all nodes vote."
-                : null
+            : members.PlannedZones is not null
+                ? "Another change is under way: the nodes move to their zones. Each step waits until all nodes vote."
+            : null
         );
 
-    private string? Unsettled(string? heir) =>
-        heir is null
+    private string? Unsettled(IEnumerable<string> heirs) =>
+        heirs.FirstOrDefault() is not { } heir
             ? null
             : $"Another change is under way: {heir} has not inherited everything yet. Wait until {statusCommand} shows that it "
                 + "has, then ask again.";
@@ -166,24 +225,33 @@ internal sealed class NodeChange(
             return $"{node} is configured for the cluster '{newcomer.Cluster.ClusterId}', and this is '{nodes[0].Cluster.ClusterId}'.";
         if (!newcomer.IsFresh)
             return $"The stores of {node} were used before. Stop it, delete its data directory, start it with --join, and ask again.";
+        if (members.Zones is not null && newcomer.Zone is null)
+            return $"{node} names no zone, and this cluster has zones: "
+                + $"{string.Join(", ", members.Zones.Values.Distinct().Order(StringComparer.Ordinal))}. "
+                + "Start it with Zone or --zone, and ask again.";
         return newcomer.Formats is { } formats
             ? formats.Refusal(_present.Format)
             : $"{node} runs an earlier version, which cannot follow any change. Install the present version there first.";
     }
 
-    private string? ProblemOfOthers(string? node)
-    {
-        var silent = members
-            .Nodes.Keys.Where(other =>
-                other != node && nodes.All(description => description.Node != other || description.NotVotingReason is not null)
-            )
-            .ToList();
-        return silent.Count == 0 || othersMayBeDown
-            ? null
-            : $"{string.Join(", ", silent)} {(silent.Count == 1 ? "does" : "do")} not vote. Bring all nodes back first: nodes "
-                + "inherit from each other during the change, and if the disk of another one is lost too, "
-                + "what only the lost stores held is lost for good.";
-    }
+    /// <summary>With three zones, only the nodes of its own zone can take over the registers of a removed node.</summary>
+    private string? ProblemOfHeirs(string node) =>
+        Silent([node]).Intersect(ZoneOf(node)).ToList() is [_, ..] silent
+            ? $"{DoNotVote(silent)} The nodes of zone {members.ZoneOf(node)} inherit what {node} holds, so bring them back "
+                + "or replace them first."
+            : null;
+
+    private string? ProblemOfOthers(string[] except) =>
+        Silent(except) is [_, ..] silent && !othersMayBeDown
+            ? $"{DoNotVote(silent)} Bring all nodes back first: nodes inherit from each other during the change, and if the disk of "
+                + "another one is lost too, what only the lost stores held is lost for good."
+            : null;
+
+    /// <summary>The nodes that do not vote.</summary>
+    private List<string> Silent(string[] except) =>
+        [.. members.Nodes.Keys.Except(except).Except(from node in nodes where node.NotVotingReason is null select node.Node)];
+
+    private static string DoNotVote(List<string> silent) => $"{string.Join(", ", silent)} {(silent.Count == 1 ? "does" : "do")} not vote.";
 
     private async Task<string?> DecideAsync(
         ClusterConfiguration next,

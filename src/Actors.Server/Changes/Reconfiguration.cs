@@ -231,13 +231,13 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
         }
         // Every cluster leaves its setup and takes new formats without an operator. A cluster of one starts quietly.
         var routine = Clustering.Layout.Nodes.Count > 1 ? LogLevel.Information : LogLevel.Debug;
-        var isRoutine = next.Before is null && !next.Replaced.Any();
+        var isRoutine = next.Before is null or { PlannedZones: not null } && !next.Replaced.Any();
         LogMoved(
             isRoutine ? routine : LogLevel.Warning,
             node,
             next.Epoch,
             next.Format,
-            string.Join(", ", Clustering.Layout.Nodes),
+            string.Join(", ", Clustering.Layout.Nodes.Select(name => next.Members?.ZoneOf(name) is { } zone ? $"{name} in {zone}" : name)),
             string.Join(", ", Stores.Acceptors.Select(store => $"{store.Value} of {store.Key}")),
             next.Replaced.Any() ? string.Join(", ", next.Replaced) : "none"
         );

@@ -35,7 +35,7 @@ internal sealed class NodeConfiguration(IOptions<WriteOnceNodeOptions> node)
             options.Nodes[name] = NodePorts.Parse(address).Transport;
         (options.Votes, options.IsSingleNode) = (node.Value.Votes, node.Value.Acceptors == 1);
         options.DataDirectory = NodeDirectory.ClusterOf(node.Value.DataDirectory);
-        options.ListenAddress = node.Value.ListenAddress;
+        (options.ListenAddress, options.Zone) = (node.Value.ListenAddress, node.Value.Zone);
         (options.Join, options.Restore) = (node.Value.Join, node.Value.Restore);
         options.PortOffset = WriteOnceNodeOptions.PortsPerNode - 1;
         (options.Tls, options.Insecure) = (node.Value.Tls, node.Value.Insecure);

@@ -42,8 +42,9 @@ internal sealed class SiloStart(ISiloMembership? membership, IServiceProvider si
         // 8. Registers. Start the Paxos node of the application's registers. It votes if step 6 has opened its gate.
         Step("registers", ServiceLifecycleStage.RuntimeStorageServices, start: StartRegistersAsync, stop: StopRegistersAsync);
 
-        // 9. Backup. With the option Restore, wait until an operator has restored a backup.
-        Step("backup", ServiceLifecycleStage.RuntimeStorageServices + 1, start: AwaitBackupAsync);
+        // 9. New cluster. Wait until its nodes have their zones and, with the option Restore, until an operator has restored a backup.
+        Step("zones", ServiceLifecycleStage.RuntimeStorageServices + 1, start: AwaitZonesAsync);
+        Step("backup", ServiceLifecycleStage.RuntimeStorageServices + 2, start: AwaitBackupAsync);
 
         // 10. Join. Orleans changes the silo's row twice at the start and twice at the stop, each time right after one of these turns.
         Step("turn to join", ServiceLifecycleStage.AfterRuntimeGrainServices - 1, start: TakeTurnAsync);
@@ -169,6 +170,9 @@ internal sealed class SiloStart(ISiloMembership? membership, IServiceProvider si
             await node.Cluster.Reconfiguration.DetachAsync(StoreIds.Registers);
         _registers.Stop();
     }
+
+    private Task AwaitZonesAsync(CancellationToken cancellationToken) =>
+        Node is { } node ? new ZoneWait(node).WaitAsync(cancellationToken) : Task.CompletedTask;
 
     private Task AwaitBackupAsync(CancellationToken cancellationToken) =>
         Node is null ? Task.CompletedTask : silo.GetRequiredService<BackupWait>().WaitAsync(cancellationToken);

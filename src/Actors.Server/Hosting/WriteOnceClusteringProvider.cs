@@ -21,6 +21,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.DataDirectory),
         nameof(WriteOnceNodeOptions.Votes),
         nameof(WriteOnceNodeOptions.Acceptors),
+        nameof(WriteOnceNodeOptions.Zone),
         nameof(WriteOnceNodeOptions.ConnectionsMax),
         nameof(WriteOnceNodeOptions.ListenAddress),
         nameof(WriteOnceNodeOptions.Join),
@@ -50,6 +51,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Node = section[nameof(options.Node)] ?? options.Node;
                 options.DataDirectory = section[nameof(options.DataDirectory)] ?? options.DataDirectory;
                 options.Acceptors = section.Number(nameof(options.Acceptors)) ?? options.Acceptors;
+                options.Zone = section[nameof(options.Zone)] ?? options.Zone;
                 options.ConnectionsMax = section.Number(nameof(options.ConnectionsMax)) ?? options.ConnectionsMax;
                 if (section[nameof(options.ListenAddress)] is { } listen)
                     options.ListenAddress = IPAddress.TryParse(listen, out var address)

@@ -45,6 +45,12 @@ public sealed class WriteOnceNodeOptions
     /// nodes.</remarks>
     public int Acceptors { get; set; } = 3;
 
+    /// <summary>The zone of this node: its availability zone, rack or building, with 1 to 64 letters, digits, '-', '_' or '.'. Default:
+    /// null, which is none.</summary>
+    /// <remarks>No zone holds a majority of a register's acceptors, so at least three are needed. A new cluster takes its zones once all
+    /// nodes name one; a running cluster, by <c>actors zones</c>. Case does not matter. A guest and a cluster of one ignore it.</remarks>
+    public string? Zone { get; set; }
+
     /// <summary>How long the start waits for a majority of the nodes before it fails and names the missing ones, up to 1 hour. Zero waits
     /// without bound. Default: 1 minute.</summary>
     /// <remarks>The start waits so long until a majority is up, and once more until a majority votes. With zero, there is no second wait:

@@ -68,5 +68,6 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
         ?? WriteOnceClusteringOptionsValidator.ConnectionsProblem(options.ConnectionsMax)
         ?? WriteOnceOptionsValidator.StartTimeoutProblem(options.StartTimeout)
         ?? WriteOnceOptionsValidator.CompactWithinProblem(options.CompactWithin)
+        ?? WriteOnceClusteringOptionsValidator.ZoneProblem(options.Zone)
         ?? (NodePorts.Problem(options.Nodes) is { } problem ? $"{nameof(options.Nodes)}: {problem}" : null);
 }

@@ -59,6 +59,13 @@ internal sealed class ClusterHandlers(Func<HttpContext, IClusterOperator> find)
             cluster.SetAcceptorsAsync(acceptors, othersMayBeDown, aborted)
         );
 
+    public Task SetZonesAsync(HttpContext context) =>
+        ZoneList.Read(context.Request.Query[ZoneList.Parameter].OfType<string>(), out var zones) is { } problem
+            ? throw ProblemException.Malformed(problem)
+            : ChangeAsync(context, "The zones do not change", ProblemTypes.NotChangeable, (cluster, aborted) =>
+                cluster.SetZonesAsync(zones, aborted)
+            );
+
     /// <param name="context">The request.</param>
     /// <param name="title">What is not done if the cluster refuses.</param>
     /// <param name="type">The type of that problem.</param>

@@ -2,6 +2,7 @@ using System.Net;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Clustering.Hosting;
@@ -26,6 +27,12 @@ public sealed class WriteOnceClusteringOptions
 
     /// <inheritdoc cref="Actors.Server.Hosting.WriteOnceNodeOptions.Join"/>
     public bool Join { get; set; }
+
+    /// <inheritdoc cref="Actors.Server.Hosting.WriteOnceNodeOptions.Zone"/>
+    public string? Zone { get; set; }
+
+    /// <summary>The zone in the form that the cluster decides; null if the node names none, or is alone.</summary>
+    internal string? NamedZone => IsSingleNode ? null : ZoneRules.Normalize(Zone);
 
     /// <summary>Whether the node is meant to be a cluster of one. Otherwise a list with one node is a mistake.</summary>
     internal bool IsSingleNode { get; set; }

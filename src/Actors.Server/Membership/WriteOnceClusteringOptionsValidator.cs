@@ -53,6 +53,7 @@ internal sealed class WriteOnceClusteringOptionsValidator(IOptions<SiloOptions> 
             ?? Range(nameof(options.MessageTimeout), options.MessageTimeout, TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(10))
             ?? Range(nameof(options.ConnectTimeout), options.ConnectTimeout, TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(10))
             ?? ConnectionsProblem(options.ConnectionsMax)
+            ?? ZoneProblem(options.Zone)
             ?? options.Tls?.ProblemOf(clusterId, ClusterRole.Node, options.Votes ? node : null)
             ?? options.Proposer.Problem(options.OperationTimeout)
             ?? (
@@ -70,6 +71,9 @@ internal sealed class WriteOnceClusteringOptionsValidator(IOptions<SiloOptions> 
         most is < 8 or > 1_000_000
             ? $"{nameof(WriteOnceClusteringOptions.ConnectionsMax)} must be between 8 and 1000000; it is {most}."
             : null;
+
+    internal static string? ZoneProblem(string? zone) =>
+        ZoneRules.ProblemOf(zone) is { } problem ? $"{nameof(WriteOnceClusteringOptions.Zone)}: {problem}" : null;
 
     private static string? Range(string option, TimeSpan value, TimeSpan least, TimeSpan most) =>
         value < least || value > most ? $"{option} must be between {least} and {most}; it is {value}." : null;

@@ -136,14 +136,10 @@ internal sealed partial class AcceptorEndpoint(
     {
         var fingerprint = await FingerprintAsync().ConfigureAwait(false);
         var layout = Node.Layout;
-        return new Handshake(
+        return Handshake.Of(
             Name,
             In(fingerprint, layout),
-            layout.Nodes,
-            layout.Quorums.Acceptors,
-            layout.Epoch,
-            layout.Format,
-            layout.Quorums.Remaining,
+            layout,
             membership?.Addresses.TryGetValue(Name, out var address) == true ? address.ToString() : null
         );
     }

@@ -24,15 +24,7 @@ internal sealed class GuestEndpoint(MembershipHost node)
             );
         var fingerprint = await FindFingerprintAsync();
         return new(
-            new Handshake(
-                node.Name,
-                fingerprint,
-                layout.Nodes,
-                layout.Quorums.Acceptors,
-                layout.Epoch,
-                layout.Format,
-                layout.Quorums.Remaining
-            ),
+            Handshake.Of(node.Name, fingerprint, layout),
             node.Addresses.ToDictionary(other => other.Key, other => other.Value.ToString())
         );
     }

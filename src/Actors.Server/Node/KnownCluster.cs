@@ -54,6 +54,14 @@ internal sealed class KnownCluster
     /// <summary>The names of the nodes that vote at present, in ordinal order.</summary>
     public IReadOnlyList<string> Nodes => Layout.Nodes;
 
+    /// <summary>The present nodes, in the form in which a change decides them.</summary>
+    public ClusterMembers Members =>
+        Configuration.Members
+        ?? new ClusterMembers(
+            Nodes.ToDictionary(node => node, node => Peers.AddressOf(node)?.ToString() ?? ""),
+            Reconfiguration.Stores.Acceptors
+        );
+
     /// <summary>The name under which this node's stores are bound: see <see cref="ClusterConfiguration.BoundNameOf"/>.</summary>
     public string BoundName => Configuration.BoundNameOf(_settings.Node);
 

@@ -7,8 +7,14 @@ using Actors.Server.Transport;
 
 namespace Actors.Server.Node;
 
-/// <summary>Replaces, adds and removes nodes, and sets the number of acceptors, at an operator's request.</summary>
-internal sealed class MemberChanges(WriteOnceClusteringOptions options, KnownCluster cluster, MembershipPaxos paxos, NodeReporter reporter)
+/// <summary>Replaces, adds and removes nodes, and sets their zones and the number of acceptors, at an operator's request.</summary>
+internal sealed class MemberChanges(
+    WriteOnceClusteringOptions options,
+    KnownCluster cluster,
+    MembershipStore store,
+    MembershipPaxos paxos,
+    NodeReporter reporter
+)
 {
     /// <inheritdoc cref="IClusterOperator.ReplaceAsync"/>
     public Task<string?> ReplaceAsync(string node, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
@@ -63,6 +69,12 @@ internal sealed class MemberChanges(WriteOnceClusteringOptions options, KnownClu
     public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
         ChangeAsync(change => change.SetAcceptorsAsync(acceptors, cancellationToken), othersMayBeDown, cancellationToken);
 
+    /// <inheritdoc cref="IClusterOperator.SetZonesAsync"/>
+    public Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
+        store.AreOthersRunning
+            ? ChangeAsync(change => change.SetZonesAsync(zones, cancellationToken), othersMayBeDown: false, cancellationToken)
+            : throw new InvalidOperationException("This node is starting or stopping. Ask again, or ask another node.");
+
     /// <summary>Retries if an automatic change of the format has taken the epoch that the change was meant for.</summary>
     private async Task<string?> ChangeAsync(
         Func<NodeChange, Task<string?>> change,
@@ -88,11 +100,7 @@ internal sealed class MemberChanges(WriteOnceClusteringOptions options, KnownClu
         new(
             cluster.Reconfiguration,
             paxos.Identity,
-            cluster.Configuration.Members
-                ?? new ClusterMembers(
-                    cluster.Nodes.ToDictionary(node => node, node => cluster.Peers.AddressOf(node)?.ToString() ?? ""),
-                    cluster.Reconfiguration.Stores.Acceptors
-                ),
+            cluster.Members,
             [
                 .. (await reporter.DescribeAllAsync(cancellationToken)).Where(node => node.Node != elsewhere?.Node),
                 .. elsewhere is null ? [] : new[] { elsewhere },

@@ -33,7 +33,7 @@ internal sealed class MembershipHost : ISiloMembership
         Barrier = new ShutdownBarrier(settings, Cluster, Store, Voting, Paxos);
         Heartbeats = new Heartbeats(time);
         Reporter = new NodeReporter(settings, Cluster, Store, Voting, Paxos, Barrier, Heartbeats);
-        Changes = new MemberChanges(options, Cluster, Paxos, Reporter);
+        Changes = new MemberChanges(options, Cluster, Store, Paxos, Reporter);
 
         var (peers, reconfiguration) = (Cluster.Peers, Cluster.Reconfiguration);
         OwnBackups = new BackupNode(() => reconfiguration.Stores.Require(StoreIds.Registers), time);
@@ -154,7 +154,16 @@ internal sealed class MembershipHost : ISiloMembership
 
     /// <summary>Prepares the changes for which no operator asks. The Paxos node must run.</summary>
     public AutomaticChanges CreateAutomaticChanges() =>
-        new(Cluster.Reconfiguration, Paxos.Identity, Reporter.DescribeAllAsync, FindGuestsAsync, () => Cluster.Nodes.Count, Settings.Time);
+        new(
+            Cluster.Reconfiguration,
+            Paxos.Identity,
+            Reporter.DescribeAllAsync,
+            FindGuestsAsync,
+            () => Cluster.Nodes.Count,
+            Settings.Options.NamedZone,
+            () => Store.AreOthersRunning ? Cluster.Members : null,
+            Settings.Time
+        );
 
     /// <summary>Whether a build without epochs has set up the cluster. Such a build recorded first starts in another form.</summary>
     /// <exception cref="ClusteringException">No quorum answers.</exception>

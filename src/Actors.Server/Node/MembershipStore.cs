@@ -34,6 +34,9 @@ internal sealed class MembershipStore(MembershipSettings settings, KnownCluster 
     /// <summary>Whether the node must begin with a backup that is not restored yet.</summary>
     public bool AwaitsBackup => settings.Options.Restore && others.Any(store => store.TakesBackup);
 
+    /// <summary>Whether the silo has started the Paxos nodes of the other stores. Only then does the node know their acceptors.</summary>
+    public bool AreOthersRunning => others.All(other => cluster.Reconfiguration.Stores.Find(other.Name) is not null);
+
     /// <summary>Opens all stores, unless they are open.</summary>
     /// <exception cref="StoreException">A store cannot be opened.</exception>
     public void Open()

@@ -44,7 +44,8 @@ internal sealed class NodeReporter(
             cluster.Reconfiguration.Formats,
             voting.InheritedIn == cluster.Configuration.Epoch,
             asker is null ? FindDetails() : null,
-            paxos.IsPaused
+            paxos.IsPaused,
+            settings.Options.NamedZone
         );
 
     /// <summary>The descriptions of this node, and of the other nodes that answer in time.</summary>

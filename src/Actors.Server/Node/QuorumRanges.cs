@@ -45,7 +45,7 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
                 .Select(name => (Node: name, Answer: AskAsync(node, name, request, layout)))
                 .ToList();
             var answers = await GatherAsync(node, layout, asked, cancellationToken).ConfigureAwait(false);
-            if (RangeMerge.IsEnough(layout, answers.Values))
+            if (RangeMerge.IsEnough(layout, answers))
                 return (layout, answers);
             if (attempt > 0 && layout == node.Layout && time.GetElapsedTime(started) >= options.Value.Proposer.NoQuorumAfter)
                 throw new NoQuorumException(
@@ -67,7 +67,7 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
         CancellationToken cancellationToken
     )
     {
-        while (Open() is [_, ..] open && !RangeMerge.IsEnough(layout, Answers().Values))
+        while (Open() is [_, ..] open && !RangeMerge.IsEnough(layout, Answers()))
             await Task.WhenAny(open.Select(each => each.Answer)).WaitAsync(cancellationToken).ConfigureAwait(false);
         Task rest = Task.WhenAll(Open().Where(each => !node.Suspects(each.Node)).Select(each => each.Answer));
         await rest.WaitAsync(options.Value.MessageTimeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -57,6 +57,9 @@ internal sealed class GuestOperator(
     public Task<string?> RemoveAsync(string node, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
         AskAsync(found => found.RemoveAsync(node, othersMayBeDown, cancellationToken), cancellationToken);
 
+    public Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
+        AskAsync(found => found.SetZonesAsync(zones, cancellationToken), cancellationToken);
+
     public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
         AskAsync(found => found.SetAcceptorsAsync(acceptors, othersMayBeDown, cancellationToken), cancellationToken);
 

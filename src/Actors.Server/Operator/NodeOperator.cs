@@ -70,6 +70,9 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
     public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
         node.Changes.SetAcceptorsAsync(acceptors, othersMayBeDown, cancellationToken);
 
+    public Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
+        node.Changes.SetZonesAsync(zones, cancellationToken);
+
     public Task<BackupSummary> BackUpAsync(
         Stream backup,
         IProgress<BackupProgress>? progress = null,

@@ -81,6 +81,7 @@ internal sealed partial class OperatorEndpoints(
                 acceptors,
                 force
             ),
+            ("POST", ["cluster", "zones"]) => _cluster.SetZonesAsync(context),
             ("POST", ["cluster", "compact"]) => CompactionEndpoint.AnswerAsync(node.Compaction, context),
             ("POST", ["cluster", "backups"]) => _backups.BeginAsync(context),
             ("GET", ["cluster", "backups", var id]) when Guid.TryParse(id, out var backup) => _backups.ReadAsync(context, backup),

@@ -41,7 +41,12 @@ internal static class StatusView
         var nodes = views
             .Concat(removed.Select(node => new NodeView(node.Node, Answers: false, node.Problem, null, null)))
             .OrderBy(view => view.Node, StringComparer.Ordinal)
-            .Select(view => Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node)))
+            .Select(view =>
+                Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node)) with
+                {
+                    Zone = layout.ZoneOf(view.Node),
+                }
+            )
             .ToList();
         return new()
         {
@@ -53,6 +58,7 @@ internal static class StatusView
             Epoch = epoch,
             Settled =
                 quorums.Remaining is null
+                && shown.Values.All(node => node.Configuration?.Members?.PlannedZones is null)
                 && views.All(view =>
                     shown.GetValueOrDefault(view.Node) is { Problem: null, HasInherited: true } node && node.Epoch == epoch
                 ),

@@ -40,6 +40,7 @@ internal sealed record SupportReport(
         {
             ["nodes"] = options.Nodes,
             ["dataDirectory"] = options.DataDirectory,
+            ["zone"] = options.Zone,
             ["join"] = options.Join,
             ["restore"] = options.Restore,
             ["listenAddress"] = options.ListenAddress?.ToString(),

@@ -19,6 +19,8 @@ namespace Actors.Server.Transport;
 /// <param name="Address">Where it is, as in the configuration of the nodes; null if that is not known.</param>
 /// <param name="Details">What only operators want to know; null if it did not answer, or runs an earlier version.</param>
 /// <param name="LastAlive">The last heartbeat of its silo.</param>
+/// <param name="Zone">The zone in its settings; null if they name none, or it did not answer.</param>
+/// <param name="Configuration">The configuration that its stores are in; null if it did not answer.</param>
 internal sealed record MembershipNodeStatus(
     string Node,
     bool Answers,
@@ -33,5 +35,7 @@ internal sealed record MembershipNodeStatus(
     bool HasInherited = false,
     string? Address = null,
     NodeDetails? Details = null,
-    DateTimeOffset? LastAlive = null
+    DateTimeOffset? LastAlive = null,
+    string? Zone = null,
+    ClusterConfiguration? Configuration = null
 );

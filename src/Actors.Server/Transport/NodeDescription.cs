@@ -27,6 +27,7 @@ namespace Actors.Server.Transport;
 /// <param name="HasInherited">Whether it has all registers that it must have in its configuration.</param>
 /// <param name="Details">What only operators want to know; null if another node asks about itself.</param>
 /// <param name="IsPaused">Whether its stores vote, and <paramref name="NotVotingReason"/> only tells why its silo waits.</param>
+/// <param name="Zone">The zone in its settings; null if they name none. Only the decided zone places registers.</param>
 internal sealed record NodeDescription(
     string Node,
     ClusterIdentity Cluster,
@@ -47,7 +48,8 @@ internal sealed record NodeDescription(
     FormatRange? Formats = null,
     bool HasInherited = true,
     NodeDetails? Details = null,
-    bool IsPaused = false
+    bool IsPaused = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Zone = null
 )
 {
     /// <summary>Whether all is there that must be: JSON may have null anywhere. What nodes of earlier versions do not tell may be
@@ -58,6 +60,10 @@ internal sealed record NodeDescription(
         && nodes.All(node => node is not null)
         && Stop?.Values.Contains(null!) != true
         && Configuration is null or { Epoch: 0 } or { IsWhole: true };
+
+    /// <summary>The zones in the settings of nodes, by the names of those that name one.</summary>
+    public static Dictionary<string, string> ZonesOf(IEnumerable<NodeDescription> nodes) =>
+        nodes.Where(node => node.Zone is not null).DistinctBy(node => node.Node).ToDictionary(node => node.Node, node => node.Zone!);
 
     public NodeIntroduction ToAnswer() =>
         new(
@@ -89,7 +95,9 @@ internal sealed record NodeDescription(
             Configuration?.Format ?? FormatRange.First,
             Formats,
             HasInherited,
-            Details: Details
+            Details: Details,
+            Zone: Zone,
+            Configuration: Configuration
         );
 }
 

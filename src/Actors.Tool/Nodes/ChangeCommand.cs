@@ -45,7 +45,30 @@ internal sealed record ChangeCommand(
                 "Proceed although another node does not vote. If that node's disk is lost too, decisions that only the lost stores held "
                 + "are lost permanently.",
         };
-        var command = new ToolCommand(name, description, examples) { what, othersMayBeDown };
+        return Handle(runner, program, new ToolCommand(name, description, examples) { what, othersMayBeDown }, parsed =>
+            (of(parsed.GetRequiredValue(what)), parsed.GetValue(othersMayBeDown))
+        );
+    }
+
+    /// <summary>Makes the command of a change that cannot proceed while a node is down. Its argument is optional.</summary>
+    /// <inheritdoc cref="Command"/>
+    public static Command CommandForAllNodes<T>(
+        Runner runner,
+        OperatorProgram program,
+        string name,
+        string description,
+        Argument<T> what,
+        Func<T?, ChangeCommand> of,
+        params string[] examples
+    ) => Handle(runner, program, new ToolCommand(name, description, examples) { what }, parsed => (of(parsed.GetValue(what)), false));
+
+    private static ToolCommand Handle(
+        Runner runner,
+        OperatorProgram program,
+        ToolCommand command,
+        Func<ParseResult, (ChangeCommand Change, bool OthersMayBeDown)> read
+    )
+    {
         foreach (var option in program.Options)
             command.Add(option);
         command.Advice =
@@ -54,8 +77,7 @@ internal sealed record ChangeCommand(
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
-            var change = of(parsed.GetRequiredValue(what));
-            var force = parsed.GetValue(othersMayBeDown);
+            var (change, force) = read(parsed);
             if (await cluster.AskAsync(node => change.Ask(node, force, cancellationToken), cancellationToken) is { } refusal)
                 return Answer.Failure(ExitCode.Lost, "refused", refusal);
             var watch = Stopwatch.StartNew();

@@ -103,11 +103,11 @@ public sealed class StoreGenerationTests
         _n1.Note(new SlotKey(Purged, 0).Key, AcceptorState.Initial with { Chosen = Proposal() });
         var request = new RangeRequest(RangeKind.Heads, "log/grains/", null, 100);
         var answers = new Dictionary<string, NodeRange> { ["n1"] = RangeOf(_n1), ["n2"] = RangeOf(_n2) };
-        Assert.False(RangeMerge.IsEnough(Three, answers.Values));
+        Assert.False(RangeMerge.IsEnough(Three, answers));
         Assert.Equal(PurgeList.KeyOf(1), RangeMerge.MissingPurge(answers.Values));
 
         answers["n3"] = RangeOf(_n1);
-        Assert.True(RangeMerge.IsEnough(Three, answers.Values));
+        Assert.True(RangeMerge.IsEnough(Three, answers));
         var list = RangeMerge.Merge(Three, request.Kind, answers);
         Assert.Equal([new SlotKey(Purged, 0).Key, new SlotKey(Spared, 7).Key], list.Registers.Select(row => row.Key));
         Assert.Equal(1, list.Generation);

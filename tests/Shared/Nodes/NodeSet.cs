@@ -9,13 +9,13 @@ using Orleans.Configuration;
 
 namespace Actors.Testing;
 
-/// <summary>Three nodes with <c>UseWriteOnce</c>, as in production: on real directories.</summary>
+/// <summary>Nodes with <c>UseWriteOnce</c>, as in production: on real directories.</summary>
 internal sealed class NodeSet : SiloHosts
 {
     private readonly TempDirectory _data = new();
 
-    public NodeSet() =>
-        Nodes = FreePorts.Cluster(nodes: 3).Split(',').Select(node => node.Split('=')).ToDictionary(node => node[0], node => node[1]);
+    public NodeSet(int nodes = 3) =>
+        Nodes = FreePorts.Cluster(nodes).Split(',').Select(node => node.Split('=')).ToDictionary(node => node[0], node => node[1]);
 
     /// <summary>The only place where the nodes are listed.</summary>
     public IReadOnlyDictionary<string, string> Nodes { get; }

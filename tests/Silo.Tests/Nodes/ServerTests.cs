@@ -112,6 +112,7 @@ public sealed partial class ServerTests(SharedSilo silo)
             "/cluster/restores",
             "/cluster/restores/{id}/end",
             "/cluster/restores/{id}/parts",
+            "/cluster/zones",
             "/health/live",
             "/health/quorum",
             "/health/ready",

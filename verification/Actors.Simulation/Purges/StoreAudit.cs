@@ -48,9 +48,9 @@ internal sealed class StoreAudit
         var sources = pages
             .Where(page => layout.IndexOf(page.Key) >= 0 && Votes(_world.Find(page.Key)!))
             .OrderBy(_ => _random.NextDouble())
-            .Take(BackupPages.SourcesMin(layout) + _random.Next(2))
+            .UntilCovered(layout, page => page.Key, more: _random.Next(2))
             .ToDictionary();
-        if (sources.Count < BackupPages.SourcesMin(layout))
+        if (!layout.Covers(sources.Keys))
             return;
         if (sources.Values.DistinctBy(page => page.Generation).Count() > 1)
             _workload.Count("backups during a purge");
@@ -75,7 +75,7 @@ internal sealed class StoreAudit
     {
         var pages = nodes.ToDictionary(node => node, node => new StoreRange(_world.Find(node)!.Disk, Heads).Read());
         var answers = _world.Boundary.OnPages(PageUse.List, pages).ToDictionary(page => page.Key, page => new NodeRange(page.Value, false));
-        if (RangeMerge.IsEnough(layout, answers.Values) && RangeMerge.Merge(layout, Heads.Kind, answers) is var list)
+        if (RangeMerge.IsEnough(layout, answers) && RangeMerge.Merge(layout, Heads.Kind, answers) is var list)
             Check("a list", list, list.Generation);
     }
 

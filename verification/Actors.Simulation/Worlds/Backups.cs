@@ -1,5 +1,4 @@
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Register;
 using Actors.Simulation.Checkers;
 
@@ -20,9 +19,9 @@ internal sealed class Backups(World world)
             .Nodes.Select(name => world.Find(name)!)
             .Where(node => node is { Up: true, NotVotingReason: null } && world.Changes.IsSettled(node) && !world.Forgetting.Forgot(node))
             .OrderBy(_ => _random.NextDouble())
-            .Take(BackupPages.SourcesMin(layout))
+            .UntilCovered(layout, node => node.Name)
             .ToDictionary(node => node.Name, node => new StorePage([.. node.Disk.Backup().States.OrderBy(row => row.Key)], Upto: null));
-        if (sources.Count < BackupPages.SourcesMin(layout))
+        if (!layout.Covers(sources.Keys))
             return;
         var backup = world.Boundary.BackUp(layout, sources).Registers.ToDictionary();
         foreach (var (slot, value) in _winners)

@@ -72,7 +72,9 @@ internal sealed class Configurations
     {
         var present = driver.Present;
         var proofs = new Queue<(string Heir, RegisterKey Key)>(
-            _world.Boundary.IsSettled(true, false) ? [] : present.Decided.ProofsOf(present.Decided.HeirsOf(First.Layout), replaced?.Name)
+            _world.Boundary.IsSettled(true, false)
+                ? []
+                : present.Decided.ProofsOf(present.Decided.HeirsOf(First.Layout), replaced is null ? [] : [replaced.Name])
         );
         driver.After(Step(), Next);
 

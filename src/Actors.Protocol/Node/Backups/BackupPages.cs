@@ -11,11 +11,8 @@ namespace Actors.Protocol.Node.Backups;
 /// </remarks>
 internal static class BackupPages
 {
-    /// <summary>How many nodes must be frozen together: for every register, they must include a classic quorum of its acceptors.</summary>
-    public static int SourcesMin(ClusterLayout layout) => layout.Nodes.Count - layout.Quorums.Acceptors + layout.Quorums.Classic;
-
     /// <summary>Makes the next page.</summary>
-    /// <param name="layout">The layout of the frozen nodes.</param>
+    /// <param name="layout">The layout of the frozen nodes, which must cover it: see <see cref="ClusterLayout.Covers"/>.</param>
     /// <param name="pages">For each node, the page after the same key. A node that was missing once must stay out, because the floors of
     /// its logs, which come before the slots, are missing, too. All pages of a backup must be of one <see cref="StoreGeneration"/>.</param>
     /// <returns>Registers with decisions, and floors of logs, but no registers of identity and no purges: a restored cluster begins in

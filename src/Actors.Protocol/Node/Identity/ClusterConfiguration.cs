@@ -15,12 +15,15 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Format">See <see cref="ClusterLayout.Format"/>.</param>
 /// <param name="Members">The nodes; null while the cluster has its initial nodes.</param>
 /// <param name="Before">The nodes of the previous epoch; null if they are unchanged.</param>
+/// <param name="AwaitsZones">Whether a node with a zone has set up the cluster, which has not finished its first move to zones yet. That
+/// move needs no command.</param>
 internal sealed record ClusterConfiguration(
     long Epoch,
     IReadOnlyDictionary<string, long> Generations,
     int Format = FormatRange.First,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Members = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Before = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Before = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AwaitsZones = false
 )
 {
     private const string ContentType = "application/vnd.actors.configuration+json";
@@ -58,19 +61,23 @@ internal sealed record ClusterConfiguration(
             ? read
             : throw new JsonException($"{value} is no configuration.");
 
-    /// <summary>The next configuration, in which a node that has lost its stores votes with new ones.</summary>
-    public ClusterConfiguration Replacing(string node) =>
-        Next() with
-        {
-            Generations = new SortedDictionary<string, long>(Generations.ToDictionary()) { [node] = Epoch + 1 },
-        };
+    /// <summary>The next configuration, in which nodes that have lost their stores vote with new ones.</summary>
+    /// <param name="nodes">One node, or several of one zone: the others must include a quorum of every register.</param>
+    public ClusterConfiguration Replacing(params IEnumerable<string> nodes)
+    {
+        var generations = new SortedDictionary<string, long>(Generations.ToDictionary());
+        foreach (var node in nodes)
+            generations[node] = Epoch + 1;
+        return Next() with { Generations = generations };
+    }
 
     /// <summary>The next configuration, in which a node that has lost its stores votes with new ones at a new address.</summary>
     /// <param name="members">The present nodes.</param>
     /// <param name="node">The name of the replaced node.</param>
     /// <param name="address">The new <c>host:port</c> of the node's cluster transport.</param>
-    public ClusterConfiguration Replacing(ClusterMembers members, string node, string address) =>
-        Replacing(node) with
+    /// <param name="others">Further nodes that are replaced, each at its present address.</param>
+    public ClusterConfiguration Replacing(ClusterMembers members, string node, string address, params IEnumerable<string> others) =>
+        Replacing(others.Prepend(node)) with
         {
             Members = members.Moving(node, address),
             Before = members,
@@ -83,10 +90,11 @@ internal sealed record ClusterConfiguration(
     /// <param name="members">The present nodes.</param>
     /// <param name="node">The name of the added node.</param>
     /// <param name="address">The <c>host:port</c> of its cluster transport.</param>
-    public ClusterConfiguration Adding(ClusterMembers members, string node, string address) =>
+    /// <param name="zone">Its zone; null in a cluster without zones.</param>
+    public ClusterConfiguration Adding(ClusterMembers members, string node, string address, string? zone = null) =>
         Replacing(node) with
         {
-            Members = members.With(node, address),
+            Members = members.With(node, address).Labelling(node, zone),
             Before = members,
         };
 
@@ -110,6 +118,22 @@ internal sealed record ClusterConfiguration(
             Before = members,
         };
 
+    /// <summary>The next configuration, which begins a move to other zones, and places all registers as before.</summary>
+    /// <param name="members">The present nodes.</param>
+    /// <param name="zones">The zone of every node.</param>
+    public ClusterConfiguration Planning(ClusterMembers members, IReadOnlyDictionary<string, string> zones) =>
+        Next() with
+        {
+            Members = members.Planning(zones),
+        };
+
+    /// <summary>The next configuration of a move to other zones: see <see cref="ClusterMembers.NextZone"/>.</summary>
+    public ClusterConfiguration NextZone()
+    {
+        var next = Members!.NextZone();
+        return Next() with { Members = next, Before = Members, AwaitsZones = AwaitsZones && next.PlannedZones is not null };
+    }
+
     /// <summary>The heirs of this epoch: the nodes that inherit registers into any of their stores.</summary>
     /// <param name="first">See <see cref="LayoutOf(string, ClusterLayout)"/>.</param>
     public IReadOnlyList<string> HeirsOf(ClusterLayout first)
@@ -121,12 +145,12 @@ internal sealed record ClusterConfiguration(
     /// <summary>The registers that prove this configuration settled, so that the next one may be decided. Each heir has one, which is
     /// decided once the heir has inherited everything. For an heir with new stores, it is the register that binds them.</summary>
     /// <param name="heirs">See <see cref="HeirsOf"/>.</param>
-    /// <param name="replaced">A node whose stores are about to be replaced, or null. Its new stores inherit whatever the old ones still
+    /// <param name="replaced">The nodes whose stores are about to be replaced. Their new stores inherit whatever the old ones still
     /// lack.</param>
-    public IEnumerable<(string Heir, RegisterKey Key)> ProofsOf(IEnumerable<string> heirs, string? replaced) =>
+    public IEnumerable<(string Heir, RegisterKey Key)> ProofsOf(IEnumerable<string> heirs, params IEnumerable<string> replaced) =>
         from heir in heirs
         let isNew = Replaced.Contains(heir)
-        where isNew || heir != replaced
+        where isNew || !replaced.Contains(heir)
         select (heir, isNew ? NodeKeys.Stores(BoundNameOf(heir)) : NodeKeys.Inherited(Epoch, heir));
 
     /// <summary>The nodes that vote, and the acceptors of each register in a kind of store.</summary>
@@ -159,6 +183,7 @@ internal sealed record ClusterConfiguration(
             members?.Acceptors.GetValueOrDefault(store, first.Quorums.Acceptors) ?? first.Quorums.Acceptors,
             epoch,
             Format,
-            members?.Remaining
+            members?.Remaining,
+            members?.Zones
         );
 }

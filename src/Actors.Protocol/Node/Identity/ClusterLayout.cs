@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.IO.Hashing;
 using System.Text;
 using Actors.Protocol.Register;
@@ -6,13 +7,18 @@ namespace Actors.Protocol.Node.Identity;
 
 /// <summary>
 /// The nodes of a cluster, and the acceptors of each register: the N nodes with the greatest hash of node name and key (rendezvous hashing:
-/// Thaler and Ravishankar, 1998). Quorums of two layouts may not intersect. So a vote counts only in the layout in which it was cast, and a
-/// cluster changes its layout by epochs: see <see cref="Epoch"/>.
+/// Thaler and Ravishankar, 1998), except those whose zone is full. Quorums of two layouts may not intersect. So a vote counts only in the
+/// layout in which it was cast, and a cluster changes its layout by epochs: see <see cref="Epoch"/>.
 /// </summary>
+/// <remarks>The sets of nodes that overfill no zone form a matroid, and the acceptors are its greedy basis. So adding, removing or
+/// labelling one node gives a register at most one new acceptor.</remarks>
 internal sealed class ClusterLayout
 {
     private readonly int[]? _everybody;
     private readonly long[] _seeds;
+
+    /// <summary>For each node, the index of the first node of its zone.</summary>
+    private readonly int[] _groups;
 
     /// <param name="nodes">The names of the nodes, in any order: 1 to 64 characters of ASCII letters, digits, '-', '_' and '.'
     /// each.</param>
@@ -20,17 +26,32 @@ internal sealed class ClusterLayout
     /// <param name="epoch">See <see cref="Epoch"/>. At least 0.</param>
     /// <param name="format">See <see cref="Format"/>.</param>
     /// <param name="remaining">The number of acceptors in the next epoch, if it is smaller; null otherwise.</param>
-    /// <exception cref="ArgumentException">A name is invalid or appears twice, or there are too few nodes.</exception>
-    public ClusterLayout(IEnumerable<string> nodes, int acceptors, long epoch = 0, int format = FormatRange.First, int? remaining = null)
+    /// <param name="zones">See <see cref="Zones"/>.</param>
+    /// <exception cref="ArgumentException">A name is invalid or appears twice, or there are too few nodes or zones.</exception>
+    public ClusterLayout(
+        IEnumerable<string> nodes,
+        int acceptors,
+        long epoch = 0,
+        int format = FormatRange.First,
+        int? remaining = null,
+        IReadOnlyDictionary<string, string>? zones = null
+    )
         : this(
             nodes,
             remaining < acceptors ? QuorumSystem.Narrowing(acceptors, remaining.Value) : QuorumSystem.Of(acceptors),
             epoch,
-            format
+            format,
+            zones
         ) { }
 
     /// <summary>Accepts quorums of any size, so that the simulation can show that wrong ones are unsafe.</summary>
-    internal ClusterLayout(IEnumerable<string> nodes, QuorumSystem quorums, long epoch = 0, int format = FormatRange.First)
+    internal ClusterLayout(
+        IEnumerable<string> nodes,
+        QuorumSystem quorums,
+        long epoch = 0,
+        int format = FormatRange.First,
+        IReadOnlyDictionary<string, string>? zones = null
+    )
     {
         ArgumentOutOfRangeException.ThrowIfNegative(epoch);
         (Epoch, Format) = (epoch, format);
@@ -47,6 +68,10 @@ internal sealed class ClusterLayout
                 $"{acceptors} acceptors need as many nodes; there are {Nodes.Count}: {string.Join(", ", Nodes)}.",
                 nameof(nodes)
             );
+        Zones = zones ?? ReadOnlyDictionary<string, string>.Empty;
+        if (ZoneRules.Refusal(Nodes, Zones, acceptors) is { } refusal)
+            throw new ArgumentException(refusal, nameof(zones));
+        _groups = ZoneRules.GroupsOf(Nodes, Zones);
         _everybody = Nodes.Count == acceptors ? [.. Enumerable.Range(0, acceptors)] : null;
         // No name has a comma or a line break, so equal texts are equal layouts.
         var text = $"{string.Join(',', Nodes)}\n{acceptors}";
@@ -54,12 +79,17 @@ internal sealed class ClusterLayout
             text += $"\n{epoch}";
         if (quorums.Remaining is { } remaining)
             text += $"\n{remaining}";
+        if (Zones.Count > 0)
+            text += $"\n{string.Join(',', Nodes.Select(ZoneOf))}";
         Fingerprint = (long)(XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(text)) >> 1);
         _seeds = [.. Nodes.Select(name => (long)XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(name)))];
     }
 
     /// <summary>The names of all nodes in ordinal order.</summary>
     public IReadOnlyList<string> Nodes { get; }
+
+    /// <summary>The decided zones, by the names of their nodes. A node without one is a zone of its own.</summary>
+    public IReadOnlyDictionary<string, string> Zones { get; }
 
     /// <summary>
     /// The number of the layout's configuration: 0 for the initial one, and one more with each change. A node that has lost its disk is
@@ -88,10 +118,39 @@ internal sealed class ClusterLayout
             ranked[node] = (XxHash64.HashToUInt64(bytes, _seeds[node]), node);
         Array.Sort(ranked, static (left, right) => right.Hash != left.Hash ? right.Hash.CompareTo(left.Hash) : left.Node - right.Node);
         var acceptors = new int[Quorums.Acceptors];
-        for (var i = 0; i < acceptors.Length; i++)
-            acceptors[i] = ranked[i].Node;
+        Span<int> taken = stackalloc int[ranked.Length];
+        for (var (rank, count) = (0, 0); count < acceptors.Length; rank++)
+            if (taken[_groups[ranked[rank].Node]]++ < ZoneMax)
+                acceptors[count++] = ranked[rank].Node;
         return acceptors;
     }
+
+    /// <summary>The decided zone of a node; null if it has none.</summary>
+    public string? ZoneOf(string node) => Zones.GetValueOrDefault(node);
+
+    /// <summary>The most acceptors that any register has among some nodes. Names that the layout lacks do not count.</summary>
+    public int MostAcceptorsAmong(IEnumerable<string> nodes) =>
+        Math.Min(
+            Quorums.Acceptors,
+            nodes
+                .Distinct()
+                .Select(IndexOf)
+                .Where(node => node >= 0)
+                .CountBy(node => _groups[node])
+                .Sum(zone => Math.Min(zone.Value, ZoneMax))
+        );
+
+    /// <summary>The fewest acceptors that any register has among some nodes.</summary>
+    public int FewestAcceptorsAmong(IEnumerable<string> nodes) => Quorums.Acceptors - MostAcceptorsAmong(Nodes.Except(nodes));
+
+    /// <summary>Whether some nodes include a classic quorum of the acceptors of every register.</summary>
+    public bool Covers(IEnumerable<string> nodes) => FewestAcceptorsAmong(nodes) >= Quorums.Classic;
+
+    /// <summary>Whether another layout has the same nodes, and groups them into other zones, whatever their names.</summary>
+    public bool Regroups(ClusterLayout other) => Nodes.SequenceEqual(other.Nodes) && !_groups.SequenceEqual(other._groups);
+
+    /// <summary>A cluster with one acceptor has no zones, and each node must be able to be that acceptor.</summary>
+    private int ZoneMax => Math.Max(1, ZoneRules.AcceptorsMax(Quorums.Acceptors));
 
     /// <summary>The acceptors if all registers have the same; else null.</summary>
     internal int[]? AcceptorsOfAll => _everybody;
@@ -110,8 +169,11 @@ internal sealed class ClusterLayout
         $"{Quorums.Acceptors} acceptors a register among {string.Join(", ", Nodes)}{(Epoch == 0 ? "" : $", epoch {Epoch}")}";
 
     /// <summary>Why a node name is invalid; null if it is valid.</summary>
-    public static string? ProblemOf(string name) =>
+    public static string? ProblemOf(string name) => ProblemOf(name, "node");
+
+    /// <summary>Why the name of a node or zone is invalid; null if it is valid.</summary>
+    internal static string? ProblemOf(string name, string kind) =>
         name.Length is >= 1 and <= 64 && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.')
             ? null
-            : $"'{name}' is no node name: use 1 to 64 letters, digits, '-', '_' or '.'.";
+            : $"'{name}' is no {kind} name: use 1 to 64 letters, digits, '-', '_' or '.'.";
 }

@@ -1,9 +1,10 @@
+using System.Collections.ObjectModel;
 using System.Text.Json.Serialization;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
 
-/// <summary>The nodes and the number of acceptors of a cluster that has changed either.</summary>
+/// <summary>The nodes, their zones and the number of acceptors of a cluster that has changed any of them.</summary>
 /// <param name="Nodes">The nodes by name, each with the <c>host:port</c> of its cluster transport. An address in a node's own settings
 /// takes precedence.</param>
 /// <param name="Acceptors">The number of acceptors of the registers in each kind of store: see <see cref="StoreIds"/>.</param>
@@ -13,20 +14,57 @@ namespace Actors.Protocol.Node.Identity;
 /// fingerprint that clients use.</param>
 /// <param name="Former">The former addresses, as <c>name=host:port</c>, of nodes that were replaced at a new address. A node whose settings
 /// still name a former address must not use it. Null if there are none.</param>
+/// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null in a cluster without zones.</param>
+/// <param name="PlannedZones">The zones of all nodes at the end of the move that is under way; null if none is.</param>
 internal sealed record ClusterMembers(
     IReadOnlyDictionary<string, string> Nodes,
     IReadOnlyDictionary<string, int> Acceptors,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Remaining = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? FirstAcceptors = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Former = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Former = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? PlannedZones = null
 )
 {
     /// <summary>A copy with one more node.</summary>
-    public ClusterMembers With(string node, string address) =>
+    public ClusterMembers With(string node, string address) => this with { Nodes = Sorted(Nodes, node, address) };
+
+    /// <summary>A copy in which a node has another zone, or none.</summary>
+    public ClusterMembers Labelling(string node, string? zone) =>
         this with
         {
-            Nodes = new SortedDictionary<string, string>(Nodes.ToDictionary(), StringComparer.Ordinal) { [node] = address },
+            Zones = Sorted(Zones ?? None, node, zone) is { Count: > 0 } zones ? zones : null,
         };
+
+    /// <summary>A copy that is about to move to other zones.</summary>
+    public ClusterMembers Planning(IReadOnlyDictionary<string, string> zones) =>
+        this with
+        {
+            PlannedZones = new SortedDictionary<string, string>(zones.ToDictionary(), StringComparer.Ordinal),
+        };
+
+    /// <summary>
+    /// A copy that is one step nearer to <see cref="PlannedZones"/>. Only one node changes its group, so a register has at most one heir.
+    /// If every new label would leave too little room for the acceptors, as in a swap of zones, a node first loses its old one.
+    /// </summary>
+    public ClusterMembers NextZone()
+    {
+        var planned = PlannedZones ?? throw new InvalidOperationException("No move to other zones is under way.");
+        string[] nodes = [.. Nodes.Keys.Order(StringComparer.Ordinal)];
+        if (ZoneRules.GroupsOf(nodes, Zones ?? None).SequenceEqual(ZoneRules.GroupsOf(nodes, planned)))
+            return this with { Zones = planned, PlannedZones = null };
+        var pending = nodes.Where(node => ZoneOf(node) != planned[node]).ToList();
+        var next = pending.Select(node => Labelling(node, planned[node])).FirstOrDefault(members => members.Problem() is null)
+            ?? Labelling(pending.First(node => ZoneOf(node) is not null), null);
+        return next.HasZones(planned) ? next with { PlannedZones = null } : next;
+    }
+
+    /// <summary>The decided zone of a node; null if it has none.</summary>
+    public string? ZoneOf(string node) => Zones?.GetValueOrDefault(node);
+
+    /// <summary>Whether every node is in the given zone.</summary>
+    public bool HasZones(IReadOnlyDictionary<string, string> zones) =>
+        Nodes.Keys.All(node => ZoneOf(node) == zones.GetValueOrDefault(node));
 
     /// <summary>A copy in which a node has a new address.</summary>
     public ClusterMembers Moving(string node, string address) =>
@@ -39,11 +77,7 @@ internal sealed record ClusterMembers(
     public bool HasLeft(string node, string address) => Former?.Contains($"{node}={address}") == true;
 
     /// <summary>A copy without a node.</summary>
-    public ClusterMembers Without(string node) =>
-        this with
-        {
-            Nodes = new SortedDictionary<string, string>(Nodes.Where(other => other.Key != node).ToDictionary(), StringComparer.Ordinal),
-        };
+    public ClusterMembers Without(string node) => Labelling(node, null) with { Nodes = Sorted(Nodes, node, null) };
 
     /// <summary>A copy with a new number of acceptors. Reducing the number takes two steps: first all acceptors of a register inherit, then
     /// some of them leave.</summary>
@@ -60,9 +94,35 @@ internal sealed record ClusterMembers(
                 FirstAcceptors = FirstAcceptors ?? (Acceptors.TryGetValue(StoreIds.Registers, out var first) ? first : null),
             };
 
-    /// <summary>An error message if there are fewer nodes than acceptors; otherwise null.</summary>
-    public string? Problem() =>
-        Acceptors.Values.Max() is var most && most > Nodes.Count
-            ? $"{most} nodes keep each register, and {Nodes.Count} would be left: {string.Join(", ", Nodes.Keys)}."
+    /// <summary>An error message if the nodes or their zones are too few for the acceptors; otherwise null.</summary>
+    public string? Problem()
+    {
+        var (most, fewest) = (Acceptors.Values.Max(), Acceptors.Values.Min());
+        if (most > Nodes.Count)
+            return $"{most} nodes keep each register, and {Nodes.Count} would be left: {string.Join(", ", Nodes.Keys)}.";
+        if (ZoneRules.Refusal(Nodes.Keys, Zones ?? None, fewest) is { } few)
+            return $"{few} Spread the nodes evenly over at least three zones.";
+        var whose = Acceptors.GetValueOrDefault(StoreIds.Clustering) == most ? "The membership has" : "The registers have";
+        return ZoneRules.Refusal(Nodes.Keys, Zones ?? None, most) is { } refusal
+            ? $"{whose} {most} acceptors. {refusal} Spread the nodes evenly over the zones."
             : null;
+    }
+
+    /// <summary>Why the cluster cannot move to other zones; null if it can.</summary>
+    public string? ProblemOf(IReadOnlyDictionary<string, string> zones) =>
+        Nodes.Keys.Except(zones.Keys).ToList() is { Count: > 0 } missing
+            ? $"Every node needs a zone, and there is none for {string.Join(", ", missing)}."
+            : (this with { Zones = zones }).Problem();
+
+    private static ReadOnlyDictionary<string, string> None => ReadOnlyDictionary<string, string>.Empty;
+
+    /// <summary>A copy in which a node has a value, or none. Its order is fixed, so that all nodes propose the same bytes.</summary>
+    private static SortedDictionary<string, string> Sorted(IReadOnlyDictionary<string, string> values, string node, string? value)
+    {
+        var copy = new SortedDictionary<string, string>(values.ToDictionary(), StringComparer.Ordinal);
+        copy.Remove(node);
+        if (value is not null)
+            copy[node] = value;
+        return copy;
+    }
 }

@@ -10,7 +10,7 @@ internal sealed record FormatRange(int Min, int Max)
     public const int First = 3;
 
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, 9);
+    public static FormatRange Present { get; } = new(First, 10);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
     public static (string Name, int Format) LastRelease { get; } = ("0.4", 3);

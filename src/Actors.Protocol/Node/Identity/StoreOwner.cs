@@ -13,12 +13,14 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Acceptors">The number of acceptors of each register.</param>
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
 /// <param name="Format">The format of that epoch; null for the first format.</param>
+/// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
 internal sealed record StoreOwner(
     string Node,
     IReadOnlyList<string> Nodes,
     int Acceptors,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] long Epoch = 0,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Format = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Format = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null
 )
 {
     /// <summary>Appended to the error message for a store that has never voted on a register of the application.</summary>
@@ -35,7 +37,14 @@ internal sealed record StoreOwner(
     public static string? Claim(IRegisterStore store, string node, ClusterLayout layout)
     {
         var format = layout.Format > FormatRange.First ? layout.Format : (int?)null;
-        var owner = new StoreOwner(node, layout.Nodes, layout.Quorums.Acceptors, layout.Epoch, format);
+        var owner = new StoreOwner(
+            node,
+            layout.Nodes,
+            layout.Quorums.Acceptors,
+            layout.Epoch,
+            format,
+            layout.Zones.Count > 0 ? layout.Zones : null
+        );
         if (Of(store.Read) is { } bound && (bound.Epoch >= owner.Epoch || bound.Node != node))
             return owner.Conflict(bound);
         store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = IdentityProposal.Of(NodeKeys.Owner, owner.Encode()) });

@@ -12,6 +12,8 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="renewed">The nodes whose stores are new in the current epoch, including added nodes.</param>
 internal sealed class Succession(ClusterLayout before, ClusterLayout present, IReadOnlyCollection<string> renewed)
 {
+    private static readonly RegisterKey[] Samples = [.. Enumerable.Range(0, 1024).Select(number => new RegisterKey($"{number}"))];
+
     /// <summary>The layout of the previous epoch.</summary>
     public ClusterLayout Before => before;
 
@@ -21,8 +23,8 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
     /// <summary>The nodes that still have their stores of the previous epoch.</summary>
     public IReadOnlyList<string> Sources { get; } = [.. before.Nodes.Except(renewed)];
 
-    /// <summary>How many sources an heir must read, so that they include a classic quorum of the old acceptors of every register.</summary>
-    public int SourcesMin => before.Nodes.Count - before.Quorums.Acceptors + Quorums.Classic;
+    /// <summary>Whether some sources include a classic quorum of the old acceptors of every register.</summary>
+    public bool AreEnough(IEnumerable<string> sources) => before.FewestAcceptorsAmong(sources) >= Quorums.Classic;
 
     /// <summary>The quorums by which an heir judges what the sources hold.</summary>
     public QuorumSystem Quorums => IsNarrowing ? present.Quorums : before.Quorums;
@@ -33,7 +35,8 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
     /// <summary>Whether the stores of a node are new in the current epoch.</summary>
     public bool IsNew(string node) => renewed.Contains(node);
 
-    /// <summary>Whether a node has anything to inherit. If a node leaves, the others share the registers that it had.</summary>
+    /// <summary>Whether a node has anything to inherit. If a node leaves, the others share the registers that it had. If a node changes
+    /// its zone, it may displace any node, and any node may take its place.</summary>
     public bool Inherits(string node) =>
         present.IndexOf(node) >= 0
         && (
@@ -41,6 +44,7 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
             || IsNarrowing
             || present.Quorums.Acceptors > before.Quorums.Acceptors
             || before.Nodes.Any(old => present.IndexOf(old) < 0)
+            || (present.AcceptorsOfAll is null && present.Regroups(before))
         );
 
     /// <summary>Whether a node has to inherit a register.</summary>
@@ -48,7 +52,7 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
         IsAcceptor(present, node, key) && (IsNew(node) || IsNarrowing || !IsAcceptor(before, node, key));
 
     /// <summary>Estimates how many registers a node inherits, relative to the number of registers in a source's store.</summary>
-    public double ShareOf(string node) => Share(present) / Share(before) - (IsNew(node) || IsNarrowing ? 0 : 1);
+    public double ShareOf(string node) => Samples.Count(key => Inherits(node, key)) / (Samples.Length * Share(before));
 
     /// <summary>Matches the registers for which a node that keeps its store must not answer yet; null if there are none. A node with new
     /// stores answers for no register at all.</summary>

@@ -1,4 +1,3 @@
-using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
@@ -18,8 +17,8 @@ internal static class RangeMerge
 {
     /// <summary>Whether the nodes that have answered include a classic quorum of the acceptors of every register. Its heirs do not
     /// count, and it has at most as many as it can do without.</summary>
-    public static bool IsEnough(ClusterLayout layout, IReadOnlyCollection<NodeRange> answers) =>
-        answers.GroupBy(answer => answer.Page.Generation).Any(some => CountOf(layout, some) >= BackupPages.SourcesMin(layout));
+    public static bool IsEnough(ClusterLayout layout, IReadOnlyDictionary<string, NodeRange> answers) =>
+        answers.GroupBy(answer => answer.Value.Page.Generation).Any(some => AcceptorsAmong(layout, some) >= layout.Quorums.Classic);
 
     /// <summary>The list of purges that some of the nodes have applied and others lack; null if there is none. A proposer that reads it
     /// tells all nodes.</summary>
@@ -33,7 +32,10 @@ internal static class RangeMerge
     /// the pair of some node, if there is one.</returns>
     public static StorePage Merge(ClusterLayout layout, RangeKind kind, IReadOnlyDictionary<string, NodeRange> answers)
     {
-        var generation = answers.Values.GroupBy(answer => answer.Page.Generation).MaxBy(some => CountOf(layout, some))!.Key;
+        var generation = answers
+            .GroupBy(answer => answer.Value.Page.Generation)
+            .MaxBy(some => (AcceptorsAmong(layout, some), some.Count()))!
+            .Key;
         var counted = answers.Where(answer => answer.Value.Page.Generation == generation).ToDictionary();
         return MergeAllLives(layout, kind, counted) with { Generation = generation };
     }
@@ -64,8 +66,10 @@ internal static class RangeMerge
             heads.Add(slot);
     }
 
-    private static int CountOf(ClusterLayout layout, IEnumerable<NodeRange> answers) =>
-        answers.Count() - Math.Min(answers.Count(answer => answer.Inherits), layout.Quorums.Acceptors - layout.Quorums.Classic);
+    /// <summary>The fewest acceptors of any register that have answered, and are not its heirs.</summary>
+    private static int AcceptorsAmong(ClusterLayout layout, IEnumerable<KeyValuePair<string, NodeRange>> answers) =>
+        layout.FewestAcceptorsAmong(answers.Select(answer => answer.Key))
+        - Math.Min(answers.Count(answer => answer.Value.Inherits), layout.Quorums.Acceptors - layout.Quorums.Classic);
 
     private static AcceptorState Judge(ClusterLayout layout, RegisterKey key, int[] voters, AcceptorState?[] states)
     {

@@ -86,7 +86,7 @@ internal sealed class ListWorld : ILogRegisters
         {
             var inherits = node == _heir && _sabotage is not ListSabotage.CountsHeirs;
             answers[_layout.Nodes[node]] = new(new StoreRange(_stores[node], request).Read(), inherits);
-            if (_sabotage is ListSabotage.OneStore || (RangeMerge.IsEnough(_layout, answers.Values) && _random.Next(3) > 0))
+            if (_sabotage is ListSabotage.OneStore || (RangeMerge.IsEnough(_layout, answers) && _random.Next(3) > 0))
                 break;
         }
         var page = RangeMerge.Merge(_layout, request.Kind, answers);

@@ -60,7 +60,9 @@ public sealed class RangeMergeTests
             isEnough,
             RangeMerge.IsEnough(
                 new(Enumerable.Range(1, nodes).Select(number => $"n{number}"), acceptors),
-                [.. Enumerable.Range(0, answers).Select(number => new NodeRange(new([], null), Inherits: number < heirs))]
+                Enumerable
+                    .Range(0, answers)
+                    .ToDictionary(number => $"n{number + 1}", number => new NodeRange(new([], null), Inherits: number < heirs))
             )
         );
 

@@ -1,0 +1,59 @@
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.Tool.Tests;
+
+public sealed class ZonesTests : IAsyncLifetime
+{
+    private readonly ToolLine _tool = new();
+    private FakeNode _node = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        _node = await FakeNode.StartAsync();
+        _tool.Options = ["--node", _node.Address, "--connect-timeout", "60"];
+    }
+
+    public ValueTask DisposeAsync() => _node.DisposeAsync();
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("n1=a,n2=b", "n1=a", "n2=b")]
+    [InlineData("n1=eu-1a,n2=b", "n1=EU-1a,", "n2=b")]
+    [InlineData("n1=a,n2=b", "n1=a, n2=b", "n1=a")]
+    public async Task The_zones_reach_the_node_however_they_are_typed(string expected, params string[] typed)
+    {
+        string? asked = null;
+        _node.Status = new()
+        {
+            Settled = true,
+            Epoch = 8,
+            Nodes = [],
+        };
+        _node.Answers["POST cluster/zones"] = context =>
+        {
+            (asked, context.Response.StatusCode) = (context.Request.Query["zones"].ToString(), StatusCodes.Status202Accepted);
+            return Task.CompletedTask;
+        };
+        Assert.Equal(0, await _tool.RunAsync(["zones", .. typed]));
+        Assert.Equal(expected, asked);
+        Assert.StartsWith("All nodes are in their zones.", _tool.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n1", "is not of the form node=zone")]
+    [InlineData("n1=", "is not of the form node=zone")]
+    [InlineData("n1=a/b", "'a/b' is no zone name")]
+    [InlineData("n1=a,n1=b", "n1 is given two zones")]
+    public async Task A_wrong_list_is_a_bad_argument(string typed, string error)
+    {
+        Assert.Equal(2, await _tool.RunAsync("zones", typed));
+        Assert.Contains(error, _tool.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_node_of_an_earlier_release_is_named_as_the_cause()
+    {
+        Assert.Equal(1, await _tool.RunAsync("zones"));
+        Assert.Contains("runs an earlier release", _tool.Error, StringComparison.Ordinal);
+    }
+}
