@@ -130,7 +130,16 @@ internal sealed class AcceptorEngine
     /// belongs to another node, and has not moved.</exception>
     public void Move(string node, ClusterLayout next, Predicate<RegisterKey>? awaited = null)
     {
-        Process([], default);
+        try
+        {
+            Process([], default);
+        }
+        catch (StoreBehindException)
+        {
+            // It answers nothing in any epoch. But the rest of its node moves, and must reach it if a later epoch renews it.
+            Epoch = next.Epoch;
+            throw;
+        }
         _memory.Keep(store =>
         {
             if (StoreOwner.Claim(store, node, next) is { } conflict)
