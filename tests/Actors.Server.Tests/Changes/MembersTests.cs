@@ -1,14 +1,10 @@
-using System.Text;
-using Actors.Protocol.Register;
-using Actors.Server.Node;
+using static Actors.Server.Tests.ChangeSteps;
 
 namespace Actors.Server.Tests;
 
 /// <summary>Nodes are added to a cluster and removed from it, while it decides.</summary>
 public sealed class MembersTests
 {
-    private static readonly RegisterKey[] Keys = [.. Enumerable.Range(0, 20).Select(number => new RegisterKey($"orders/{number}"))];
-
     /// <summary>Each time the registers find other acceptors, and those have forgotten nothing that was decided.</summary>
     [Fact]
     public async Task A_cluster_replaces_all_its_first_nodes_by_others_and_forgets_nothing()
@@ -135,64 +131,5 @@ public sealed class MembersTests
             await nodes.StopAsync(old);
         }
         await DecideAllAsync(nodes["n4"], "cancelled");
-    }
-
-    private static async Task<string> AddAsync(BareNodes nodes, string driver)
-    {
-        var name = nodes.Extend();
-        var joining = nodes.StartAsync(name, options => options.Join = true);
-        await UntilAcceptedAsync(() => nodes[driver].Changes.AddAsync(name, $"{nodes.AddressOf(name)}"));
-        await joining;
-        await WaitAsync(() => nodes[name].NotVotingReason is null);
-        return name;
-    }
-
-    private static async Task RemoveAsync(BareNodes nodes, string driver, string name)
-    {
-        await UntilAcceptedAsync(() => nodes[driver].Changes.RemoveAsync(name));
-        await SettledAsync(nodes[driver]);
-    }
-
-    private static async Task UntilAcceptedAsync(Func<Task<string?>> change)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        string? refusal;
-        while ((refusal = await change()) is not null)
-        {
-            Assert.False(late.IsCancellationRequested, refusal);
-            await Task.Delay(100, CancellationToken.None);
-        }
-    }
-
-    private static async Task SettledAsync(MembershipHost node)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        while (
-            (await node.Reporter.StatusAsync(late.Token)).Any(other =>
-                node.Cluster.Nodes.Contains(other.Node)
-                && !(other is { Problem: null, HasInherited: true } && other.Epoch == node.Configuration.Epoch)
-            )
-        )
-            await Task.Delay(50, late.Token);
-    }
-
-    private static async Task WaitAsync(Func<bool> condition)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        while (!condition())
-            await Task.Delay(20, late.Token);
-    }
-
-    /// <summary>All registers hold what was decided first.</summary>
-    private static async Task DecideAllAsync(MembershipHost node, string value)
-    {
-        foreach (var key in Keys)
-        {
-            var proposal = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(value), "text/plain"));
-            Proposal? winner = null;
-            while (winner is null)
-                winner = (await node.Registers.ProposeAsync(key, proposal, CancellationToken.None)).Proposal;
-            Assert.Equal("shipped", Encoding.UTF8.GetString(winner.Value.Bytes.Span));
-        }
     }
 }

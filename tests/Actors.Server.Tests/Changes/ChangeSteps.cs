@@ -1,0 +1,71 @@
+using System.Text;
+using Actors.Protocol.Register;
+using Actors.Server.Node;
+
+namespace Actors.Server.Tests;
+
+/// <summary>What an operator does with nodes, and how a test sees that they have forgotten nothing.</summary>
+internal static class ChangeSteps
+{
+    private static readonly RegisterKey[] Keys = [.. Enumerable.Range(0, 20).Select(number => new RegisterKey($"orders/{number}"))];
+
+    public static async Task<string> AddAsync(BareNodes nodes, string driver, string? zone = null)
+    {
+        var name = nodes.Extend();
+        var joining = nodes.StartAsync(name, options => (options.Join, options.Zone) = (true, zone));
+        await UntilAcceptedAsync(() => nodes[driver].Changes.AddAsync(name, $"{nodes.AddressOf(name)}"));
+        await joining;
+        await WaitAsync(() => nodes[name].NotVotingReason is null);
+        return name;
+    }
+
+    public static async Task RemoveAsync(BareNodes nodes, string driver, string name)
+    {
+        await UntilAcceptedAsync(() => nodes[driver].Changes.RemoveAsync(name));
+        await SettledAsync(nodes[driver]);
+    }
+
+    public static async Task UntilAcceptedAsync(Func<Task<string?>> change)
+    {
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        string? refusal;
+        while ((refusal = await change()) is not null)
+        {
+            Assert.False(late.IsCancellationRequested, refusal);
+            await Task.Delay(100, CancellationToken.None);
+        }
+    }
+
+    public static async Task SettledAsync(MembershipHost node)
+    {
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        while (
+            node.Configuration.Members?.PlannedZones is not null
+            || (await node.Reporter.StatusAsync(late.Token)).Any(other =>
+                node.Cluster.Nodes.Contains(other.Node)
+                && !(other is { Problem: null, HasInherited: true } && other.Epoch == node.Configuration.Epoch)
+            )
+        )
+            await Task.Delay(50, late.Token);
+    }
+
+    public static async Task WaitAsync(Func<bool> condition)
+    {
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
+        while (!condition())
+            await Task.Delay(20, late.Token);
+    }
+
+    /// <summary>All registers hold what was decided first.</summary>
+    public static async Task DecideAllAsync(MembershipHost node, string value)
+    {
+        foreach (var key in Keys)
+        {
+            var proposal = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(value), "text/plain"));
+            Proposal? winner = null;
+            while (winner is null)
+                winner = (await node.Registers.ProposeAsync(key, proposal, CancellationToken.None)).Proposal;
+            Assert.Equal("shipped", Encoding.UTF8.GetString(winner.Value.Bytes.Span));
+        }
+    }
+}
