@@ -40,6 +40,7 @@ public sealed class NodeOptionsTests
             { "Acceptors = 1 is for a cluster of one node; there are 3", options => options.Acceptors = 1 },
             { "Join needs the nodes of an existing cluster", options => Keep(options, acceptors: 1, "n1").Join = true },
             { "Set one of them.", options => options.Join = options.Restore = true },
+            { "Zone: 'rack 1' is no zone name", options => options.Zone = "rack 1" },
             { "'a b' is no node name", options => options.Nodes["a b"] = "127.0.0.1:7130" },
             {
                 "Node, the name of this node, must be given. Nodes, the name and host:port of every node, must be given. "

@@ -67,6 +67,16 @@ public abstract class ClusterContract(Door door) : Contract(door)
         Assert.Equal(detail, problem.GetProperty("detail").GetString());
     }
 
+    [Theory]
+    [InlineData("n1=a,n2=a,n9=b", HttpStatusCode.Conflict, "not-changeable", "There is no node 'n9'.")]
+    [InlineData("n1", HttpStatusCode.BadRequest, "malformed-request", "'n1' is not of the form node=zone")]
+    public async Task Zones_that_make_no_sense_are_refused(string zones, HttpStatusCode status, string type, string detail)
+    {
+        using var answer = await Client.PostAsync($"/cluster/zones?zones={zones}", null);
+        var problem = await answer.RequireProblemAsync(status, type);
+        Assert.StartsWith(detail, problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_backup_is_read_part_by_part()
     {
