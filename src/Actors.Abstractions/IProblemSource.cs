@@ -30,6 +30,7 @@ internal static class ProblemNames
         CertificateExpiring = "certificate-expiring",
         QuotaNearlyFull = "quota-nearly-full",
         DiskNearlyFull = "disk-nearly-full",
+        CleanupBehind = "cleanup-behind",
         CompactionFailed = "compaction-failed",
         CompactionOverdue = "compaction-overdue",
         StateRefused = "state-refused",

@@ -12,6 +12,9 @@ internal sealed partial class PaxosNode
     /// <summary>The most registers that the acceptors inherit between two answers: that takes about a millisecond.</summary>
     private const int InheritedAtOnceMax = 128;
 
+    /// <summary>How much of the store one step of a cleanup covers. Its deletions hold the acceptors for about a millisecond.</summary>
+    private const int CleanedBytesMax = 64 * 1024;
+
     /// <summary>Stores a decision that this node was told of. Not a vote.</summary>
     /// <exception cref="StoreException">It may be stored or not.</exception>
     public Task LearnAsync(RegisterKey key, Proposal proposal) => ProcessOwnAsync(null, new RegisterMessage(key, new Learn(proposal)));
@@ -31,6 +34,16 @@ internal sealed partial class PaxosNode
     {
         foreach (var part in step.InParts(InheritedAtOnceMax))
             await DoAsync(acceptors => acceptors.Inheritance.Take(part)).ConfigureAwait(false);
+    }
+
+    /// <summary>Takes the next step of a cleanup. The caller's thread reads the store, so the acceptors only delete.</summary>
+    /// <returns>How far the store has come.</returns>
+    /// <inheritdoc cref="StoreCleanup.Take" path="/exception"/>
+    public async Task<CleanupRecord> CleanAsync(CleanupPass pass)
+    {
+        if (pass.Next(_store, CleanedBytesMax) is { } step)
+            await DoAsync(acceptors => acceptors.Cleanup.Take(step)).ConfigureAwait(false);
+        return pass.ProgressOf(CleanupRecord.Of(_store.Read));
     }
 
     /// <summary>Keeps the acceptors from answering until the result is released, and no longer than a while.</summary>

@@ -254,6 +254,17 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             return Commit(database, writes, durable: true, counts: true);
         });
 
+    void IRegisterStore.Delete(IReadOnlyList<RegisterKey> keys, KeyValuePair<RegisterKey, AcceptorState> record) =>
+        Change(database =>
+        {
+            using var writes = new WriteBatch();
+            // The earlier record too, so that compactions remove it from the files: it names a key, which may have a grain's id.
+            foreach (var key in keys.Append(record.Key))
+                writes.Delete(Encoding.UTF8.GetBytes(key.Value));
+            Put(writes, record.Key, record.Value);
+            return Commit(database, writes, durable: false, counts: false);
+        });
+
     /// <inheritdoc/>
     public long RaiseIncarnation() =>
         Change(database =>

@@ -155,6 +155,16 @@ public sealed class MemoryDisk
             Write(records, durable: true);
         }
 
+        void IRegisterStore.Delete(IReadOnlyList<RegisterKey> keys, KeyValuePair<RegisterKey, AcceptorState> record)
+        {
+            if (disk.FailsWrites)
+                throw new StoreException("The disk does not write.");
+            Sync();
+            foreach (var key in keys)
+                Delete(key);
+            Write([record], durable: false);
+        }
+
         public void Reopen()
         {
             _unsynced.Clear();

@@ -32,7 +32,7 @@ internal sealed class AcceptorEngine
     {
         (_start, _memory, Epoch) = (start, new AcceptorMemory(store), epoch);
         (Inheritance, Restore) = (new StoreInheritance(this, _memory, awaited), new StoreRestore(this, _memory));
-        Purges = new StorePurges(_memory);
+        (Purges, Cleanup) = (new StorePurges(_memory), new StoreCleanup(this, _memory));
     }
 
     /// <summary>With other rules than <see cref="Acceptor"/>'s: for the simulation, which shows what goes wrong.</summary>
@@ -60,6 +60,9 @@ internal sealed class AcceptorEngine
 
     /// <summary>Deletes the logs of cleared states.</summary>
     public StorePurges Purges { get; }
+
+    /// <summary>Deletes the registers that the node no longer accepts.</summary>
+    public StoreCleanup Cleanup { get; }
 
     /// <summary>Takes a backup.</summary>
     public StoreRestore Restore { get; }

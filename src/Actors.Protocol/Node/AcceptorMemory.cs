@@ -99,6 +99,14 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         _undecided.Clear();
     }
 
+    /// <summary>Forgets deleted registers. If it remembers one, it forgets all: that happens once in a cleanup, because no message is
+    /// about them any more.</summary>
+    public void Forget(IEnumerable<RegisterKey> keys)
+    {
+        if (keys.Any(key => _recent.Has(key) || _undecided.ContainsKey(key)))
+            Clear();
+    }
+
     /// <summary>Writes something. If that fails, the store is read back first.</summary>
     public void Keep(Action<IRegisterStore> write)
     {

@@ -29,7 +29,9 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>The same node in the next epoch. Its speed, its last answer and the decisions that it has not been told yet stay valid. All
     /// other messages that queue for it belong to the old epoch, and are dropped.</summary>
     /// <param name="newIndex">Its index in the next layout.</param>
-    public Peer Move(int newIndex)
+    /// <param name="keeps">Whether it keeps a register in that layout. The decision of any other could arrive after its cleanup, and
+    /// stay.</param>
+    public Peer Move(int newIndex, Predicate<RegisterKey> keeps)
     {
         var moved = new Peer(node, newIndex, options)
         {
@@ -39,7 +41,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
             _answeredAt = _answeredAt,
         };
         foreach (var (operation, acceptor, hint, postedAt) in _queue)
-            if (operation is null)
+            if (operation is null && (hint.Message is not Learn || keeps(hint.Key)))
                 // Its store may be another one now, which has no votes of the old epoch.
                 moved.Enqueue(
                     new(

@@ -39,7 +39,10 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
         _all =
         [
             .. next.Nodes.Select(
-                (name, index) => known.TryGetValue(name, out var peer) ? peer.Move(index) : new Peer(name, index, options)
+                (name, index) =>
+                    known.TryGetValue(name, out var peer)
+                        ? peer.Move(index, key => CleanupPass.Keeps(next, index, key))
+                        : new Peer(name, index, options)
             ),
         ];
         (Layout, Marks) = (next, nextMarks);

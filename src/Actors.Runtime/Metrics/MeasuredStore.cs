@@ -58,6 +58,9 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
     void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
         store.Purge(logs, records);
 
+    void IRegisterStore.Delete(IReadOnlyList<RegisterKey> keys, KeyValuePair<RegisterKey, AcceptorState> record) =>
+        store.Delete(keys, record);
+
     public void Reopen() => store.Reopen();
 
     public long RaiseIncarnation() => store.RaiseIncarnation();

@@ -62,6 +62,12 @@ internal sealed class RunningStores(TimeProvider time)
         if (store.NotVotingReason is { } refusal)
             throw new BadHttpRequestException($"Store '{asked.Store}' does not vote: {refusal}", StatusCodes.Status503ServiceUnavailable);
         var page = store.ReadPage(asked.After is { } after ? new RegisterKey(after) : null, Wire.PageBytesMax);
+        if (StoreCleanup.HasDeleted(store.Inspect, asked.Epoch))
+            throw new BadHttpRequestException(
+                $"All heirs of epoch {asked.Epoch} had finished, so store '{asked.Store}' has deleted what they inherited. The store that "
+                    + "asks is an older copy: put the newest one back, or empty its data directory and replace the node.",
+                StatusCodes.Status503ServiceUnavailable
+            );
         return page with { Registers = [.. page.Registers.Where(register => !NodeKeys.IsOwn(register.Key))] };
     }
 }

@@ -56,6 +56,13 @@ internal sealed class MemoryStore : IRegisterStore
         _states = _states.Where(row => !logs.Contains(PurgeList.LogOf(row.Key))).ToDictionary();
     }
 
+    void IRegisterStore.Delete(IReadOnlyList<RegisterKey> keys, KeyValuePair<RegisterKey, AcceptorState> record)
+    {
+        Write([record], durable: false);
+        foreach (var key in keys)
+            _states.Remove(key);
+    }
+
     public void Reopen() => Require();
 
     public long RaiseIncarnation() => ++_incarnation;

@@ -18,7 +18,10 @@ internal sealed class NodeSet : SiloHosts
         Nodes = FreePorts.Cluster(nodes).Split(',').Select(node => node.Split('=')).ToDictionary(node => node[0], node => node[1]);
 
     /// <summary>The only place where the nodes are listed.</summary>
-    public IReadOnlyDictionary<string, string> Nodes { get; }
+    public IReadOnlyDictionary<string, string> Nodes { get; private set; }
+
+    /// <summary>Lists one more node, which the cluster has yet to add.</summary>
+    public void Extend(string node) => Nodes = new Dictionary<string, string>(Nodes) { [node] = FreePorts.Cluster(nodes: 1).Split('=')[1] };
 
     public string DataOf(string node) => Path.Combine(_data.Path, node);
 

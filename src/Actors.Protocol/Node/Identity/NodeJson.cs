@@ -9,6 +9,7 @@ namespace Actors.Protocol.Node.Identity;
 [JsonSerializable(typeof(StoreOwner))]
 [JsonSerializable(typeof(ClusterConfiguration))]
 [JsonSerializable(typeof(InheritanceRecord))]
+[JsonSerializable(typeof(CleanupRecord))]
 [JsonSerializable(typeof(RestoreRecord))]
 [JsonSerializable(typeof(SortedDictionary<string, Guid>))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, IReadOnlyList<StoreMark>>))]

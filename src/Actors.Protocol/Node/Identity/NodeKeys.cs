@@ -62,6 +62,9 @@ internal static class NodeKeys
     /// <summary>A local record of each store: see <see cref="InheritanceRecord"/>.</summary>
     public static RegisterKey OwnInheritance { get; } = new($"{Node}/inheritance");
 
+    /// <summary>A local record of each store: see <see cref="CleanupRecord"/>.</summary>
+    public static RegisterKey OwnCleanup { get; } = new($"{Node}/cleanup");
+
     /// <summary>A local record of each store: see <see cref="RestoreRecord"/>.</summary>
     public static RegisterKey OwnRestore { get; } = new($"{Node}/restore");
 

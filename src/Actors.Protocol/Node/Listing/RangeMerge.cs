@@ -76,7 +76,7 @@ internal static class RangeMerge
         if (Array.Find(states, state => state?.Chosen is not null) is { } decided)
             return decided;
         var acceptors = layout.AcceptorsOf(key);
-        // A former acceptor keeps its row, and an inherited pair is no vote. Counted, either could complete a quorum that never was.
+        // A former acceptor has its row until its cleanup, and an inherited pair is no vote. Either could complete a quorum that never was.
         var votes = new AcceptedPair?[states.Length];
         for (var i = 0; i < states.Length; i++)
             if (states[i]?.Accepted is { Inherited: false } vote && acceptors.Contains(voters[i]))

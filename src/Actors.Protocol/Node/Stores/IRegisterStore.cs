@@ -104,6 +104,12 @@ public interface IRegisterStore : IDisposable
     internal void Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
         throw new StoreException($"{GetType().Name} cannot purge logs, which this cluster does. Use RocksDbRegisterStore.");
 
+    /// <summary>Deletes registers and writes a record, in one <see cref="Write"/> that need not be durable. A store that cannot delete
+    /// keeps their keys, without values.</summary>
+    /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
+    internal void Delete(IReadOnlyList<RegisterKey> keys, KeyValuePair<RegisterKey, AcceptorState> record) =>
+        Write([.. keys.Select(key => KeyValuePair.Create(key, AcceptorState.Initial)), record], durable: false);
+
     /// <summary>Forgets all memory and reads the state back from disk.</summary>
     /// <exception cref="StoreException">The state cannot be read. The store stays closed; try again.</exception>
     void Reopen();
