@@ -85,6 +85,10 @@ internal sealed partial class Database : IDisposable
         return record;
     }
 
+    /// <summary>False if there is surely no such register. It asks only buffers, filters and the cache, never the disk.</summary>
+    public bool MayHave(ReadOnlySpan<byte> key) =>
+        rocksdb_key_may_exist_cf(_handle, _reading, Registers.Handle, key, key.Length, 0, 0, 0, 0, 0) != 0;
+
     /// <exception cref="IOException">It is unknown what is on disk.</exception>
     public void Write(WriteBatch batch, bool durable)
     {

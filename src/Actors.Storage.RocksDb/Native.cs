@@ -65,6 +65,20 @@ internal static partial class Native
     );
 
     [LibraryImport(Library)]
+    internal static partial byte rocksdb_key_may_exist_cf(
+        nint database,
+        nint options,
+        nint family,
+        ReadOnlySpan<byte> key,
+        nint keyLength,
+        nint value,
+        nint valueLength,
+        nint timestamp,
+        nint timestampLength,
+        nint valueFound
+    );
+
+    [LibraryImport(Library)]
     internal static partial nint rocksdb_pinnableslice_value(nint slice, out nint length);
 
     [LibraryImport(Library)]

@@ -147,14 +147,16 @@ internal sealed class RegisterDatabase : IDisposable
         return true;
     }
 
-    /// <summary>Deletes the slots of a log in a range, each by its own key, because other registers may have names between them.</summary>
-    internal static void Delete(WriteBatch batch, SlotKey first, SlotKey below)
+    /// <summary>Deletes the stored slots of a log in a range, each by its own key, because other registers may have names between them. It
+    /// skips the others: otherwise each node of a large cluster would write a deletion for each slot of every node.</summary>
+    internal void Delete(WriteBatch batch, SlotKey first, SlotKey below)
     {
         var key = Utf8(first);
         for (var slot = first.Slot; slot < below.Slot; slot++)
         {
             SlotKey.Renumber(key, slot);
-            batch.Delete(key);
+            if (_database.MayHave(key))
+                batch.Delete(key);
         }
     }
 

@@ -203,16 +203,24 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         Change(database =>
         {
             using var writes = new WriteBatch();
+            var floors = trims.Count == 0 ? null : trims.ToDictionary(trim => trim.Below.Log, trim => trim.Below.Slot);
             foreach (var (key, state) in batch)
-                Put(writes, key, state);
+                // The trims delete only what is stored already.
+                if (floors is null || !IsBelow(floors, key))
+                    Put(writes, key, state);
             foreach (var (first, below) in trims)
             {
                 Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
-                RegisterDatabase.Delete(writes, first, below);
+                database.Delete(writes, first, below);
             }
             return Commit(database, writes, durable, counts);
         });
     }
+
+    private static bool IsBelow(Dictionary<string, long> floors, RegisterKey key) =>
+        SlotKey.TrySplit(key, out var log, out var slot)
+        && floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var floor)
+        && slot < floor;
 
     /// <returns>The sequence afterwards.</returns>
     private long Commit(RegisterDatabase database, WriteBatch writes, bool durable, bool counts)

@@ -51,7 +51,7 @@ internal sealed class SlotSweep : IDisposable
     {
         if (below.Slot - first.Slot <= AtOnceMax)
         {
-            RegisterDatabase.Delete(writes, first, below);
+            _database.Delete(writes, first, below);
             _database.Write(writes, durable: false);
             return;
         }

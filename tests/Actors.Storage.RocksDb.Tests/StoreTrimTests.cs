@@ -79,6 +79,20 @@ public sealed class StoreTrimTests : IDisposable
         Assert.Equal((floor, 1), (TrimmedSlot.FloorOf(store.Read(below.FloorKey)), store.Sequence));
     }
 
+    /// <summary>Other nodes have the slots in between. This one has its own in a table, which it has not read, and in its buffer.</summary>
+    [Fact]
+    public void A_trim_writes_no_deletions_for_slots_that_the_store_lacks()
+    {
+        _store.Write(Slot(3), Accepted(3));
+        _store.Reopen();
+        _store.Write(Slot(200), Accepted(200));
+        var before = new FileInfo(_directory.Log).Length;
+        _store.Trim(new SlotKey("orders", 500));
+        _store.Write(Key(1), Accepted(1));
+        Assert.InRange(new FileInfo(_directory.Log).Length - before, 1, 2000);
+        Assert.Equal([new SlotKey("orders", 0).FloorKey, Key(1)], _store.ReadPage(null, int.MaxValue).Registers.Select(row => row.Key));
+    }
+
     [Theory]
     [InlineData(3)]
     [InlineData(5000)]
