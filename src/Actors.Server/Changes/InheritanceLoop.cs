@@ -85,10 +85,11 @@ internal sealed partial class InheritanceLoop(
         if (!succession.Inherits(node))
             return;
         var (sweep, before) = (new InheritanceSweep(succession, node, noted), _registers);
+        var heir = configuration.Format >= ZoneRules.Format ? node : null;
         var sources = new PageSources(succession.Sources, (source, after) =>
             source == node
                 ? Task.FromResult(new PageAnswer(store.ReadPage(after, Wire.PageBytesMax)))
-                : AskAsync(source, new PageRequest(name, configuration.Epoch, after?.Value), cancellationToken)
+                : AskAsync(source, new PageRequest(name, configuration.Epoch, after?.Value, heir), cancellationToken)
         );
         var storing = Task.CompletedTask;
         try

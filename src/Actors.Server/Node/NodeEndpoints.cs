@@ -153,7 +153,10 @@ internal sealed class NodeEndpoints(MembershipHost node)
     {
         using var share = _bodies.Open();
         var asked = WireJson.Read(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share), WireJson.Default.PageRequest);
-        var page = await node.Cluster.Reconfiguration.Stores.ReadPageAsync(asked);
+        var stores = node.Cluster.Reconfiguration.Stores;
+        var page = await stores.ReadPageAsync(asked);
+        if (asked.Heir is { } heir && node.Configuration is var present && present.Epoch == asked.Epoch)
+            page = present.SuccessionOf(asked.Store, stores.Require(asked.Store).Layout)?.PageFor(heir, page) ?? page;
         await WriteAsync(context, PageCodec.Encode(page), "application/octet-stream");
     }
 

@@ -30,7 +30,13 @@ internal sealed partial class WireJson : JsonSerializerContext
 /// <param name="Epoch">The epoch in which the caller's stores are new. A node that has not moved to it refuses, because it could still vote
 /// in the epoch before.</param>
 /// <param name="After">The key after which the page begins; null for the first.</param>
-internal sealed record PageRequest(string Store, long Epoch, string? After);
+/// <param name="Heir">The caller, if the page needs only what that node inherits; null before <see cref="ZoneRules.Format"/>.</param>
+internal sealed record PageRequest(
+    string Store,
+    long Epoch,
+    string? After,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Heir = null
+);
 
 /// <summary>Asks a node to pause until it is released.</summary>
 /// <param name="Backup">The id of the backup for which its store is frozen meanwhile.</param>

@@ -212,6 +212,36 @@ public sealed class InheritanceSweepTests
         Assert.Null(succession.AwaitedBy("n3", InheritanceRecord.Of(_others["n3"].Read)));
     }
 
+    [Fact]
+    public void Sources_may_leave_out_what_the_heir_does_not_inherit_but_no_floor()
+    {
+        var succession = new Succession(
+            new ClusterLayout(["n1", "n2", "n3", "n4"], 3, epoch: 1),
+            new ClusterLayout(Three.Nodes, 3, epoch: 2),
+            []
+        );
+        foreach (var key in Enumerable.Range(0, 100).Select(Key))
+            Accept("n4", key, Proposal());
+        foreach (var log in Enumerable.Range(0, 20))
+            _others["n4"].Trim(new SlotKey($"{log}", 7));
+        var (whole, filtered) = (new InheritanceSweep(succession, "n3", null), new InheritanceSweep(succession, "n3", null));
+        var left = 0;
+        while (!whole.IsOver)
+        {
+            var pages = Pages(whole.After, 7, "n1", "n3", "n4");
+            var less = pages.ToDictionary(
+                page => page.Key,
+                page => PageCodec.Decode(PageCodec.Encode(succession.PageFor("n3", page.Value)))
+            );
+            var (expected, step) = (whole.Take(pages)!, filtered.Take(less)!);
+            Assert.Equal(expected.Registers, step.Registers);
+            Assert.Equal(expected.Floors, step.Floors);
+            Assert.Equal(whole.After, filtered.After);
+            left += pages["n4"].Registers.Count - less["n4"].Registers.Count;
+        }
+        Assert.InRange(left, 50, 99);
+    }
+
     /// <summary>n4 has voted in the fast round of the epoch before, and the others since: all three of them, but never at a time.</summary>
     [Fact]
     public void The_vote_of_a_removed_node_makes_no_quorum_with_later_ones()

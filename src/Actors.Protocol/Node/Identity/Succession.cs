@@ -51,6 +51,14 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
     public bool Inherits(string node, RegisterKey key) =>
         IsAcceptor(present, node, key) && (IsNew(node) || IsNarrowing || !IsAcceptor(before, node, key));
 
+    /// <summary>A page of a source without the registers that an heir would ignore. In a step to other zones all nodes read all
+    /// stores, and each inherits little.</summary>
+    public StorePage PageFor(string heir, StorePage page) =>
+        page with
+        {
+            Registers = [.. page.Registers.Where(row => SlotKey.IsFloor(row.Key) || Inherits(heir, row.Key))],
+        };
+
     /// <summary>Estimates how many registers a node inherits, relative to the number of registers in a source's store.</summary>
     public double ShareOf(string node) => Samples.Count(key => Inherits(node, key)) / (Samples.Length * Share(before));
 
