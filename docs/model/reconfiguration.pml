@@ -17,6 +17,9 @@
  *
  * With OWNED, the register is a slot that has an owner: ballot 1 is the owner's, and has no promises. The fast round stays open to all.
  *
+ * A node that gets another zone displaces an acceptor that runs on, and that may be one again in the next configuration. With DELETING, it
+ * deletes its copy in between. The stores in LOST, such as those of a zone, may vote until they are lost; no heir can read them.
+ *
  * Honest as it stands. Each SABOTAGE_x below takes one guard away, and Spin must then find an assertion violated.
  */
 
@@ -35,13 +38,16 @@
 #else
 #define NARROWS(e) false
 #endif
+#ifndef LOST
+#define LOST 0                             /* mask of stores */
+#endif
 #ifndef BALLOTS
 #define BALLOTS 2                          /* classic ballots, 1 to BALLOTS, each in any configuration */
 #endif
 
 #define BIT(x) (1 << (x))
 #define HAS(set, x) ((set) & BIT(x))
-#define COUNT(m) (((m) & 1) + ((m) >> 1 & 1) + ((m) >> 2 & 1) + ((m) >> 3 & 1) + ((m) >> 4 & 1) + ((m) >> 5 & 1))
+#define COUNT(m) (((m) & 1) + ((m) >> 1 & 1) + ((m) >> 2 & 1) + ((m) >> 3 & 1) + ((m) >> 4 & 1) + ((m) >> 5 & 1) + ((m) >> 6 & 1))
 
 #define STORES_IN (CONFIG_0 | CONFIG_1 | CONFIG_2)
 #if STORES_IN < 16
@@ -50,9 +56,12 @@
 #elif STORES_IN < 32
 #define STORES 5
 #define ANY_STORE(X) X(0) X(1) X(2) X(3) X(4)
-#else
+#elif STORES_IN < 64
 #define STORES 6
 #define ANY_STORE(X) X(0) X(1) X(2) X(3) X(4) X(5)
+#else
+#define STORES 7
+#define ANY_STORE(X) X(0) X(1) X(2) X(3) X(4) X(5) X(6)
 #endif
 #if BALLOTS == 1
 #define ANY_BALLOT(X) X(1)
@@ -67,7 +76,7 @@
 /* Stores a - 1 and a are members of the same configurations and could be called the other way round. So the one that seals or inherits
  * first has the lower number, to have fewer states. (A chain of two changes has no twins here: they might take turns.) */
 #define ALIKE(set, a) (!HAS(set, a) == !HAS(set, a - 1))
-#define TWIN(a) (!NARROWS(1) && a > 0 && ALIKE(CONFIG_0, a) && ALIKE(CONFIG_1, a) && ALIKE(CONFIG_2, a))
+#define TWIN(a) (CONFIGS == 2 && a > 0 && ALIKE(CONFIG_0, a) && ALIKE(CONFIG_1, a) && ALIKE(LOST, a))
 
 /* ---- Quorums (QuorumSystem.cs) of each configuration ---- */
 
@@ -105,7 +114,8 @@ byte promised[STORES];
 byte pair[STORES];
 byte evidence;                             /* mask: its pair was inherited; it has not accepted it, so it is no vote */
 byte initialised = CONFIG_0;               /* mask: it has the register, by itself or by inheriting */
-byte merging;                              /* mask: survivors that inherit too before they answer, as their configuration is smaller */
+byte merging;                              /* mask: it has voted before, and inherits too: it is back, or its configuration is smaller */
+byte deleting;                             /* mask: it has found its copy displaced, and is about to delete it */
 
 #define MEMBER(a) HAS(CONFIG(epoch[a]), a)
 #ifdef SABOTAGE_ANSWER_BEFORE_INHERITING
@@ -156,6 +166,9 @@ inline count_vote(e) {
 #endif
 #ifdef REACH_CHOSEN_AFTER_INHERITING
         reached = chosen == 0 && HAS(VOTES(e, pair[a]), 3);
+#endif
+#ifdef REACH_CHOSEN_AFTER_RETURNING
+        reached = chosen == 0 && e == 2 && a == 2 && VOTES(0, PAIR(FAST, 1 - VALUE_OF(pair[a]))) == BIT(2);
 #endif
 #ifdef REACH_OWNER_BESIDE_A_FAST_VOTE
         reached = BALLOT_OF(pair[a]) == OWNER && VOTES(e, PAIR(FAST, 1 - VALUE_OF(pair[a]))) != 0;
@@ -305,19 +318,29 @@ inline print_pair(p) {
 #ifdef SABOTAGE_SKIP_SETTLED
 #define SETTLED(e) true
 #else
-#define SETTLED(e) (e == 0 || ((initialised & ~merging) & CONFIG(e)) == CONFIG(e))
+#define SETTLED(e) (e == 0 || ((initialised & ~merging | LOST) & CONFIG(e)) == CONFIG(e))
+#endif
+#define STAYS(a) HAS(CONFIG(epoch[a] - 1), a)
+#ifdef SABOTAGE_KEEP_A_STALE_VOTE
+#define RETURNS(a) false
+#else
+#define RETURNS(a) !STAYS(a)
 #endif
 
 /* Learns the next configuration, and handles nothing of the present one any more. A survivor goes on, and what it has accepted still counts
  * as its vote; but if there are fewer acceptors now, it inherits as a new one does. Stores that left earlier may be gone by now, and one
- * more may be lost at any time: the register must stay readable. Before acceptors leave, the others inherit too, and vote meanwhile. */
+ * more may be lost at any time: the register must stay readable. Before acceptors leave, the others inherit too, and vote meanwhile.
+ * A former acceptor that returns inherits like a new one. */
 inline seal() {
-    readable = COUNT(initialised & CONFIG(epoch[a])) > QC(epoch[a]) || NARROWS(epoch[a]);
+    readable = COUNT((initialised | LOST) & CONFIG(epoch[a])) > QC(epoch[a]) || NARROWS(epoch[a]);
     assert(readable);
     epoch[a]++;
+#ifndef SABOTAGE_DELETE_IN_THE_NEXT_EPOCH
+    deleting = deleting & ~BIT(a);
+#endif
     printf("store %d learns configuration %d\n", a, epoch[a]);
     if
-    :: MEMBER(a) && HAS(initialised, a) && SMALLER(epoch[a]) -> merging = merging | BIT(a)
+    :: MEMBER(a) && HAS(initialised, a) && (SMALLER(epoch[a]) || RETURNS(a)) -> merging = merging | BIT(a)
     :: else
     fi;
     if
@@ -337,6 +360,11 @@ inline seal() {
 #define READABLE(s) true
 #else
 #define READABLE(s) (epoch[s] >= epoch[a])
+#endif
+#ifdef SABOTAGE_READ_AN_EMPTY_STORE
+#define SURVIVES(a) true
+#else
+#define SURVIVES(a) !HAS(LOST, a)          /* a lost store never seals, so it is never read */
 #endif
 #ifdef SABOTAGE_DROP_THE_PROMISES
 #define INHERITED_PROMISE(s) 0
@@ -392,11 +420,21 @@ byte read[STORES * PAIRS];                 /* per inheritor and pair, the stores
         pair[a] = (highest == NOTHING -> NOTHING : PAIR(BALLOT_OF(highest), v)); \
         evidence = (highest == NOTHING -> evidence & ~BIT(a) : evidence & ~BIT(a) | EVIDENCE)
 
+#ifdef SABOTAGE_DELETE_BEFORE_SETTLED
+#define DISPLACED(a) !MEMBER(a)
+#else
+#define DISPLACED(a) (!MEMBER(a) && SETTLED(epoch[a]))
+#endif
+inline erase() {
+    promised[a] = FAST; pair[a] = NOTHING; evidence = evidence & ~BIT(a); deleting = deleting & ~BIT(a);
+    printf("store %d is empty\n", a)
+}
+
 proctype Acceptor(byte a) {
 end:
     do
     /* The first change may come at any time, the next one once every acceptor has inherited. */
-    :: d_step { epoch[a] < CONFIGS - 1 && SETTLED(epoch[a]) && (!TWIN(a) || epoch[a - 1] > epoch[a]) -> seal() }
+    :: d_step { epoch[a] < CONFIGS - 1 && SURVIVES(a) && SETTLED(epoch[a]) && (!TWIN(a) || epoch[a - 1] > epoch[a]) -> seal() }
 #ifdef SABOTAGE_FORGET_THE_SEAL
     :: d_step { epoch[a] > 0 && HAS(CONFIG(epoch[a] - 1), a) ->
            epoch[a]--; printf("store %d restarts and knows configuration %d only\n", a, epoch[a]) }
@@ -405,6 +443,13 @@ end:
     :: d_step { a == 3 && epoch[a] > 0 ->
            promised[a] = promised[2]; pair[a] = pair[2]; initialised = initialised | BIT(a); evidence = evidence & ~BIT(a);
            printf("store %d is replaced by store 2, which comes back\n", a) }
+#endif
+#ifdef SABOTAGE_READ_AN_EMPTY_STORE
+    :: d_step { HAS(LOST, a) && !MEMBER(a) -> erase() }
+#endif
+#ifdef DELETING
+    :: d_step { DISPLACED(a) && (promised[a] != FAST || pair[a] != NOTHING) -> deleting = deleting | BIT(a) }
+    :: d_step { HAS(deleting, a) -> erase() }
 #endif
     ON_FAST_ACCEPT(0)
     ON_FAST_ACCEPT(1)
@@ -416,7 +461,7 @@ end:
     ANY_BALLOT(ON_ACCEPT)
     ANY_STORE(READ)
     :: atomic { MUST_INHERIT(a) && COUNT(reported[INHERITOR(a)]) >= ENOUGH &&
-                (!HAS(merging, a) || HAS(reported[INHERITOR(a)], a)) &&          /* a survivor does not forget what it knows itself */
+                (!HAS(merging, a) || !STAYS(a) || HAS(reported[INHERITOR(a)], a)) &&      /* a survivor does not forget what it knows */
                 (HAS(CONFIG_0, a) || !TWIN(a) || HAS(initialised, a - 1)) ->
            d_step { recover(INHERITOR(a), epoch[a] - 1) };
            if
@@ -426,7 +471,7 @@ end:
            fi;
            d_step {
                initialised = initialised | BIT(a); merging = merging & ~BIT(a); allowed = 0; highest = 0;
-               RAISE(promised[a], promise[a]); promise[a] = 0;
+               promised[a] = (STAYS(a) -> promised[a] : FAST); RAISE(promised[a], promise[a]); promise[a] = 0;
                FORGET_WHAT_IS_READ;
                if
                :: pair[a] != NOTHING && !HAS(evidence, a) -> count_vote(epoch[a])
