@@ -42,12 +42,10 @@ internal sealed class NodeChange(
         var heirs = await FindHeirsAsync([node], cancellationToken);
         if (heirs.Contains(node))
             return null;
-        // The other zones have a quorum of every register. Heirs that were lost with this node could never finish, so they go with it.
-        var zone = ZoneOf(node);
-        string[] lost = [.. heirs.Intersect(zone).Except(_present.Replaced).Where(heir => ProblemOf(heir) is null)];
+        var lost = _present.ReplacedWith(node, heirs.Where(heir => ProblemOf(heir) is null));
         return Unsettled(heirs.Except(lost))
             ?? ProblemOf(node)
-            ?? ProblemOfOthers(zone)
+            ?? ProblemOfOthers(members.NodesInZoneOf(node))
             ?? await DecideAsync(
                 address is { } other && other.ToString() != members.Nodes[node]
                     ? _present.Replacing(members, node, other.ToString(), lost)
@@ -170,10 +168,6 @@ internal sealed class NodeChange(
                         : "It begins some seconds after all nodes and guests run this release; then ask again."
                 );
 
-    /// <summary>The nodes in the decided zone of a node, that node included.</summary>
-    private string[] ZoneOf(string node) =>
-        members.ZoneOf(node) is { } zone ? [.. members.Nodes.Keys.Where(other => members.ZoneOf(other) == zone)] : [node];
-
     private string Unknown(string node) => $"There is no node '{node}'. The nodes are {string.Join(", ", members.Nodes.Keys)}.";
 
     /// <summary>The nodes that have not inherited yet all that they must; none if the present configuration is settled.</summary>
@@ -234,9 +228,8 @@ internal sealed class NodeChange(
             : $"{node} runs an earlier version, which cannot follow any change. Install the present version there first.";
     }
 
-    /// <summary>With three zones, only the nodes of its own zone can take over the registers of a removed node.</summary>
     private string? ProblemOfHeirs(string node) =>
-        Silent([node]).Intersect(ZoneOf(node)).ToList() is [_, ..] silent
+        members.SilentHeirsOf(node, Silent([])) is [_, ..] silent
             ? $"{DoNotVote(silent)} The nodes of zone {members.ZoneOf(node)} inherit what {node} holds, so bring them back "
                 + "or replace them first."
             : null;

@@ -83,6 +83,13 @@ internal sealed record ClusterConfiguration(
             Before = members,
         };
 
+    /// <summary>The nodes that are replaced in the same epoch as another one: heirs that were lost with its zone could never finish. The
+    /// other zones have a quorum of every register.</summary>
+    /// <param name="node">The node to replace.</param>
+    /// <param name="lostHeirs">The heirs that have lost their stores before they had finished.</param>
+    public string[] ReplacedWith(string node, IEnumerable<string> lostHeirs) =>
+        [.. lostHeirs.Intersect(Members?.NodesInZoneOf(node) ?? []).Except(Replaced.Append(node))];
+
     /// <summary>The next configuration, with the same stores and a later format.</summary>
     public ClusterConfiguration In(int format) => Next() with { Format = format };
 

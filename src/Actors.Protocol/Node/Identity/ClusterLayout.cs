@@ -72,6 +72,8 @@ internal sealed class ClusterLayout
         if (ZoneRules.Refusal(Nodes, Zones, acceptors) is { } refusal)
             throw new ArgumentException(refusal, nameof(zones));
         _groups = ZoneRules.GroupsOf(Nodes, Zones);
+        // A cluster with one acceptor has no zones, and each node must be able to be that acceptor.
+        ZoneMax = Math.Max(1, ZoneRules.AcceptorsMax(acceptors));
         _everybody = Nodes.Count == acceptors ? [.. Enumerable.Range(0, acceptors)] : null;
         // No name has a comma or a line break, so equal texts are equal layouts.
         var text = $"{string.Join(',', Nodes)}\n{acceptors}";
@@ -149,8 +151,8 @@ internal sealed class ClusterLayout
     /// <summary>Whether another layout has the same nodes, and groups them into other zones, whatever their names.</summary>
     public bool Regroups(ClusterLayout other) => Nodes.SequenceEqual(other.Nodes) && !_groups.SequenceEqual(other._groups);
 
-    /// <summary>A cluster with one acceptor has no zones, and each node must be able to be that acceptor.</summary>
-    private int ZoneMax => Math.Max(1, ZoneRules.AcceptorsMax(Quorums.Acceptors));
+    /// <summary>How many acceptors of a register a zone holds at most. Only the simulation sets it, to show what goes wrong.</summary>
+    internal int ZoneMax { get; init; }
 
     /// <summary>The acceptors if all registers have the same; else null.</summary>
     internal int[]? AcceptorsOfAll => _everybody;

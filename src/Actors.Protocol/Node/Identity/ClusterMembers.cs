@@ -62,6 +62,15 @@ internal sealed record ClusterMembers(
     /// <summary>The decided zone of a node; null if it has none.</summary>
     public string? ZoneOf(string node) => Zones?.GetValueOrDefault(node);
 
+    /// <summary>The nodes in the decided zone of a node, that node included.</summary>
+    public string[] NodesInZoneOf(string node) => ZoneOf(node) is { } zone ? [.. Nodes.Keys.Where(other => ZoneOf(other) == zone)] : [node];
+
+    /// <summary>The nodes that keep a node from being removed. With three zones, only those of its own zone can take over its
+    /// registers.</summary>
+    /// <param name="node">The node to remove.</param>
+    /// <param name="silent">The nodes that do not vote.</param>
+    public List<string> SilentHeirsOf(string node, IEnumerable<string> silent) => [.. silent.Intersect(NodesInZoneOf(node)).Except([node])];
+
     /// <summary>Whether every node is in the given zone.</summary>
     public bool HasZones(IReadOnlyDictionary<string, string> zones) =>
         Nodes.Keys.All(node => ZoneOf(node) == zones.GetValueOrDefault(node));
