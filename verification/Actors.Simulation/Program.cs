@@ -13,7 +13,8 @@ return await new RootCommand("Consensus in made-up worlds: the product's own cla
     ActivationsCommand.Make(),
     SchedulesCommand.Make(),
     MapsCommand.Make(),
-    PurgesCommand.Make(),
+    WorldsCommands.Purges(),
+    WorldsCommands.Zones(),
 }
     .Parse(args)
     .InvokeAsync();

@@ -13,7 +13,7 @@ public class PurgeWorldTests
         {
             var world = Run(seed);
             Assert.True(world.Violations.Count == 0, $"seed {seed}: {world.Violations.FirstOrDefault()}");
-            happened.UnionWith(world.Purges!.Counts.Where(count => count.Value > 0).Select(count => count.Key));
+            happened.UnionWith(world.Counts.Where(count => count.Value > 0).Select(count => count.Key));
         }
         Assert.Superset(
             new HashSet<string> { "purges", "purges that wait", "writes across a purge", "backups during a purge", "heirs during a purge" },

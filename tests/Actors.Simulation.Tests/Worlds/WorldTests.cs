@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using Actors.Simulation.Worlds;
+using Actors.Simulation.Zones;
 
 namespace Actors.Simulation.Tests.Worlds;
 
@@ -18,7 +19,9 @@ public class WorldTests
         Assert.True(failed is null, $"replay --seed {failed?.Plan.Seed} --trace: {failed?.Violations[0]}");
         var total = campaign.Snapshot();
         Assert.Equal(Worlds, total.Worlds);
-        Assert.All(Enum.GetValues<Fault>(), fault => Assert.True(total.Faults[(int)fault] > 0, $"{fault} never happened"));
+        Assert.All(Enum.GetValues<Fault>().Except(ZoneFaults.Kinds), fault =>
+            Assert.True(total.Faults[(int)fault] > 0, $"{fault} never happened")
+        );
         Assert.All(total.DecidedAfter, count => Assert.True(count > 0));
         Assert.All(
             new[]

@@ -2,11 +2,12 @@ using System.CommandLine;
 using System.Diagnostics;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Simulation.Scale;
 
 namespace Actors.Simulation.Commands;
 
 /// <summary><c>placement</c>: how evenly rendezvous hashing spreads registers if there are more nodes than acceptors, and the
-/// resulting work of a node.</summary>
+/// resulting work of a node: see <see cref="StateLoad"/>.</summary>
 internal static class PlacementCommand
 {
     private static readonly (int Nodes, int Acceptors)[] Clusters =
@@ -24,6 +25,8 @@ internal static class PlacementCommand
         (99, 5),
     ];
 
+    private static readonly int[] Sizes = [3, 6, 12, 24, 48, 99];
+
     public static Command Make()
     {
         var keys = new Option<int>("--keys")
@@ -31,12 +34,26 @@ internal static class PlacementCommand
             Description = "Registers to place. Default: 1000000.",
             DefaultValueFactory = _ => 1_000_000,
         };
-        var command = new Command("placement", "Show how evenly registers spread over the nodes, and what each costs a node.") { keys };
-        command.SetAction(parsed => Run(parsed.GetValue(keys)));
+        var grains = new Option<int>("--grains")
+        {
+            Description = "Grains that write their state. Default: 600.",
+            DefaultValueFactory = _ => 600,
+        };
+        var command = new Command("placement", "Show how evenly registers spread over the nodes, and what each costs a node.")
+        {
+            keys,
+            grains,
+        };
+        command.SetAction(parsed =>
+        {
+            Spread(parsed.GetValue(keys));
+            Count(new StateLoad(parsed.GetValue(grains), Writes: 32, Pause: TimeSpan.FromMilliseconds(100)));
+            Count(new StateLoad(parsed.GetValue(grains), Writes: 32, Pause: TimeSpan.FromSeconds(2)));
+        });
         return command;
     }
 
-    private static int Run(int keys)
+    private static void Spread(int keys)
     {
         Console.WriteLine($"{keys:N0} registers: how many each node keeps, and its synced acceptances per 1,000 decisions");
         Console.WriteLine(
@@ -58,6 +75,20 @@ internal static class PlacementCommand
                     + $"{counts.Max() / mean:N4} | {1000.0 * counts.Max() / keys:N1} | {each.TotalMicroseconds:N2} µs |"
             );
         }
-        return 0;
+    }
+
+    private static void Count(StateLoad load)
+    {
+        Console.WriteLine();
+        Console.WriteLine($"{load}, in three zones: the mean of the nodes, and the busiest one");
+        Console.WriteLine($"| nodes | {string.Join(" | ", Enum.GetValues<Cost>())} |");
+        Console.WriteLine($"|---{string.Concat(Enum.GetValues<Cost>().Select(_ => "|---"))}|");
+        foreach (var size in Sizes)
+        {
+            var nodes = load.RunOn(size);
+            var cells = Enum.GetValues<Cost>()
+                .Select(cost => $"{nodes.Average(node => node[cost]):N0} / {nodes.Max(node => node[cost]):N0}");
+            Console.WriteLine($"| {size} | {string.Join(" | ", cells)} |");
+        }
     }
 }

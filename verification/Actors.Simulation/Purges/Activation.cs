@@ -45,12 +45,12 @@ internal sealed class Activation
             }
             catch (InconsistentStateException)
             {
-                _workload.Count("conflicts");
+                _world.Count("conflicts");
                 _position = null;
             }
             catch (RegisterException)
             {
-                _workload.Count("unknown outcomes");
+                _world.Count("unknown outcomes");
             }
             await PauseAsync();
         }
@@ -98,7 +98,7 @@ internal sealed class Activation
         if (change.Place is not { } place)
             _world.Report("Winner", $"{change} of {_log.Name} is confirmed, and has not won");
         else
-            _workload.Count(place.Life > life ? "writes across a purge" : "changes");
+            _world.Count(place.Life > life ? "writes across a purge" : "changes");
         _over = [state];
         _workload.OnETag(position.ETag, state);
     }

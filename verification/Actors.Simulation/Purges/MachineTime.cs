@@ -2,20 +2,24 @@ using Actors.Simulation.Worlds;
 
 namespace Actors.Simulation.Purges;
 
-/// <summary>The clock of the product's asynchronous code on a machine. Its timers are events of the world, and end with the machine's
-/// crash.</summary>
-/// <param name="machine">The machine.</param>
+/// <summary>The clock of the product's asynchronous code on a machine. Its timers are events of the world.</summary>
+/// <param name="now">Reads the machine's own clock.</param>
+/// <param name="after">Plans an event.</param>
 /// <param name="rate">How many times faster it runs than the machine's own clock.</param>
-internal sealed class MachineTime(Machine machine, double rate) : TimeProvider
+internal sealed class MachineTime(Func<TimeSpan> now, Action<TimeSpan, Action> after, double rate) : TimeProvider
 {
+    /// <summary>A clock whose timers end with the crash of a machine.</summary>
+    public MachineTime(Machine machine, double rate)
+        : this(() => machine.Now, machine.After, rate) { }
+
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-    public override long GetTimestamp() => (machine.Now * rate).Ticks;
+    public override long GetTimestamp() => (now() * rate).Ticks;
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         var timer = new Once();
-        machine.After(dueTime / rate, () =>
+        after(dueTime / rate, () =>
         {
             if (!timer.IsDisposed)
                 callback(state);

@@ -46,11 +46,6 @@ internal sealed class PurgeWorkload
     /// <summary>The rate of the collectors' clocks, at which a world has many generations.</summary>
     public double Haste { get; }
 
-    /// <summary>How often each kind of event has happened, to show that the worlds cover it.</summary>
-    public Dictionary<string, long> Counts { get; } = [];
-
-    public void Count(string what) => Counts[what] = Counts.GetValueOrDefault(what) + 1;
-
     public int NextNumber() => ++_numbers;
 
     /// <summary>Whether a batch for a node is lost because it has a list. So now and then a node that votes lags for long.</summary>
@@ -73,7 +68,7 @@ internal sealed class PurgeWorkload
     /// <summary>Everything has healed.</summary>
     public void Finish()
     {
-        Counts["purges"] = Ledger.Purges;
+        _world.Counts["purges"] = Ledger.Purges;
         Await("a call on a state does not end", () => _running.All(each => !each.Host.Alive || each.Work.IsCompleted));
         var node = _world.Nodes.First(node => node.Up && node.Layout.IndexOf(node.Name) >= 0 && !_world.Forgetting.Forgot(node));
         var last = Start(() => EraseAsync(node.Proposers[0]));
@@ -81,6 +76,18 @@ internal sealed class PurgeWorkload
         foreach (var log in Logs)
             Ledger.CheckOrder(log);
     }
+
+    /// <summary>Activates each state on a node, and writes a dozen versions. No call may fail.</summary>
+    public Task UseAsync(SimulatedNode node) =>
+        Start(async () =>
+        {
+            foreach (var activation in _states.Select(state => NewActivation(node.Proposers[0], state, isPatient: false)))
+            {
+                await activation.ReadAsync();
+                for (var version = 0; version < 12; version++)
+                    await activation.ChangeAsync(clears: false);
+            }
+        });
 
     private void Await(string problem, Func<bool> isDone)
     {
@@ -152,7 +159,7 @@ internal sealed class PurgeWorkload
             }
             catch (Exception exception) when (exception is PurgeWaitsException or RegisterException)
             {
-                Count("purges that wait");
+                _world.Count("purges that wait");
             }
             await Task.Delay(PurgeCollector.Interval, new MachineTime(host.Node, Haste));
         }

@@ -44,22 +44,19 @@ internal sealed class StoreAudit
         var left = _world.Boundary.OnPages(PageUse.Recovery, pages.Where(_ => _random.Chance(0.5)).ToDictionary());
         if (left.Count > 0)
             Ledger.CheckRows("a recovery", BackupPages.MergeRest([.. left.Values]), StoreGeneration.LatestOf(left.Values).Number);
-        var layout = _world.Changes.Any ? _world.Changes.Latest.Layout : _world.Layouts.Registers;
+        var layout = _world.Layout;
         var sources = pages
-            .Where(page => layout.IndexOf(page.Key) >= 0 && Votes(_world.Find(page.Key)!))
+            .Where(page => layout.IndexOf(page.Key) >= 0 && _world.Find(page.Key)!.Votes)
             .OrderBy(_ => _random.NextDouble())
             .UntilCovered(layout, page => page.Key, more: _random.Next(2))
             .ToDictionary();
         if (!layout.Covers(sources.Keys))
             return;
         if (sources.Values.DistinctBy(page => page.Generation).Count() > 1)
-            _workload.Count("backups during a purge");
+            _world.Count("backups during a purge");
         BackUp(layout, sources);
         List(layout, sources.Keys);
     }
-
-    private bool Votes(SimulatedNode node) =>
-        node is { Up: true, NotVotingReason: null } && _world.Changes.IsSettled(node) && !_world.Forgetting.Forgot(node);
 
     private void BackUp(ClusterLayout layout, Dictionary<string, StorePage> sources)
     {

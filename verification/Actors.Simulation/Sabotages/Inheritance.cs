@@ -82,11 +82,14 @@ internal sealed class AnswerAwaited : MovingWorlds
 /// <summary>A node that becomes an acceptor of a register again goes on with what it held long ago.</summary>
 internal sealed class KeepStaleRegisters : MovingWorlds
 {
-    public override InheritanceStep OnInherit(SimulatedNode node, InheritanceStep step) =>
+    /// <summary>A step without the registers of which a node holds anything.</summary>
+    public static InheritanceStep Without(SimulatedNode node, InheritanceStep step) =>
         step with
         {
             Registers = [.. step.Registers.Where(register => node.Store.Read(register.Key) == AcceptorState.Initial)],
         };
+
+    public override InheritanceStep OnInherit(SimulatedNode node, InheritanceStep step) => Without(node, step);
 }
 
 /// <summary>A new store inherits from nodes that still vote in the epoch before.</summary>

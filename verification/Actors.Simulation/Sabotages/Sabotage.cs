@@ -119,6 +119,15 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("back-up-two-lives", "back up such a store as it is", () => new MergeTwoLives(PageUse.Backup)),
         new("recover-two-lives", "recover from such a store as it is", () => new MergeTwoLives(PageUse.Recovery)),
         new("list-two-lives", "list such a store beside the others", () => new MergeTwoLives(PageUse.List)),
+        // Zones.cs
+        new("label-without-heirs", "give a node another zone, and let no node inherit", () => new LabelWithoutHeirs()),
+        new("label-all-at-once", "give all nodes their zones in one epoch", () => new LabelAllAtOnce()),
+        new("cap-follows-zones", "let a zone hold fewer acceptors if there are more zones", () => new CapFollowsZones()),
+        new("zones-from-settings", "propose by the zones in the settings, whatever is decided", () => new ZonesFromSettings()),
+        new("keep-displaced-vote", "go on with a vote from before another node took the register", () => new KeepDisplacedVote()),
+        new("clean-up-unsettled", "delete displaced copies before the heirs have inherited", () => new CleanUpUnsettled()),
+        new("remove-into-lost-zone", "remove a node whose heirs are lost with it", () => new RemoveIntoLostZone()),
+        new("inherit-from-empty-store", "inherit from another node of the zone that has lost its disk", () => new InheritFromEmptyStore()),
         // Callers.cs
         new("repeat-under-a-new-id", "repeat a call that was not answered as a new proposal", () => new RepeatUnderANewId()),
         new("join-sent-reads", "join a read that has been sent already", () => new JoinSentReads()),

@@ -104,6 +104,10 @@ internal sealed class AcceptorHost
     /// <returns>Whether it has; not if the node has just crashed.</returns>
     public bool Inherit(InheritanceStep step) => Try(() => _engine.Inheritance.Take(step), "while it inherits");
 
+    /// <summary>Has the store delete what it no longer accepts.</summary>
+    /// <exception cref="OtherConfigurationException">It has left the epoch of the step.</exception>
+    public void Clean(CleanupStep step) => Try(() => _engine.Cleanup.Take(step), "while it cleans up");
+
     private bool Try(Action action, string when)
     {
         try
@@ -330,7 +334,7 @@ internal sealed class AcceptorHost
             _node.Starting!.OnAnswered(rpc.Messages);
             _world.SendReplies(_node, rpc, answer);
         }
-        _world.Changes.OnAnswered(_node);
+        _world.Changes.Losses.OnAnswered(_node);
         if (IsOver)
             return;
         foreach (var (key, proposal) in result.Chosen)

@@ -13,19 +13,27 @@ internal sealed class Backups(World world)
 
     public void OnLearned(RegisterKey key, Proposal winner)
     {
-        _winners[key] = winner;
-        var layout = world.Changes.Any ? world.Changes.Latest.Layout : world.Layouts.Registers;
-        var sources = layout
-            .Nodes.Select(name => world.Find(name)!)
-            .Where(node => node is { Up: true, NotVotingReason: null } && world.Changes.IsSettled(node) && !world.Forgetting.Forgot(node))
+        Expect(key, winner);
+        TryTake(world.Layout.Nodes.Select(name => world.Find(name)!).Where(node => node.Votes));
+    }
+
+    /// <summary>All later backups must have a decision.</summary>
+    public void Expect(RegisterKey key, Proposal winner) => _winners[key] = winner;
+
+    /// <summary>Takes a backup of some nodes, unless they are too few.</summary>
+    public bool TryTake(IEnumerable<SimulatedNode> nodes)
+    {
+        var layout = world.Layout;
+        var sources = nodes
             .OrderBy(_ => _random.NextDouble())
             .UntilCovered(layout, node => node.Name)
             .ToDictionary(node => node.Name, node => new StorePage([.. node.Disk.Backup().States.OrderBy(row => row.Key)], Upto: null));
         if (!layout.Covers(sources.Keys))
-            return;
+            return false;
         var backup = world.Boundary.BackUp(layout, sources).Registers.ToDictionary();
         foreach (var (slot, value) in _winners)
             if (!world.Trimming.IsTrimmed(slot) && backup.GetValueOrDefault(slot)?.Chosen != value)
                 world.Report("Backup", $"{slot} holds {Name.Of(value)}, and a backup of {string.Join(", ", sources.Keys)} does not");
+        return true;
     }
 }

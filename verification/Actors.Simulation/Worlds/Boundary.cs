@@ -153,6 +153,21 @@ internal class Boundary
     /// <summary>What the store of a node takes of a part of what it inherits.</summary>
     public virtual InheritanceStep OnInherit(SimulatedNode node, InheritanceStep step) => step;
 
+    /// <summary>Whether a node gives pages of its store, where that votes, or not.</summary>
+    public virtual bool IsSource(SimulatedNode node, bool votes) => votes;
+
+    /// <summary>Where all nodes believe the registers of a decided layout to be.</summary>
+    public virtual ClusterLayout Places(ClusterLayout decided) => decided;
+
+    /// <summary>The layout by which a proposer finds the acceptors of a register.</summary>
+    public virtual ClusterLayout ProposesIn(ClusterLayout decided) => decided;
+
+    /// <summary>The registers that a node waits for before it deletes what it no longer accepts.</summary>
+    public virtual IReadOnlyList<RegisterKey> BeforeCleanup(IReadOnlyList<RegisterKey> proofs) => proofs;
+
+    /// <summary>Whether the removal of a node is refused, where some of its heirs do not vote.</summary>
+    public virtual bool RefusesRemoval(IReadOnlyList<string> silentHeirs) => silentHeirs.Count > 0;
+
     /// <summary>Whether a writer acts as the owner of a slot to which it has come so, whatever its key says.</summary>
     public virtual bool Usurps(Arrival arrival) => false;
 

@@ -15,6 +15,8 @@ internal sealed record Configuration(ClusterConfiguration Decided, ClusterLayout
 
     private readonly long[] _generations = [.. Names.Select(Decided.GenerationOf)];
 
+    private readonly Dictionary<(int Node, RegisterKey Key), long?> _since = [];
+
     public long Epoch => Layout.Epoch;
 
     /// <summary>Whether a node votes in it.</summary>
@@ -30,9 +32,12 @@ internal sealed record Configuration(ClusterConfiguration Decided, ClusterLayout
     /// none.</summary>
     public long? SinceOf(int node, RegisterKey key)
     {
-        if (!AcceptorsOf(key).Contains(node))
-            return null;
-        return GenerationOf(node) < Epoch && Before?.SinceOf(node, key) is { } since ? since : Epoch;
+        if (_since.TryGetValue((node, key), out var known))
+            return known;
+        return _since[(node, key)] =
+            !AcceptorsOf(key).Contains(node) ? null
+            : GenerationOf(node) < Epoch && Before?.SinceOf(node, key) is { } since ? since
+            : Epoch;
     }
 
     /// <summary>The register that binds the store of a node in it.</summary>
@@ -46,6 +51,17 @@ internal sealed record Configuration(ClusterConfiguration Decided, ClusterLayout
 
     /// <summary>The nodes that have got another store since an earlier one.</summary>
     public IReadOnlyList<string> ReplacedSince(Configuration earlier) => [.. Decided.ReplacedSince(earlier.Epoch)];
+
+    /// <summary>What it changes in a cluster with zones, to show that the worlds cover it; null for anything else.</summary>
+    public string? Kind =>
+        Layout.Zones.Count == 0 || Before is not { Layout: var before } ? null
+        : Layout.Nodes.Count > before.Nodes.Count ? "nodes added"
+        : Layout.Nodes.Count < before.Nodes.Count ? "nodes removed"
+        : Layout.Quorums.Acceptors != before.Quorums.Acceptors ? $"changes to {Layout.Quorums.Acceptors} acceptors"
+        : Layout.Regroups(before) ? "nodes that change zones"
+        : Decided.Replaced.Count() > 1 ? "heirs replaced together"
+        : Decided.Replaced.Any() ? "nodes replaced"
+        : null;
 
     private static int IndexOf(string name) => int.Parse(name[1..], CultureInfo.InvariantCulture) - 1;
 }

@@ -1,6 +1,7 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Simulation.Checkers;
 
 namespace Actors.Simulation.Worlds;
 
@@ -27,7 +28,10 @@ internal sealed class Configurations
             first.Nodes.ToDictionary(node => node, _ => Address),
             new Dictionary<string, int> { [StoreIds.Clustering] = first.Quorums.Acceptors }
         );
-        _decided = [new Configuration(ClusterConfiguration.First, first, null, Before: null)];
+        var decided = ClusterConfiguration.First;
+        if (world.Plan.Zones is { AreDecided: true, AreFixed: false } zones)
+            decided = decided with { Members = _members with { Zones = zones.Of(first.Nodes) } };
+        _decided = [new Configuration(decided, LayoutOf(decided, first), null, Before: null)];
         if (world.Plan.Clustered)
             Add(ClusterConfiguration.Serving);
     }
@@ -68,14 +72,20 @@ internal sealed class Configurations
     }
 
     /// <summary>Has a node read the registers that show that its present configuration is settled, and goes on if all do.</summary>
-    public void WhenSettled(SimulatedNode driver, SimulatedNode? replaced, Action then)
+    /// <param name="driver">The node.</param>
+    /// <param name="replaced">See <see cref="ClusterConfiguration.ProofsOf"/>.</param>
+    /// <param name="then">What it does then.</param>
+    public void WhenSettled(SimulatedNode driver, IEnumerable<string> replaced, Action then)
     {
-        var present = driver.Present;
-        var proofs = new Queue<(string Heir, RegisterKey Key)>(
-            _world.Boundary.IsSettled(true, false)
-                ? []
-                : present.Decided.ProofsOf(present.Decided.HeirsOf(First.Layout), replaced is null ? [] : [replaced.Name])
-        );
+        var decided = driver.Present.Decided;
+        var proofs = _world.Boundary.IsSettled(true, false) ? [] : decided.ProofsOf(decided.HeirsOf(First.Layout), replaced);
+        WhenDecided(driver, proofs.Select(proof => proof.Key), then);
+    }
+
+    /// <summary>Has a node read some registers, and goes on if all are decided while it stays in its configuration.</summary>
+    public void WhenDecided(SimulatedNode driver, IEnumerable<RegisterKey> keys, Action then)
+    {
+        var (present, proofs) = (driver.Present, new Queue<RegisterKey>(keys));
         driver.After(Step(), Next);
 
         void Next()
@@ -88,10 +98,10 @@ internal sealed class Configurations
                     {
                         if (outcome.Proposal is not { } shown)
                             return;
-                        _world.Monitor.OnLearned(proof.Key, shown);
+                        _world.Monitor.OnLearned(proof, shown);
                         driver.After(TimeSpan.Zero, Next);
                     }),
-                    proof.Key,
+                    proof,
                     Patience
                 );
             else
@@ -138,11 +148,27 @@ internal sealed class Configurations
 
     private void Add(ClusterConfiguration decided)
     {
-        var layout = decided.LayoutOf(StoreIds.Clustering, First.Layout);
+        var change = decided.SuccessionOf(StoreIds.Clustering, First.Layout)!;
+        var succession = new Succession(
+            _world.Boundary.Places(change.Before),
+            _world.Boundary.Places(change.Present),
+            [.. decided.Replaced]
+        );
+        _decided.Add(new Configuration(decided, LayoutOf(decided, First.Layout), succession, Latest));
+        if (_world.Plan.Zones is not { AreFixed: false })
+            return;
+        if (Latest.Kind is { } kind)
+            _world.Count(kind);
+        if (PlacementChecker.Check(Latest) is { } problem)
+            _world.Report("Placement", problem);
+    }
+
+    private ClusterLayout LayoutOf(ClusterConfiguration decided, ClusterLayout first)
+    {
+        var layout = decided.LayoutOf(StoreIds.Clustering, first);
         // A sabotage has nodes believe in other ones.
-        if (layout.Quorums.Remaining is null)
-            layout = new ClusterLayout(layout.Nodes, _world.Boundary.Quorums(layout.Quorums.Acceptors), layout.Epoch);
-        _decided.Add(new Configuration(decided, layout, decided.SuccessionOf(StoreIds.Clustering, First.Layout), Latest));
+        var quorums = layout.Quorums.Remaining is null ? _world.Boundary.Quorums(layout.Quorums.Acceptors) : layout.Quorums;
+        return _world.Boundary.Places(new ClusterLayout(layout.Nodes, quorums, layout.Epoch, zones: layout.Zones));
     }
 
     private TimeSpan Step() => _world.Plan.Latency * (2 * _random.NextDouble());

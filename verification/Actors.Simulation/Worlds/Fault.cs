@@ -97,4 +97,13 @@ internal enum Fault
     /// <summary>A node that was given an empty disk comes back with the old one, which was believed lost, until an
     /// operator notices.</summary>
     ReturningDisk,
+
+    /// <summary>All nodes of a zone are down for a while.</summary>
+    ZoneDown,
+
+    /// <summary>The nodes of a zone reach only each other for a while.</summary>
+    ZoneCutOff,
+
+    /// <summary>All disks of a zone are lost for good.</summary>
+    ZoneWiped,
 }

@@ -21,14 +21,14 @@ internal sealed class Forgetting(World world)
     private readonly Dictionary<SimulatedNode, long> _voted = [];
     private readonly HashSet<SimulatedNode> _votedWithAdded = [];
     private readonly SeededRandom _stores = world.Plan.Stream("added stores");
-    private SimulatedNode? _forgetful;
+    private readonly HashSet<SimulatedNode> _forgetful = [];
     private SimulatedNode? _misled;
     private bool _keptIdentity;
 
     private int Majority => world.Layouts.Nodes.Count / 2 + 1;
 
     /// <summary>Whether a node runs on a disk that lacks something that the node has once told others.</summary>
-    public bool Forgot(SimulatedNode node) => node == _forgetful;
+    public bool Forgot(SimulatedNode node) => _forgetful.Contains(node);
 
     /// <summary>Whether a node may have forgotten what its answer to these messages rests on. If only an added store was lost, the node
     /// still knows all about identity, which is in another store.</summary>
@@ -76,13 +76,21 @@ internal sealed class Forgetting(World world)
         });
     }
 
+    /// <summary>A node of a healthy cluster gets an empty disk, together with the others of its zone.</summary>
+    public void Wipe(SimulatedNode node)
+    {
+        node.Crash("its disk is lost");
+        node.Disk.Restore(node.Disk.NewImage());
+        _forgetful.Add(node);
+    }
+
     /// <summary>A node is about to start.</summary>
     /// <returns>The layouts that it is given, and those that it claims to have.</returns>
     public (Layouts Layouts, Layouts Bound) OnStart(SimulatedNode node, bool again, SeededRandom random)
     {
         // In a cluster of one, no other node knows better.
         var hasOthers = world.Plan.Nodes > 1;
-        if (again && hasOthers && _forgetful is null && !world.Changes.Any)
+        if (again && hasOthers && _forgetful.Count == 0 && !world.Changes.Any)
             Forget(node, random);
         // The added store may hold earlier votes, from a version that did not bind the store.
         if (again && world.Plan is { Clustered: true, AddsStores: true } && node.AddedStore is null && _stores.Chance(0.8))
@@ -109,7 +117,7 @@ internal sealed class Forgetting(World world)
             if (!world.Gate.Happens(kind))
                 continue;
             node.Disk.Restore(image);
-            _forgetful = node;
+            _forgetful.Add(node);
             spare();
             world.Trace?.Add(world.Now, node.Index, $"{kind}: start {image.Incarnation}, {image.Sequence} writes");
             return;
@@ -124,7 +132,8 @@ internal sealed class Forgetting(World world)
             return false;
         var present = node.Disk.Backup();
         node.Disk.Restore(present with { States = present.States.Where(state => NodeKeys.AreOfIdentity(state.Key)).ToDictionary() });
-        (node.AddedStore, _forgetful, _keptIdentity) = (_stores.NextGuid(), node, true);
+        (node.AddedStore, _keptIdentity) = (_stores.NextGuid(), true);
+        _forgetful.Add(node);
         world.Trace?.Add(world.Now, node.Index, $"{Fault.LostAddedStore}: its registers are gone");
         return true;
     }

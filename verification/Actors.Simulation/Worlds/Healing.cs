@@ -13,8 +13,8 @@ internal sealed class Healing(World world, Workload workload)
     // An operation that began before the healing may still end with "no quorum" for all callers that have joined it.
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
 
-    // Nodes may have to be replaced one after the other, and each time takes a dozen round trips.
-    private readonly TimeSpan _toVote = Within + 50 * world.Plan.Latency;
+    // Nodes may have to be replaced one after the other, and each time takes a dozen round trips. A move to zones has many more epochs.
+    private readonly TimeSpan _toVote = (Within + 50 * world.Plan.Latency) * (world.Plan.Zones is null ? 1 : 4);
     private readonly SeededRandom _random = world.Plan.Stream("healing");
     private readonly HashSet<Call> _expected = [];
     private TimeSpan _begin = TimeSpan.MaxValue / 2;
@@ -22,12 +22,14 @@ internal sealed class Healing(World world, Workload workload)
     /// <summary>Runs the world until all calls are answered, or until too much time has passed.</summary>
     public void Run()
     {
-        world.RunUntil(world.Now + _toVote, () => world.Nodes.All(Votes));
+        world.RunUntil(world.Now + _toVote, () => !Moves && world.Nodes.All(Votes));
         foreach (var node in world.Nodes.Where(node => !Votes(node)))
             world.Report(
                 "Convergence",
                 $"{node.Name} does not vote {_toVote.TotalSeconds:F0} s after everything had healed: {node.NotVotingReason}"
             );
+        if (Moves)
+            world.Report("Convergence", $"a change is not over {_toVote.TotalSeconds:F0} s after everything had healed");
         _begin = world.Now;
         foreach (var key in workload.Keys)
             world.Events.After(_random.Between(TimeSpan.Zero, Grace), () =>
@@ -66,8 +68,9 @@ internal sealed class Healing(World world, Workload workload)
             world.Monitor.OnConverged($"{call}", outcome, Within);
     }
 
-    private bool Votes(SimulatedNode node) =>
-        (node.Up && node.NotVotingReason is null && world.Changes.IsSettled(node)) || world.Forgetting.Forgot(node);
+    private bool Moves => world.Plan.Zones is not null && world.Changes.Moves.AreUnderWay;
+
+    private bool Votes(SimulatedNode node) => node.Votes || world.Forgetting.Forgot(node);
 
     private Call NewCall(CallKind kind, RegisterKey key, Proposal? own) => new(workload, kind, key, own, Within) { Random = _random };
 

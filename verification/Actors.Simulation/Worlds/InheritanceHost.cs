@@ -29,6 +29,11 @@ internal sealed class InheritanceHost
     // Longer than a round trip of this world.
     private TimeSpan AskTimeout => TimeSpan.FromMilliseconds(Math.Max(50, 4 * _world.Plan.Latency.TotalMilliseconds));
 
+    // Each epoch leaves some rows, and a move to zones has many.
+    private int PageRowsMax => _world.Plan.Zones is null ? 4 : 40;
+
+    private int PartRowsMax => _world.Plan.Zones is null ? 3 : 10;
+
     private bool IsOver => _node.Inheriting != this;
 
     private InheritanceSweep NewSweep() =>
@@ -44,9 +49,11 @@ internal sealed class InheritanceHost
             Bind();
             return;
         }
-        var (round, after, size) = (++_asked, _sweep.After, 1 + _random.Next(4));
+        var (round, after, size) = (++_asked, _sweep.After, 1 + _random.Next(PageRowsMax));
         var pages = new Dictionary<string, StorePage>();
         var sources = _node.Present.Succession!.Sources;
+        // With zones, few sources may be enough, and which ones matters.
+        var takesFirst = _world.Plan.Zones is not null;
         if (sources.Contains(_node.Name))
         {
             if (ReadOwnPage(after, size) is not { } own)
@@ -67,7 +74,7 @@ internal sealed class InheritanceHost
             if (round != _asked)
                 return;
             pages[name] = page;
-            if (pages.Count == sources.Count)
+            if (pages.Count == sources.Count || (takesFirst && _sweep.IsEnough(pages.Keys)))
                 End();
         }
 
@@ -79,7 +86,7 @@ internal sealed class InheritanceHost
             try
             {
                 if (pages.Values.DistinctBy(page => page.Generation).Count() > 1)
-                    _world.Purges?.Count("heirs during a purge");
+                    _world.Count("heirs during a purge");
                 if (_sweep.Take(_world.Boundary.OnPages(PageUse.Inheritance, pages)) is { } step)
                     Store(step);
                 else
@@ -96,8 +103,7 @@ internal sealed class InheritanceHost
     /// something.</summary>
     private bool GivesPages(SimulatedNode other) =>
         _world.Boundary.GivesPages(other.Present.Epoch == _node.Present.Epoch)
-        && _world.Changes.MayVote(other)
-        && other.NotVotingReason is null;
+        && _world.Boundary.IsSource(other, _world.Changes.MayVote(other) && other.NotVotingReason is null);
 
     private StorePage? ReadPage(SimulatedNode other, RegisterKey? after, int size)
     {
@@ -152,7 +158,7 @@ internal sealed class InheritanceHost
 
     private void Store(InheritanceStep step)
     {
-        var isStored = step.InParts(1 + _random.Next(3))
+        var isStored = step.InParts(1 + _random.Next(PartRowsMax))
             .All(part => !IsOver && _node.Acceptors!.Inherit(_world.Boundary.OnInherit(_node, part)));
         if (IsOver)
             return;

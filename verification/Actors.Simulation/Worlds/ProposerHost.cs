@@ -30,7 +30,7 @@ internal sealed class ProposerHost
         (_world, _node, _layout, _bound, IsEarlier) = (world, node, layout, bound, node.IsEarlier);
         var marks = (node as SimulatedNode)?.Rules!.Marks;
         Ids = ids;
-        _engine = new ProposerEngine(InFormat(layout), ids, world.Plan.Options, world.Plan.Stream($"proposer {luck}"), marks: marks);
+        _engine = new ProposerEngine(Used, ids, world.Plan.Options, world.Plan.Stream($"proposer {luck}"), marks: marks);
         Known = (node as SimulatedNode)?.Known ?? new Knowledge(world.Plan.Nodes);
     }
 
@@ -66,7 +66,7 @@ internal sealed class ProposerHost
         (_layout, _bound) = _world.Changes.Any
             ? (next.Layout, next.Layout)
             : (Layouts.In(_layout, next.Epoch), Layouts.In(_bound, next.Epoch));
-        Run(now => _engine.Move(InFormat(_layout), marks, now));
+        Run(now => _engine.Move(Used, marks, now));
     }
 
     public void Propose(Caller caller, RegisterKey key, Proposal proposal, TimeSpan timeout, SystemKey? slot = null) =>
@@ -124,10 +124,10 @@ internal sealed class ProposerHost
                 Run(now => _engine.OnFailure(rpc.Batch, now));
         });
 
+    private ClusterLayout Used => InFormat(_world.Boundary.ProposesIn(_layout));
+
     private ClusterLayout InFormat(ClusterLayout layout) =>
-        _world.Plan is { Writers: 0, Purges: false }
-            ? layout
-            : new ClusterLayout(layout.Nodes, layout.Quorums, layout.Epoch, FormatRange.Present.Max);
+        _world.Plan is { Writers: 0, Purges: false, Zones: null } ? layout : Layouts.In(layout, layout.Epoch, FormatRange.Present.Max);
 
     private void Run(Action<TimeSpan> call)
     {

@@ -43,6 +43,9 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
     /// <summary>Whether it can be read: no write has failed since it was opened.</summary>
     public bool IsOpen => !_mustReopen;
 
+    /// <summary>The rows that the node sees.</summary>
+    public IReadOnlyDictionary<RegisterKey, AcceptorState> Rows => _view;
+
     bool IRegisterStore.CanPurge => true;
 
     /// <summary>How long the disk was busy since the last call.</summary>

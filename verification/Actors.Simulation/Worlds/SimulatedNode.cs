@@ -1,5 +1,6 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Simulation.Zones;
 
 namespace Actors.Simulation.Worlds;
 
@@ -8,6 +9,7 @@ internal sealed class SimulatedNode : Machine
 {
     private readonly World _world;
     private readonly SeededRandom _random;
+    private TimeSpan _downUntil;
 
     public SimulatedNode(World world, int index)
         : base(world, index, $"n{index + 1}")
@@ -80,13 +82,16 @@ internal sealed class SimulatedNode : Machine
     /// <summary>Why it does not vote, whatever its disk does; null if it votes.</summary>
     public string? NotVotingReason => Rules?.NotVotingReason(store: null);
 
+    /// <summary>Whether all is well with it: it runs in the latest configuration, and votes on all that it shall.</summary>
+    public bool Votes => Up && NotVotingReason is null && _world.Changes.IsSettled(this) && !_world.Forgetting.Forgot(this);
+
     /// <summary>What it must remember of the stores in this life.</summary>
     public Knowledge Known { get; private set; } = new(0);
 
     /// <summary>Reads the disk back and begins a new life; tries again later if the disk fails or the node list is refused.</summary>
     public override void Start()
     {
-        if (Up)
+        if (Up || _world.Now < _downUntil)
             return;
         IsEarlier &= !_world.Healed && _random.Chance(0.5);
         try
@@ -155,7 +160,13 @@ internal sealed class SimulatedNode : Machine
         Inherit();
     }
 
-    private void Inherit() => Inheriting = Up && _world.Changes.MustInherit(this) ? new InheritanceHost(_world, this) : null;
+    /// <summary>Takes what it accepts in its present configuration, and deletes what it does not.</summary>
+    private void Inherit()
+    {
+        Inheriting = Up && _world.Changes.MustInherit(this) ? new InheritanceHost(_world, this) : null;
+        if (Up && _world.Plan.Zones is { AreFixed: false })
+            CleanupHost.Begin(_world, this);
+    }
 
     /// <summary>Adds a proposer to a running node, unless the disk fails: then the acceptor will find it closed.</summary>
     public void Double()
@@ -184,6 +195,14 @@ internal sealed class SimulatedNode : Machine
         StartAgain(_random);
     }
 
+    /// <summary>Is down for some time, or until it is healed.</summary>
+    public void Kill(TimeSpan duration)
+    {
+        _downUntil = _world.Now + duration;
+        Crash("its zone is down");
+        _world.Events.After(duration, Start);
+    }
+
     public override void JumpClock(TimeSpan ahead)
     {
         base.JumpClock(ahead);
@@ -201,7 +220,7 @@ internal sealed class SimulatedNode : Machine
     /// <summary>Lets everything go on: the pause is over, the disk works.</summary>
     public void Heal()
     {
-        Disk.Broken = false;
+        (Disk.Broken, _downUntil) = (false, TimeSpan.Zero);
         Awake();
         if (Up && IsEarlier)
             Crash("is stopped, to be upgraded");

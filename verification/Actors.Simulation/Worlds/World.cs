@@ -3,6 +3,7 @@ using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Simulation.Checkers;
 using Actors.Simulation.Purges;
+using Actors.Simulation.Zones;
 
 namespace Actors.Simulation.Worlds;
 
@@ -47,6 +48,8 @@ internal sealed class World
         Purges = plan.Purges ? new PurgeWorkload(this, _workload) : null;
         if (plan.Probability(Fault.Forgery) > 0)
             _ = new Stranger(this, _workload);
+        if (plan.Zones is not null)
+            new ZoneFaults(this).Begin();
         Silos = [.. Enumerable.Range(0, plan.Silos).Select(number => new SimulatedSilo(this, _table, number))];
     }
 
@@ -69,6 +72,12 @@ internal sealed class World
     public IReadOnlyList<SimulatedSilo> Silos { get; }
     public List<Violation> Violations { get; } = [];
 
+    /// <summary>How often each kind of event has happened, to show that the worlds cover it.</summary>
+    public Dictionary<string, long> Counts { get; } = [];
+
+    /// <summary>The latest layout of the callers' registers.</summary>
+    public ClusterLayout Layout => Changes.Any ? Changes.Latest.Layout : Layouts.Registers;
+
     /// <summary>The trace; null if none was asked for.</summary>
     public Trace? Trace { get; }
 
@@ -80,7 +89,8 @@ internal sealed class World
     /// <summary>Whether a violation ends the world. By default, any does.</summary>
     public Func<Violation, bool> Ends { get; init; } = _ => true;
 
-    private bool Ended => Violations.Count > 0 && Violations.Any(Ends);
+    /// <summary>Whether a violation has ended it.</summary>
+    public bool Ended => Violations.Count > 0 && Violations.Any(Ends);
 
     /// <summary>Runs the world to its end, or to the first violation that ends it.</summary>
     public World Run()
@@ -90,11 +100,13 @@ internal sealed class World
             Heal();
         if (!Ended)
             Purges?.Finish();
+        if (!Ended && Plan.Zones is not null)
+            new ZoneDrill(this, _workload).Run();
         if (!Ended)
             Monitor.OnEnd();
         if (!Ended && _table.Check() is { } problem)
             Report("Table", problem);
-        Count();
+        Sum();
         return this;
     }
 
@@ -109,6 +121,8 @@ internal sealed class World
         Trace?.Add(Now, -1, $"VIOLATION {checker}: {text}");
     }
 
+    public void Count(string what) => Counts[what] = Counts.GetValueOrDefault(what) + 1;
+
     /// <summary>A node of this world; null for a name that is only in a wrong list.</summary>
     public SimulatedNode? Find(string name) => Layouts.Registers.IndexOf(name) is >= 0 and var index ? Nodes[index] : null;
 
@@ -117,9 +131,10 @@ internal sealed class World
     {
         string[] names = [.. nodes];
         var clustering = Plan.SetUpEarlier ? 3 : ClusterIdentity.New("world", names).Acceptors;
+        var zones = Plan.Zones is { AreFixed: true } ? Plan.Zones.Settings : null;
         return new Layouts(
-            new ClusterLayout(names, Boundary.Quorums(Plan.Acceptors)),
-            new ClusterLayout(names, Boundary.Quorums(clustering))
+            new ClusterLayout(names, Boundary.Quorums(Plan.Acceptors), zones: zones),
+            new ClusterLayout(names, Boundary.Quorums(clustering), zones: zones)
         );
     }
 
@@ -174,7 +189,7 @@ internal sealed class World
         Gate.Closed = true;
         _healing = new Healing(this, _workload);
         Network.Heal();
-        Changes.Heal();
+        Changes.Losses.Heal();
         foreach (var node in Nodes)
             node.Heal();
         foreach (var client in Clients)
@@ -182,7 +197,7 @@ internal sealed class World
         _healing.Run();
     }
 
-    private void Count()
+    private void Sum()
     {
         Statistics.Versions = _table.Latest;
         (Statistics.Events, Statistics.Messages) = (Events.Count, Network.Messages);

@@ -1,4 +1,5 @@
 using Actors.Protocol.Node;
+using Actors.Simulation.Zones;
 
 namespace Actors.Simulation.Worlds;
 
@@ -122,6 +123,9 @@ internal sealed class WorldPlan
     /// <summary>Whether states are cleared and purged: see <see cref="HavePurges"/>.</summary>
     public bool Purges { get; private set; }
 
+    /// <summary>The zones of the nodes; null if they have none: see <see cref="HaveZones"/>.</summary>
+    public ZonePlan? Zones { get; private set; }
+
     /// <summary>How many disks are lost for good, so that their nodes are replaced. Only where no other registers than those of callers
     /// matter.</summary>
     public int Replacements
@@ -206,6 +210,31 @@ internal sealed class WorldPlan
         _probabilities[(int)Fault.LateDuplicate] = 0.1 * random.NextDouble();
     }
 
+    /// <summary>Puts the nodes in zones, which fail as a whole, for long enough that the cluster moves through many epochs.</summary>
+    public void HaveZones(ZonePlan zones)
+    {
+        var random = new SeededRandom(Seed, "plan of the faults of zones");
+        (Zones, Upgrades, BytesPerSecond) = (zones, false, null);
+        if (zones.AreFixed)
+            (Clustered, _members) = (true, zones.Settings.Count);
+        else
+            (Moves, Replacements, _members) = (random.Next(1, 7), random.Next(3), zones.Settings.Count - 1);
+        if (!Purges)
+        {
+            var (share, length) = (0.5 * Math.Pow(0.03, random.NextDouble()), TimeSpan.FromSeconds(1) + (200 * (Latency + SyncTime)));
+            (Keys, KeyLife, FaultsEnd) = (Math.Max(Keys, 16), KeyLife * (length / FaultsEnd), length);
+            foreach (var fault in Enum.GetValues<Fault>().Except([Fault.LoseUnsynced, Fault.ReturningDisk]))
+                _probabilities[(int)fault] *= share;
+        }
+        // No operator replaces a node after these, and a stranger leaves rows anywhere. So the cluster would never be settled and clean.
+        foreach (
+            var fault in new[] { Fault.WipedDisk, Fault.OlderDisk, Fault.ForeignDisk, Fault.OtherList, Fault.LostAddedStore, Fault.Forgery }
+        )
+            SetProbability(fault, 0);
+        foreach (var fault in ZoneFaults.Kinds)
+            SetProbability(fault, 4 * random.NextDouble() * (Weather.Tick / FaultsEnd));
+    }
+
     private static ProposerOptions DrawOptions(SeededRandom random)
     {
         var options = new ProposerOptions { WaitProbeMax = TimeSpan.FromSeconds(random.Next(1, 6)) };
@@ -240,6 +269,7 @@ internal sealed class WorldPlan
             Fault.Forgery => 0.5,
             Fault.ReturningDisk => 0.5,
             Fault.ClientCrash or Fault.ClientPause or Fault.ClientCutOff => 0.05,
+            Fault.ZoneDown or Fault.ZoneCutOff or Fault.ZoneWiped => 0,
             _ => throw new ArgumentOutOfRangeException(nameof(fault)),
         };
 }
