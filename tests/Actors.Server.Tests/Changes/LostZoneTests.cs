@@ -1,4 +1,5 @@
 using System.Text;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
@@ -38,6 +39,10 @@ public sealed class LostZoneTests
         var host = nodes.Services("n1").GetRequiredService<RegisterHost>();
         Assert.All(Keys, key => Assert.Equal(3, host.AcceptorsOf(key).Select(host.Node.Layout.ZoneOf).Distinct().Count()));
         await DecideAsync(nodes.Services("n6"), Keys[..20], "shipped");
+        foreach (var node in nodes.Nodes.Keys.Select(name => nodes.Services(name).GetRequiredService<RegisterHost>().Node))
+            await Eventually.IsAsync($"{node.Name} has cleaned up after the move to zones", () =>
+                Task.FromResult(CleanupRecord.Of(node.Inspect) is { IsWhole: true } record && record.Epoch == node.Layout.Epoch)
+            );
 
         await Task.WhenAll(nodes.KillAsync("n5"), nodes.KillAsync("n6"));
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
@@ -64,8 +65,9 @@ public sealed class CleanerTests : IAsyncDisposable
             return Task.FromResult(hasBegun && heir!.Failed == 5);
         });
 
+        var health = _nodes.Services("n3").GetServices<IProblemSource>().OfType<CleanupHealth>().Single();
         await Eventually.IsAsync("n3 reports its failure", async () =>
-            (await Operator.GetStatusAsync(Token)).Problems.Any(problem => problem is { Name: "cleanup-behind", Subject: "n3" })
+            await health.FindProblemsAsync(Token) is [{ Kind: "cleanup-behind", Subject: "n3" }]
         );
         Assert.InRange(HeldBy("n3").Count(), ShareOf("n3").Count() + 1, Keys.Length - 1);
         await _nodes.StopAsync("n3");
