@@ -6,6 +6,7 @@ using Actors.Bench.Inheritance;
 using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Results;
+using Actors.Bench.Scale;
 using Actors.Bench.Soak;
 using Actors.Bench.States;
 using Actors.Bench.Storage;
@@ -134,6 +135,13 @@ internal sealed class App(TextWriter output, TextWriter error)
         if (_options.Instead.Soak(parsed) is { } churned)
             return await ReportAsync(
                 new SoakRun(BenchOptions.Tool, churned, settings, progress).RunAsync,
+                result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
+                json,
+                cancellationToken
+            );
+        if (_options.Instead.Scale(parsed) is { } grains)
+            return await ReportAsync(
+                new ScaleRun(grains, settings, progress).RunAsync,
                 result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
                 json,
                 cancellationToken

@@ -63,6 +63,13 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
+    private readonly Option<int?> _scale = OptionKinds.Count(
+        "--scale",
+        "Instead: have so many grains write their state on 3, 6 and 12 nodes, and count the work of each node.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<bool> _grains = new("--grains")
     {
         Description = "Instead: compare a write-once grain with the registers of its own silo, at 64 callers.",
@@ -129,6 +136,7 @@ internal sealed class InsteadOptions
             _backup,
             _states,
             _soak,
+            _scale,
             _grains,
             _tls,
             _storage,
@@ -159,6 +167,9 @@ internal sealed class InsteadOptions
 
     /// <summary>How many states come and go; null to compare systems.</summary>
     public int? Soak(ParseResult parsed) => parsed.GetValue(_soak);
+
+    /// <summary>How many grains write on clusters of several sizes; null to compare systems.</summary>
+    public int? Scale(ParseResult parsed) => parsed.GetValue(_scale);
 
     /// <summary>The run that compares something else than systems; null if none was asked for.</summary>
     /// <param name="parsed">The command line.</param>

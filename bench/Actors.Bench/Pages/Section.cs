@@ -9,6 +9,7 @@ using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Reminders;
 using Actors.Bench.Results;
+using Actors.Bench.Scale;
 using Actors.Bench.Soak;
 using Actors.Bench.Starts;
 using Actors.Bench.States;
@@ -47,6 +48,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
             Name = "more-states",
         },
         Sized<SoakResult>("soak", 1_000_000, result => Table(result.Figures(), result.Rows())),
+        Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
     ];
 
     public string FileName => $"{Name}.jsonl";

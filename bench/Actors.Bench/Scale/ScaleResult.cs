@@ -1,0 +1,68 @@
+using System.Text.Json.Serialization;
+using static Actors.Bench.Results.TargetRows;
+
+namespace Actors.Bench.Scale;
+
+/// <summary>What the same load costs each node, in clusters of several sizes.</summary>
+/// <param name="Sizes">The smallest first.</param>
+internal sealed record ScaleResult([property: JsonPropertyName("sizes")] IReadOnlyList<ScaleSize> Sizes)
+{
+    /// <summary>How often a busy grain writes before it deactivates.</summary>
+    public const int BusyWrites = 30;
+
+    private const double OfShareMax = 1.2;
+
+    /// <summary>The headings of the columns before the target.</summary>
+    public string[] Figures() => ["on the busiest node", .. Sizes.Select(size => $"{size.Nodes} nodes"), "× 3/N"];
+
+    /// <summary>Name, the numbers, the worst ratio to a node's share, target, and whether it is reached.</summary>
+    public IReadOnlyList<string[]> Rows() =>
+        [
+            Falling($"votes a write, {BusyWrites} writes an activation", size => size.Busy.Votes, 2),
+            Falling("synced bytes a write", size => size.Busy.SyncedBytes, 0),
+            Staying("trims a write", size => size.Busy.Trims, 2),
+            Staying("reads of the last slot a write", size => size.Busy.LastSlots, 2),
+            Falling("votes a write, 1 write an activation", size => size.Rare.Votes, 2),
+            Staying("synced bytes a write", size => size.Rare.SyncedBytes, 0),
+            Staying("trims a write", size => size.Rare.Trims, 2),
+            Staying("reads of the last slot a write", size => size.Rare.LastSlots, 2),
+            Falling("stored values a state", size => size.Values, 2),
+            Staying("floors a state", size => size.Floors, 2),
+        ];
+
+    private string[] Falling(string what, Func<ScaleSize, double> of, int decimals) =>
+        [what, .. Numbers(of, decimals), .. Row(what, OfShare(of), 2, OfShareMax, atLeast: false)[1..]];
+
+    private string[] Staying(string what, Func<ScaleSize, double> of, int decimals) =>
+        [what, .. Numbers(of, decimals), Number(OfShare(of), 2), "", ""];
+
+    private IEnumerable<string> Numbers(Func<ScaleSize, double> of, int decimals) => Sizes.Select(size => Number(of(size), decimals));
+
+    private double OfShare(Func<ScaleSize, double> of) => Sizes.Max(size => of(size) * size.Nodes / (of(Sizes[0]) * Sizes[0].Nodes));
+}
+
+/// <summary>The highest counts of any node of one cluster.</summary>
+/// <param name="Nodes">How many nodes it has.</param>
+/// <param name="Busy">For each write of grains that write <see cref="ScaleResult.BusyWrites"/> times in an activation.</param>
+/// <param name="Rare">For each write of grains that write once.</param>
+/// <param name="Values">Stored versions for each state, at the end.</param>
+/// <param name="Floors">Stored floors for each state.</param>
+internal sealed record ScaleSize(
+    [property: JsonPropertyName("nodes")] int Nodes,
+    [property: JsonPropertyName("busy")] NodeWork Busy,
+    [property: JsonPropertyName("rare")] NodeWork Rare,
+    [property: JsonPropertyName("values")] double Values,
+    [property: JsonPropertyName("floors")] double Floors
+);
+
+/// <summary>The work of one node.</summary>
+/// <param name="Votes">Values that it has accepted.</param>
+/// <param name="SyncedBytes">All bytes of its write-ahead log. Floors and deletions are synced with the next vote.</param>
+/// <param name="Trims">Messages that raise a floor.</param>
+/// <param name="LastSlots">Questions for the last slot of a log.</param>
+internal sealed record NodeWork(
+    [property: JsonPropertyName("votes")] double Votes,
+    [property: JsonPropertyName("synced_bytes")] double SyncedBytes,
+    [property: JsonPropertyName("trims")] double Trims,
+    [property: JsonPropertyName("last_slots")] double LastSlots
+);
