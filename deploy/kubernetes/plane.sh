@@ -39,13 +39,14 @@ for volume in $(seq 40); do
     spec: { capacity: { storage: 50Gi }, accessModes: [ReadWriteOnce], hostPath: { path: $work/volume-$volume } } }"
 done | kubectl create -f - > /dev/null
 
+# With ZONE, they are in that zone.
 machines() {
   local name
   for name; do
     kubectl create -f - > /dev/null << END
 apiVersion: v1
 kind: Node
-metadata: { name: $name, labels: { kubernetes.io/hostname: $name } }
+metadata: { name: $name, labels: { kubernetes.io/hostname: $name${ZONE:+, topology.kubernetes.io/zone: $ZONE} } }
 status: { allocatable: { cpu: "64", memory: 256Gi, pods: "110" } }
 END
   done

@@ -26,8 +26,8 @@ public sealed partial class RestartTests
 
     /// <summary>These kinds have no other policy than to restart.</summary>
     [Theory]
-    [InlineData("nodes/nodes.yaml", "StatefulSet")]
-    [InlineData("application/guests.yaml", "Deployment")]
+    [InlineData("nodes/set/nodes.yaml", "StatefulSet")]
+    [InlineData("application/pods/guests.yaml", "Deployment")]
     public void Kubernetes_starts_it_again(string manifest, string kind) =>
         Assert.Contains($"\nkind: {kind}\n", Read($"deploy/kubernetes/{manifest}"), StringComparison.Ordinal);
 

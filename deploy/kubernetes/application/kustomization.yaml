@@ -2,8 +2,8 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: shop
-resources: [../nodes, guests.yaml]
-patches: [{ path: node.yaml }]
+resources: [../nodes]
+components: [pods]
 replicas: [{ name: node, count: 3 }]
 images:
   - { name: silo, newName: shop, newTag: "1" }

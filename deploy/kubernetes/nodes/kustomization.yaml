@@ -1,4 +1,4 @@
-# What ../application and ../silo have in common: three nodes, and their backups.
+# Nodes without zones, in one StatefulSet, and their backups.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [nodes.yaml, backup.yaml]
+resources: [common, set]

@@ -8,7 +8,8 @@ images:
   - { name: silo, newName: actors-silo, newTag: "1" }
   - { name: actors-tool, newName: actors-tool, newTag: "1" }
 patches:
-  - patch: |
+  - target: { kind: StatefulSet }
+    patch: |
       apiVersion: apps/v1
       kind: StatefulSet
       metadata:
@@ -23,6 +24,9 @@ patches:
                   - { name: CERTIFICATE, value: $(POD) }
                   # "true" once the cluster runs: a node that is added later then waits for the cluster.
                   - { name: Actors__Join, value: "false" }
+                  # Empty without zones.
+                  - name: Actors__Zone
+                    valueFrom: { fieldRef: { fieldPath: "metadata.annotations['topology.kubernetes.io/zone']" } }
                 args:
                   - --node=$(POD)
                   # Whole names: a pod finds its own one in its /etc/hosts, which is never out of date.

@@ -12,6 +12,9 @@ spec:
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: CERTIFICATE, value: $(POD) }
             - { name: Orleans__Clustering__Node, value: $(POD) }
+            # Empty without zones.
+            - name: Orleans__Clustering__Zone
+              valueFrom: { fieldRef: { fieldPath: "metadata.annotations['topology.kubernetes.io/zone']" } }
             - { name: Orleans__Clustering__DataDirectory, value: /data }
             - { name: Orleans__Clustering__ListenAddress, value: 0.0.0.0 }
             - { name: Orleans__Clustering__Tls__CertificateFile, value: /certificates/$(CERTIFICATE).pem }
