@@ -22,7 +22,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Other nodes get no votes from {{ $labels.write_once_peer }}. If one more fails, registers have no quorum.
+          summary: Other nodes get no votes from {{ $labels.write_once_peer }}. 'actors status' says what else may fail.
           runbook: docs/recovery.md#alerts
       - alert: WriteOnceProblem
         expr: max by (write_once_problem) (write_once_problems{write_once_severity="warning"}) > 0

@@ -40,6 +40,11 @@ internal static class ProblemNames
         MachineWithoutSnapshots = "machine-without-snapshots",
         NodeNotVoting = "node-not-voting",
         LayoutFragile = "layout-fragile",
+        ZoneDiffers = "zone-differs",
+        ZoneTooLarge = "zone-too-large",
+        ZonesUneven = "zones-uneven",
+        ZonesUnused = "zones-unused",
+        ZonesWaiting = "zones-waiting",
         SingleNode = "single-node",
         PurgeWaiting = "purge-waiting",
         ProblemsUnknown = "problems-unknown",
@@ -50,5 +55,5 @@ internal static class ProblemNames
     [.. typeof(ProblemNames).GetFields().Select(name => (string)name.GetRawConstantValue()!)];
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
-    public static bool IsNotice(string name) => name is LayoutFragile or SingleNode or EarlierRelease;
+    public static bool IsNotice(string name) => name is LayoutFragile or ZonesUneven or SingleNode or EarlierRelease;
 }

@@ -65,8 +65,11 @@ public sealed record ClusterStatus
     /// <summary>The format that the nodes work in.</summary>
     public int Format { get; init; }
 
-    /// <summary>Whether so many nodes vote that every register has a classic quorum.</summary>
+    /// <summary>Whether every register has a classic quorum among the nodes that vote, without those that still inherit it.</summary>
     public bool Decides { get; init; }
+
+    /// <summary>What else may fail. Null from nodes of earlier releases.</summary>
+    public ClusterSurvival? Survives { get; init; }
 
     /// <summary>The nodes, in the order of their names.</summary>
     public required IReadOnlyList<NodeStatus> Nodes { get; init; }

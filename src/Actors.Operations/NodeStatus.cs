@@ -14,6 +14,13 @@ public sealed record NodeStatus
     /// <summary>The zone that the cluster has decided for it; null if it has none.</summary>
     public string? Zone { get; init; }
 
+    /// <summary>Its zone at the end of the move to other zones that is under way; null if none is.</summary>
+    public string? PlannedZone { get; init; }
+
+    /// <summary>About which share of all registers it keeps, from 0 to 1. Null if it was removed, and from nodes of earlier
+    /// releases.</summary>
+    public double? Share { get; init; }
+
     /// <summary>How it is.</summary>
     public NodeState State { get; init; }
 

@@ -54,11 +54,15 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
                 Epoch = 7,
                 Format = 4,
                 Decides = true,
+                Survives = new() { Zones = ["zone-n3"] },
                 Nodes =
                 [
                     .. Nodes.Select(node => new NodeStatus
                     {
                         Name = node.Node,
+                        Zone = $"zone-{node.Node}",
+                        PlannedZone = node.Node == "n2" ? "b" : $"zone-{node.Node}",
+                        Share = 0.5,
                         State = node.Problem is null ? NodeState.Voting : NodeState.Silent,
                         Problem = node.Problem,
                     }),

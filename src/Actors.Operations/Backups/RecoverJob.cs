@@ -44,7 +44,7 @@ internal sealed class RecoverJob(IReadOnlyList<string> directories, IProgress<Ba
             At = now,
             From = left.Nodes,
             Lost = gone,
-            LostRegisters = RecoveryLosses.ShareOf(owner.Nodes.Count, gone.Length, owner.Acceptors),
+            LostRegisters = Shares.OnlyOn(new ClusterLayout(owner.Nodes, owner.Acceptors, zones: owner.Zones), gone),
             LostSlots = lost.Entries,
         };
         // All logs have ended, so it does not matter that this register is not in the order of the keys.

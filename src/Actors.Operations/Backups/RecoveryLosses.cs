@@ -32,10 +32,6 @@ public sealed record RecoveryLosses
     /// <summary>The register that keeps this in the new cluster.</summary>
     internal static RegisterKey KeyAt(DateTimeOffset at) => new($"recovered/{at.UtcDateTime:yyyy-MM-ddTHH:mm:ssZ}");
 
-    /// <summary>The share of registers of which all acceptors are lost.</summary>
-    internal static double ShareOf(int nodes, int lost, int acceptors) =>
-        Enumerable.Range(0, acceptors).Aggregate(1.0, (share, i) => share * Math.Max(0, lost - i) / (nodes - i));
-
     internal KeyValuePair<RegisterKey, AcceptorState> ToRegister() =>
         new(
             KeyAt(At),

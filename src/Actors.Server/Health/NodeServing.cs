@@ -23,10 +23,10 @@ internal sealed class NodeServing(RegisterHost node, LiveNodes nodes) : IServing
     {
         if (!node.IsRunning)
             return NotRunning;
-        var quorums = node.Node.Layout.Quorums;
         var missing = await FindSilentAsync();
-        // In the worst case, all missing nodes are acceptors of the same register.
-        return quorums.Acceptors - missing.Count >= quorums.Classic
+        var layout = node.Node.Layout;
+        var quorums = layout.Quorums;
+        return layout.Covers(layout.Nodes.Except(missing))
             ? null
             : $"Too few nodes vote: {quorums.Classic} of the {quorums.Acceptors} acceptors of a "
                 + $"register decide, and {string.Join(", ", missing)} did not answer node {node.Name}.";

@@ -18,6 +18,8 @@ internal sealed class NodeInheritance(
     RetryingRegisters identity
 )
 {
+    private readonly ZoneWarning _zone = new(settings.Node, settings.Options.NamedZone, settings.Loggers.CreateLogger(LogCategories.Start));
+
     /// <summary>Whether the stores of a replaced node must still inherit.</summary>
     public async Task<bool> IsDueAsync(StoreIds ids, CancellationToken cancellationToken)
     {
@@ -40,6 +42,7 @@ internal sealed class NodeInheritance(
         while (true)
         {
             var (moved, configuration) = (cluster.Reconfiguration.Moved, cluster.Configuration);
+            _zone.OnConfiguration(configuration);
             if (cluster.Reconfiguration.Heirs.Contains(settings.Node) && !configuration.Replaced.Contains(settings.Node))
             {
                 await InheritAsync(configuration, configuration.Epoch, _ => { }, cancellationToken);

@@ -36,21 +36,19 @@ internal static class StatusView
         // A node that was removed votes no more, and runs until it is stopped.
         var removed = shown.Values.ExceptBy(views.Select(view => view.Node), node => node.Node);
         var epoch = shown.Values.Max(node => node.Epoch) ?? 0;
-        // The worst register has all the missing nodes among its acceptors. A store of the membership that refuses is missing elsewhere.
-        var missing = views.Count(view => view is not { Answers: true, Problem: null });
+        var survey = new ClusterSurvey(layout, shown);
+        // A store of the membership that refuses is missing elsewhere.
+        string[] missing = [.. views.Where(view => view is not { Answers: true, Problem: null }).Select(view => view.Node)];
         var nodes = views
             .Concat(removed.Select(node => new NodeView(node.Node, Answers: false, node.Problem, null, null)))
             .OrderBy(view => view.Node, StringComparer.Ordinal)
-            .Select(view =>
-                Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node)) with
-                {
-                    Zone = layout.ZoneOf(view.Node),
-                }
-            )
+            .Select(view => Placed(Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node)), survey))
             .ToList();
+        string[] down = [.. survey.Layout.Nodes.Except(from node in nodes where node.Votes select node.Name)];
+        var survival = survey.SurvivalWithout(down);
         return new()
         {
-            Problems = NodeProblems.Of(nodes, layout, shown),
+            Problems = NodeProblems.Of(nodes, down, survey),
             ClusterId = clusterId,
             Acceptors = quorums.Acceptors,
             ClassicQuorum = quorums.Classic,
@@ -63,7 +61,13 @@ internal static class StatusView
                     shown.GetValueOrDefault(view.Node) is { Problem: null, HasInherited: true } node && node.Epoch == epoch
                 ),
             Format = shown.Values.Max(node => node.Format) ?? FormatRange.First,
-            Decides = quorums.Acceptors - missing >= quorums.Classic,
+            Decides = survey.Registers.SpareWithout(missing) >= 0,
+            Survives = new()
+            {
+                Nodes = survival.Nodes,
+                Zones = survival.Zones,
+                AnyZone = survival.AnyZone,
+            },
             Nodes = nodes,
             Guests = guests,
             EarlierGuests =
@@ -104,6 +108,14 @@ internal static class StatusView
             Version = status?.Details?.Version,
         };
     }
+
+    private static NodeStatus Placed(NodeStatus node, ClusterSurvey survey) =>
+        node with
+        {
+            Zone = survey.Layout.ZoneOf(node.Name),
+            PlannedZone = survey.PlannedZones?.GetValueOrDefault(node.Name),
+            Share = survey.ShareByNode.TryGetValue(node.Name, out var share) ? Math.Round(share, 3) : null,
+        };
 
     /// <summary>A node has two stores, and votes with both: for the registers and for the membership.</summary>
     private static string? ProblemOf(NodeView view, MembershipNodeStatus status) =>

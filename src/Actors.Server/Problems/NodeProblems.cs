@@ -9,21 +9,18 @@ namespace Actors.Server.Problems;
 internal static class NodeProblems
 {
     /// <param name="nodes">All nodes, also one that was removed and still runs.</param>
-    /// <param name="layout">The nodes and acceptors of the registers.</param>
-    /// <param name="statuses">What the nodes answer over the cluster transport, by name.</param>
-    public static IReadOnlyList<ClusterProblem> Of(
-        IEnumerable<NodeStatus> nodes,
-        ClusterLayout layout,
-        IReadOnlyDictionary<string, MembershipNodeStatus> statuses
-    )
+    /// <param name="down">The nodes of the layout that do not vote.</param>
+    /// <param name="survey">The layouts.</param>
+    public static IReadOnlyList<ClusterProblem> Of(IEnumerable<NodeStatus> nodes, IReadOnlyCollection<string> down, ClusterSurvey survey)
     {
         var now = DateTimeOffset.UtcNow;
         return
         [
             .. from node in nodes
             where !node.Votes
-            select ProblemReport.ProblemOf(NotVoting(node, statuses.GetValueOrDefault(node.Name)), now, node.Name),
-            .. Fragile(layout, statuses.Values) is { } fragile ? new[] { ProblemReport.ProblemOf(fragile, now) } : [],
+            select ProblemReport.ProblemOf(NotVoting(node, survey.Statuses.GetValueOrDefault(node.Name)), now, node.Name),
+            .. from finding in new ZoneProblems(survey, down).Find().Append(Fragile(survey)).OfType<Finding>()
+            select ProblemReport.ProblemOf(finding, now),
         ];
     }
 
@@ -39,20 +36,19 @@ internal static class NodeProblems
         );
 
     /// <summary>A layout that tolerates no failure, or fewer than it seems. The membership has acceptors of its own, and some clusters
-    /// were set up with three of them beside five of the registers.</summary>
-    private static Finding? Fragile(ClusterLayout layout, IEnumerable<MembershipNodeStatus> statuses)
+    /// were set up with three of them beside five of the registers. Three acceptors are enough for a cluster with zones.</summary>
+    private static Finding? Fragile(ClusterSurvey survey)
     {
-        var details = statuses.Select(status => status.Details).OfType<NodeDetails>().ToList();
-        var (count, ofRegisters) = (layout.Nodes.Count, layout.Quorums.Acceptors == 3);
-        if (layout.Nodes is [var only])
+        var (count, ofRegisters) = (survey.Layout.Nodes.Count, survey.Layout.Quorums.Acceptors == 3);
+        if (survey.Layout.Nodes is [var only])
             return new(
                 ProblemNames.SingleNode,
                 only,
                 $"This node is the whole cluster. {SingleNode.Limits}",
                 SingleNode.Growth,
-                details.Min(node => node.EpochSince)
+                survey.Since
             );
-        if (count <= 3 || !(ofRegisters || details.Any(node => node.MembershipAcceptors == 3)))
+        if (count <= 3 || (ofRegisters ? survey.FinalZones.Count > 0 : survey.Membership.Layout.Quorums.Acceptors > 3))
             return null;
         return new(
             ProblemNames.LayoutFragile,
@@ -61,8 +57,9 @@ internal static class NodeProblems
                 ? "One node may be down, as in a cluster of three. Any two nodes down stop nearly everything, because each log needs "
                     + "registers on both of them."
                 : "Each version of the membership has 3 acceptors. With two nodes down, silos may be unable to join or leave.",
-            count == 4 ? "To tolerate two, add a fifth node, and run 'actors acceptors 5'." : "To tolerate two, run 'actors acceptors 5'.",
-            details.Min(node => node.EpochSince)
+            (count == 4 ? "To tolerate two, add a fifth node, and run 'actors acceptors 5'." : "To tolerate two, run 'actors acceptors 5'.")
+                + (ofRegisters ? " To survive a zone, spread the nodes evenly over three zones, and run 'actors zones'." : ""),
+            survey.Since
         );
     }
 }

@@ -93,12 +93,15 @@ internal sealed record ChangeCommand(
                 },
                 change.Done(watch.Elapsed, status.Epoch)
             );
-            return status.Problems.FirstOrDefault(problem => problem.Name == ProblemNames.LayoutFragile) is { } fragile
+            return status.Problems.FirstOrDefault(IsOfLayout) is { } fragile
                 ? answer.Noting($"{fragile.Name}: {fragile.Subject}. {fragile.Detail} {fragile.Remedy}")
                 : answer;
         });
         return command;
     }
+
+    private static bool IsOfLayout(ClusterProblem problem) =>
+        problem.Name is ProblemNames.LayoutFragile or ProblemNames.ZoneTooLarge or ProblemNames.ZonesUneven;
 
     /// <summary>How far a node is that inherits before it votes; null if it votes.</summary>
     public static string? UntilVotes(ClusterStatus state, string name) =>

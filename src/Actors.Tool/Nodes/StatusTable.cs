@@ -19,8 +19,13 @@ internal static class StatusTable
                     + $"{status.Acceptors} {(status.Acceptors == 1 ? "acceptor" : "acceptors")}, format {status.Format}"
                     + (status.Decides ? "" : ". Too few nodes vote: registers have no quorum.")
             ),
-            Table(status.Nodes, decisions),
         };
+        if (status is { Decides: true, Survives: { } survives })
+            lines.Add(Line(survives.Summary));
+        if (ZoneText.MoveOf(status) is { } move)
+            lines.Add(Line(move));
+        lines.Add(Table(status.Nodes, decisions));
+        lines.AddRange(ZoneLines(status).Select(Line));
         lines.AddRange(
             from node in status.Nodes
             where node.Version is not null
@@ -40,6 +45,16 @@ internal static class StatusTable
         if (status.Next is { } next)
             lines.Add(Line(next));
         return new Rows(lines);
+    }
+
+    private static IEnumerable<string> ZoneLines(ClusterStatus status)
+    {
+        if (!status.HasZones())
+            return ZoneText.WithoutZones(status) is { } line ? [line] : [];
+        return from zone in status.ByZone()
+            let nodes = zone.Select(node => ZoneText.RemarkOn(node) is { } remark ? $"{node.Name} ({remark})" : node.Name)
+            select $"{ZoneText.NameOf(zone.Key)}: {string.Join(", ", nodes)}, "
+                + $"{(zone.Count() > 1 ? "each " : "")}with {ZoneText.Percent(zone.First().Share)} of the data";
     }
 
     private static Table Table(IReadOnlyList<NodeStatus> nodes, IReadOnlyDictionary<string, double>? decisions)

@@ -4,6 +4,7 @@ using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 
 namespace Actors.Server.Tests;
@@ -31,6 +32,10 @@ public sealed class LostZoneTests
         await Eventually.IsAsync("the zones are settled", async () =>
             await cluster.GetStatusAsync(Token) is { Settled: true } status && status.Nodes.All(node => node.Zone is not null)
         );
+        await Eventually.IsAsync("any zone may fail", async () =>
+            await cluster.GetStatusAsync(Token) is { Survives: { AnyZone: true, Nodes: 1 } } status
+            && status.Problems.All(problem => problem.Name != "layout-fragile")
+        );
         await nodes.StartGuestAsync("guest");
         using var client = NodeSet.Build(builder =>
             builder.UseOrleansClient(orleans => orleans.UseWriteOnce(options => options.Nodes["n1"] = nodes.Nodes["n1"]))
@@ -50,6 +55,11 @@ public sealed class LostZoneTests
         await DecideAsync(nodes.Services("guest"), Keys, "cancelled");
         var registers = nodes.Services("n3").GetRequiredService<IRegisters>();
         Assert.Equal(Keys.Length, await registers.ListAsync("orders/", cancellationToken: Token).CountAsync(Token));
+        var health = nodes.Services("n1").GetRequiredService<HealthCheckService>();
+        await Eventually.IsAsync("the status and the checks say that the cluster decides", async () =>
+            await cluster.GetStatusAsync(Token) is { Decides: true, Survives: { Nodes: 0, Zones: [] } }
+            && (await health.CheckHealthAsync(Token)).Status == HealthStatus.Healthy
+        );
         using var backup = new MemoryStream();
         Assert.True((await cluster.BackUpAsync(backup, cancellationToken: Token)).Registers >= Keys.Length);
     }

@@ -12,8 +12,6 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="renewed">The nodes whose stores are new in the current epoch, including added nodes.</param>
 internal sealed class Succession(ClusterLayout before, ClusterLayout present, IReadOnlyCollection<string> renewed)
 {
-    private static readonly RegisterKey[] Samples = [.. Enumerable.Range(0, 1024).Select(number => new RegisterKey($"{number}"))];
-
     /// <summary>The layout of the previous epoch.</summary>
     public ClusterLayout Before => before;
 
@@ -60,7 +58,7 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
         };
 
     /// <summary>Estimates how many registers a node inherits, relative to the number of registers in a source's store.</summary>
-    public double ShareOf(string node) => Samples.Count(key => Inherits(node, key)) / (Samples.Length * Share(before));
+    public double ShareOf(string node) => Shares.Samples.Count(key => Inherits(node, key)) / (Shares.Samples.Count * Share(before));
 
     /// <summary>Matches the registers for which a node that keeps its store must not answer yet; null if there are none. A node with new
     /// stores answers for no register at all.</summary>

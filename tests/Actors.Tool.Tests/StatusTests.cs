@@ -1,0 +1,52 @@
+using Actors.Operations;
+using Microsoft.AspNetCore.Http;
+
+namespace Actors.Tool.Tests;
+
+/// <summary>What a cluster survives, and its zones, at the command line.</summary>
+public sealed class StatusTests : IAsyncLifetime
+{
+    private readonly ToolLine _tool = new();
+    private FakeNode _node = null!;
+
+    public async ValueTask InitializeAsync() => _tool.Environment["ACTORS_NODE"] = (_node = await FakeNode.StartAsync()).Address;
+
+    public ValueTask DisposeAsync() => _node.DisposeAsync();
+
+    [Fact]
+    public async Task The_status_says_what_is_survived_and_shows_the_nodes_by_zone()
+    {
+        _node.Status = ClusterNodesTests.StatusOf(_node) with
+        {
+            Survives = new() { Nodes = 2, AnyZone = true },
+            Nodes = [Node("n1", "b", 0.5), Node("n2", "a", 1), Node("n3", "b", 0.5) with { State = NodeState.Silent }],
+        };
+        Assert.Equal(0, await _tool.RunAsync("status"));
+        const string Summary = "The cluster survives the loss of any one zone, or any two nodes.";
+        Assert.Contains($"\n{Summary}\n", _tool.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "\nzone a: n2, with 100 % of the data\nzone b: n1, n3 (silent), each with 50 % of the data\n",
+            _tool.Output,
+            StringComparison.Ordinal
+        );
+        var json = (await _tool.RunJsonAsync("status")).Json;
+        Assert.Equal(Summary, json.GetProperty("survives").GetProperty("summary").GetString());
+        Assert.Equal(0.5, json.GetProperty("nodes")[0].GetProperty("share").GetDouble());
+    }
+
+    [Fact]
+    public async Task Nothing_is_claimed_for_a_node_of_an_earlier_release()
+    {
+        _node.Answers["GET cluster"] = context => context.Response.WriteAsync("""{"decides":true,"format":3,"nodes":[{"name":"n1"}]}""");
+        Assert.Equal(0, await _tool.RunAsync("status"));
+        Assert.DoesNotMatch("survives|lose|zone|%", _tool.Output);
+    }
+
+    private static NodeStatus Node(string name, string zone, double share) =>
+        new()
+        {
+            Name = name,
+            Zone = zone,
+            Share = share,
+        };
+}
