@@ -18,8 +18,8 @@ internal static class StatusCommand
         var check = new Option<bool>("--check") { Description = "Exit code 1 if there is a problem other than a notice." };
         var command = new ToolCommand(
             "status",
-            "Show the cluster's problems, epoch, acceptors and format, what it survives, the state and zone of each node, the progress of "
-                + "a change, and the number of guests. Exit code 3 if registers have no quorum.",
+            "Show the cluster's problems, epoch, acceptors and format, the state of each node, the progress of a change, and the "
+                + "number of guests. Exit code 3 if registers have no quorum.",
             $"{program.Prefix}status",
             $"{program.Prefix}status --check",
             $"{program.Prefix}status --watch",
