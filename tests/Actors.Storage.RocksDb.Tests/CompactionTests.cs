@@ -102,6 +102,7 @@ public sealed class CompactionTests : IDisposable
     [Fact]
     public async Task Closing_ends_it_and_the_store_does_not_count_as_clean()
     {
+        _store.Write(Slot(0), Accepted(0, Secret));
         using var frozen = _store.Freeze();
         _store.Trim(new SlotKey("cart", 1));
         var (closed, compacting) = (_store.Compaction, CompactAsync());
