@@ -45,6 +45,7 @@ internal sealed class RecoverJob(IReadOnlyList<string> directories, IProgress<Ba
             From = left.Nodes,
             Lost = gone,
             LostRegisters = Shares.OnlyOn(new ClusterLayout(owner.Nodes, owner.Acceptors, zones: owner.Zones), gone),
+            WithoutStates = left.WithoutStates,
             LostSlots = lost.Entries,
         };
         // All logs have ended, so it does not matter that this register is not in the order of the keys.

@@ -23,6 +23,10 @@ public sealed record RecoveryLosses
     /// <summary>The other nodes.</summary>
     public IReadOnlyList<string> Lost { get; init; } = [];
 
+    /// <summary>The nodes that are left and give no states of grains. Their stores have missed purges, so any of their states may have been
+    /// cleared.</summary>
+    public IReadOnlyList<string> WithoutStates { get; init; } = [];
+
     /// <summary>The approximate share of registers that only lost nodes had kept, 0 to 1.</summary>
     public double LostRegisters { get; init; }
 
@@ -54,6 +58,10 @@ public sealed record RecoveryLosses
         if (LostRegisters > 0)
             yield return $"- about {LostRegisters:P1} of all registers, which only the lost nodes had kept;";
         yield return "- the latest entries of each log, and the latest versions of grain state.";
+        foreach (var node in WithoutStates)
+            yield return $"No grain state was taken from {node}: its store has missed purges, and would bring cleared states back.";
+        if (WithoutStates.Count > 0)
+            yield return "To get those states all the same, recover from that store alone into another file.";
         foreach (var (log, slots) in LostSlots.Take(LogsMax))
             yield return $"Log '{log}' lacks {slots:N0} slots in its middle.";
         if (LostSlots.Count > LogsMax)

@@ -34,9 +34,12 @@ internal sealed class StoresLeft : IDisposable
                 throw new BackupException(refusal);
             _generation = StoreGeneration.LatestOf(ReadPages(null));
             Nodes = [.. owners.Select(owner => owner.Node).Distinct().Order(StringComparer.Ordinal)];
-            if (new ClusterLayout(Owner.Nodes, Owner.Acceptors, zones: Owner.Zones).Covers(Nodes))
+            var recent = _stores.Where(store => _generation.Follows(StorePurges.GenerationOf(store.Read)));
+            string[] whole = [.. Nodes.Intersect(recent.Select(store => StoreOwner.Of(store.Read)?.Node).OfType<string>())];
+            WithoutStates = [.. Nodes.Except(whole)];
+            if (new ClusterLayout(Owner.Nodes, Owner.Acceptors, zones: Owner.Zones).Covers(whole))
                 throw new BackupException(
-                    $"{string.Join(" and ", Nodes)} have everything. Start them, and replace the others with the command 'replace'."
+                    $"{string.Join(" and ", whole)} have everything. Start them, and replace the others with the command 'replace'."
                 );
         }
         catch (StoreException exception)
@@ -56,6 +59,9 @@ internal sealed class StoresLeft : IDisposable
 
     /// <summary>Their nodes.</summary>
     public IReadOnlyList<string> Nodes { get; }
+
+    /// <inheritdoc cref="RecoveryLosses.WithoutStates"/>
+    public IReadOnlyList<string> WithoutStates { get; }
 
     /// <summary>The slot below which the log of a slot is forgotten.</summary>
     /// <exception cref="BackupException">A store is damaged or unreadable.</exception>

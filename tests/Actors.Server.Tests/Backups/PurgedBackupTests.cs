@@ -98,6 +98,33 @@ public sealed class PurgedBackupTests
         Assert.Equal((0, 1), (left.FloorOf(new SlotKey(Purged, 0)), left.FloorOf(new SlotKey(Spared, 0))));
     }
 
+    /// <summary>Of three nodes, the two would be a majority, but the older store could not vote.</summary>
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    public async Task A_recovery_names_a_store_that_has_missed_two_purges(int nodes)
+    {
+        using var files = new TempDirectory();
+        var layout = new ClusterLayout(Enumerable.Range(1, nodes).Select(number => $"n{number}"), 3, format: PurgeList.Format);
+        string[] directories = [Path.Combine(files.Path, "n1"), Path.Combine(files.Path, "n2")];
+        foreach (var directory in directories)
+        {
+            var node = Path.GetFileName(directory);
+            using var store = RocksDbRegisterStore.Open(Path.Combine(directory, "registers"), node);
+            StoreOwner.Claim(store, node, layout);
+            store.Write(Closed, durable: true);
+            if (node != "n1")
+                continue;
+            Apply(store);
+            new StorePurges(new AcceptorMemory(store)).Apply(2, PurgeList.Empty);
+        }
+
+        var losses = (await new RecoverJob(directories, null, TimeProvider.System).WriteAsync(new MemoryStream(), Token)).Losses;
+
+        Assert.Equal(["n2"], losses.WithoutStates);
+        Assert.Contains("No grain state was taken from n2", losses.ToString(), StringComparison.Ordinal);
+    }
+
     private static async Task<BackupState?> TryBeginAsync(ClusterBackups backups)
     {
         try
