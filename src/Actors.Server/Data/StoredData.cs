@@ -9,7 +9,6 @@ using Actors.Server.Reminders;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Orleans.Metadata;
 
 namespace Actors.Server.Data;
 
@@ -103,7 +102,7 @@ internal sealed class StoredData(
 
     /// <inheritdoc/>
     public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken) =>
-        classes.Has(change.Id.Grain.Type) || SilosWith(change.Id.Grain.Type) is not [_, ..] others
+        classes.Has(change.Id.Grain.Type) || silos.With(change.Id.Grain.Type, manifests.Current) is not [_, ..] others
             ? services.GetRequiredService<StateEditor>().ChangeAsync(change).WaitAsync(cancellationToken)
         : others.Find(other => other.Manifest.Grains.ContainsKey(GrainType.Create(DataGrain.Type))) is { Name: { } editor }
             ? AskAsync(editor, grain => grain.ChangeAsync(change), cancellationToken)
@@ -118,19 +117,6 @@ internal sealed class StoredData(
     private WriteOnceReminderTable Reminders =>
         services.GetService<IReminderTable>() as WriteOnceReminderTable
         ?? throw new NotSupportedException("This application keeps no reminders in the registers: it does not call UseWriteOnceReminders.");
-
-    /// <summary>The silos that have the class of a grain type. Only these know the classes of its states, and how their storage is set
-    /// up.</summary>
-    private List<(string Name, GrainManifest Manifest)> SilosWith(GrainType type)
-    {
-        var declared = GenericGrainType.TryParse(type, out var generic) ? generic.GetUnconstructedGrainType().GrainType : type;
-        var known = manifests.Current.Silos;
-        var found = new List<(string, GrainManifest)>();
-        foreach (var name in silos.Names)
-            if (silos.Find(name) is { } address && known.TryGetValue(address, out var manifest) && manifest.Grains.ContainsKey(declared))
-                found.Add((name, manifest));
-        return found;
-    }
 
     private async Task<T> AskAsync<T>(string name, Func<IDataGrain, Task<T>> change, CancellationToken cancellationToken)
     {

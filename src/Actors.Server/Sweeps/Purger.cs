@@ -13,6 +13,7 @@ namespace Actors.Server.Sweeps;
 /// <param name="host">The node that runs the sweep.</param>
 /// <param name="options">Its options.</param>
 /// <param name="silos">The nodes and guests that run.</param>
+/// <param name="manifests">Their grain classes.</param>
 /// <param name="grains">Asks them.</param>
 /// <param name="health">Counts.</param>
 /// <param name="time">The clock.</param>
@@ -20,6 +21,7 @@ internal sealed class Purger(
     RegisterHost host,
     IOptions<WriteOnceOptions> options,
     LiveNodes silos,
+    IClusterManifestProvider manifests,
     IGrainFactory grains,
     SweepHealth health,
     TimeProvider time
@@ -101,14 +103,27 @@ internal sealed class Purger(
                 $"Implement {nameof(ILogRegisters)}.{nameof(ILogRegisters.AllowsPurges)} in the wrapper."
             );
         var moving = terms.SelectMany(silo => silo.Moving).ToHashSet();
-        if (moving.Count == 0)
+        var lacksGuests = !asked.Except(host.Nodes).Any() && await MayHaveGuestsAsync();
+        if (moving.Count == 0 && !lacksGuests)
             return names;
         var settled = new List<string>();
         foreach (var name in names)
-            if ((GrainLogNames.Parse(name) ?? await Logs.FindNameAsync(name)) is { } id && !moving.Contains(id.Storage))
+        {
+            if ((GrainLogNames.Parse(name) ?? await Logs.FindNameAsync(name)) is not { } id || moving.Contains(id.Storage))
+                continue;
+            if (!lacksGuests || silos.With(id.Grain.Type, manifests.Current).Exists(silo => asked.Contains(silo.Name)))
                 settled.Add(name);
+            else
+                _hindrance =
+                    $"The ids of cleared states of '{id.Grain.Type}' stay until a guest runs: no node has that grain class, so "
+                    + "none knows whether its storage has MoveFrom.";
+        }
         return settled;
     }
+
+    /// <summary>The table of a restored cluster lacks the guests of the old one.</summary>
+    private async Task<bool> MayHaveGuestsAsync() =>
+        silos.Listed.Except(host.Nodes).Any() || await Logs.Of(PurgeList.Log).ReadRestoreMarkAsync() is not null;
 
     private sealed record Wait(long Since, PurgeWaitsException Reason);
 }

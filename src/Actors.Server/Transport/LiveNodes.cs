@@ -13,6 +13,9 @@ internal sealed class LiveNodes(IClusterMembershipService membership)
 
     public IEnumerable<string> Names => Current().Keys;
 
+    /// <summary>The names of all silos in the table, also of those that join or have ended.</summary>
+    public IEnumerable<string> Listed => membership.CurrentSnapshot.Members.Values.Select(member => member.Name);
+
     public SiloAddress? Find(string node) => Current().GetValueOrDefault(node);
 
     /// <summary>The silo of a node. Callers check this before a call, because Orleans would retry a missing node for a while
@@ -31,6 +34,18 @@ internal sealed class LiveNodes(IClusterMembershipService membership)
                 .Select(silo => silo.Key)
                 .Order(StringComparer.Ordinal),
         ];
+
+    /// <summary>The active silos that have the class of a grain type. Only these know the classes of its states, and how their storage is
+    /// set up.</summary>
+    public List<(string Name, GrainManifest Manifest)> With(GrainType type, ClusterManifest cluster)
+    {
+        var declared = GenericGrainType.TryParse(type, out var generic) ? generic.GetUnconstructedGrainType().GrainType : type;
+        var found = new List<(string, GrainManifest)>();
+        foreach (var (name, address) in Current())
+            if (cluster.Silos.TryGetValue(address, out var manifest) && manifest.Grains.ContainsKey(declared))
+                found.Add((name, manifest));
+        return found;
+    }
 
     /// <summary>Why a call of a node failed, for people. Orleans' messages go on with the stack of another silo.</summary>
     public static string ReasonOf(string node, Exception exception) =>

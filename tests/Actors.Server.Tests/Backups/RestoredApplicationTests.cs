@@ -124,10 +124,10 @@ public sealed class RestoredApplicationTests
         return Assert.Single(folder.EnumerateFiles()).FullName;
     }
 
-    /// <summary>The token of a lock that is taken and released.</summary>
     private static async Task PurgeAsync(IServiceProvider services)
     {
-        var activation = new SweptCluster.Activation(services.GetRequiredKeyedService<IGrainStorage>("Default"), "Default", "erased");
+        var storage = services.GetRequiredKeyedService<IGrainStorage>("Default");
+        var activation = new SweptCluster.Activation(storage, "Default", "erased", type: "visit");
         await activation.WriteAsync("state");
         await activation.ClearAsync();
         await Eventually.IsAsync("its log is purged", async () =>
@@ -141,6 +141,7 @@ public sealed class RestoredApplicationTests
     private static long GenerationOf(IServiceProvider services) =>
         StorePurges.GenerationOf(services.GetRequiredService<RegisterHost>().Node.Inspect);
 
+    /// <summary>The token of a lock that is taken and released.</summary>
     private static async Task<long> LockAsync(IServiceProvider services)
     {
         await using var locks = new LockService(services.GetRequiredService<IRegisters>());

@@ -54,6 +54,30 @@ public sealed class PurgerTests : IAsyncDisposable
         await WaitsForAsync("n3", bo.Log);
     }
 
+    [Fact(Timeout = 600_000)]
+    public async Task While_no_guest_runs_only_the_names_of_grains_that_the_nodes_have_go()
+    {
+        await _nodes.StartInFormatAsync(PurgeList.Format - 1);
+        await _nodes.StartGuestAsync("guest");
+        string[] logs = [LogOf("swept"), LogOf("visit")];
+        foreach (var log in logs)
+            await Get<GrainLogs>().Of(log).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
+        await _nodes.StopAsync("guest");
+        await Eventually.IsAsync("all nodes know that the guest has left", () =>
+            Task.FromResult(_up.TrueForAll(node => _nodes.Services(node).GetRequiredService<LiveNodes>().Find("guest") is null))
+        );
+
+        await _nodes.UpgradeAsync();
+        await SweepUntilGoneAsync(logs[1]);
+
+        Assert.True(IsStored(logs[0]));
+        await Eventually.IsAsync("a pass names the class", async () =>
+            (await Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause?.Contains("'swept'", StringComparison.Ordinal) == true
+        );
+
+        static string LogOf(string type) => GrainLogNames.Of(new GrainStateId(GrainId.Create(type, "moved"), "state", Default));
+    }
+
     /// <summary>A wrapper that was written for 0.4 may cache the slots of a life that is over.</summary>
     private async Task WaitsForWrapperAsync()
     {

@@ -69,16 +69,16 @@ public sealed class SweptCluster : IAsyncLifetime
         ];
 
     /// <summary>Uses a storage as a grain does.</summary>
-    internal sealed class Activation(IGrainStorage storage, string name, string key)
+    internal sealed class Activation(IGrainStorage storage, string name, string key, string type = "swept")
     {
         private readonly GrainState<Wishes> _state = new(new());
 
-        public GrainStateId Id { get; } = new(GrainId.Create("swept", key), "state", name);
+        public GrainStateId Id { get; } = new(GrainId.Create(type, key), "state", name);
 
         public string Log => GrainLogNames.Of(Id);
 
         /// <summary>What a new activation reads; null if there is no state.</summary>
-        public Task<string?> StoredAsync() => new Activation(storage, name, key).ReadAsync();
+        public Task<string?> StoredAsync() => new Activation(storage, name, key, type).ReadAsync();
 
         public async Task<string?> ReadAsync()
         {
