@@ -82,10 +82,12 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
             // The proposal may have won in the cluster that was there before.
             if (cluster is not null && cluster != proposer.Cluster)
                 return ClusterProposer.Abandoned;
+            var isRepeated = cluster is not null && own is not null;
             cluster = proposer.Cluster;
             try
             {
-                return await proposer.CallAsync(key, own, left, cancellationToken, slot).ConfigureAwait(false);
+                var outcome = await proposer.CallAsync(key, own, left, cancellationToken, slot).ConfigureAwait(false);
+                return isRepeated ? outcome with { WentOn = true } : outcome;
             }
             catch (NodeStoppedException)
             {

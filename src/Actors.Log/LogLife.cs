@@ -28,7 +28,7 @@ internal sealed class LogLife(long? generation = null)
 }
 
 /// <summary>A log may have been purged since it was read. Its reader or writer must read it again.</summary>
-/// <param name="wentOn">Whether a proposal was under way for more than one round.</param>
+/// <param name="wentOn">Whether a proposal may have won unseen.</param>
 [GenerateSerializer, Alias("actors.other-generation-exception")]
 internal sealed class OtherGenerationException(bool wentOn = false) : Exception("The log may have been purged since it was read.")
 {

@@ -7,9 +7,10 @@ namespace Actors.Protocol.Node;
 internal sealed class Operation(RegisterKey key, Proposal? own, Proposer proposer, int[] acceptors, List<Waiter> waiters)
     : Question(acceptors)
 {
-    private uint _answered;
+    private uint _answered,
+        _replied;
     private bool _isContested,
-        _wentOn;
+        _hasVote;
 
     public RegisterKey Key => key;
 
@@ -24,8 +25,20 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>The same, if its callers have named it. Otherwise it begins again whenever the nodes are in a later one.</summary>
     public long? Bound { get; init; }
 
-    /// <summary>Whether it has ended because an acceptor is in a later generation.</summary>
+    /// <summary>Whether it ends because an acceptor is in a later generation.</summary>
     public bool IsRefused { get; set; }
+
+    /// <inheritdoc cref="Register.Outcome.WentOn"/>
+    public bool WentOn { get; set; }
+
+    /// <summary>Whether an acceptor may have voted at its request.</summary>
+    public bool MayHaveVotes => WentOn || _hasVote || (Latest is Accept && LacksReply) || AwaitsVotes;
+
+    /// <summary>Whether only replies that are under way can tell a writer that its proposal has no vote. One refusal does not: the other
+    /// acceptors may have voted before the purge.</summary>
+    public bool MayProveNoVotes => Bound is not null && AwaitsVotes && !(WentOn || _hasVote || LacksReply);
+
+    private bool AwaitsVotes => Latest is Accept && (SentTo & ~_replied) != 0;
 
     /// <summary>The classic rounds begun so far.</summary>
     public int Rounds { get; set; }
@@ -51,8 +64,17 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>How many different acceptors have answered any message.</summary>
     public int Answered => BitOperations.PopCount(_answered);
 
-    public void NoteAnswer(int acceptor, AcceptorReply reply)
+    public void NoteReply(int acceptor, AcceptorMessage message, AcceptorReply reply)
     {
+        if (Awaits(message))
+            _replied |= 1u << acceptor;
+        _hasVote |= reply is Accepted || (reply is Chosen chosen && chosen.Proposal.Id == own?.Id);
+        // An acceptor that lags behind is as good as silent.
+        if (reply is OtherGeneration other)
+        {
+            IsRefused |= other.Generation > Generation;
+            return;
+        }
         _answered |= 1u << acceptor;
         var accepted = (reply as Nack)?.Pair ?? (reply as Promise)?.Accepted;
         _isContested |= accepted is not null && accepted.Proposal != own;
@@ -63,8 +85,8 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>Replaces the latest message. Copies of the earlier one that still queue become stale.</summary>
     public void Begin(AcceptorMessage message)
     {
-        _wentOn |= Latest is Accept;
-        Latest = message;
+        WentOn |= Latest is Accept;
+        (Latest, _replied) = (message, 0);
         OnNextMessage();
     }
 
@@ -74,7 +96,7 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
         new(kind, proposal, Answered, Rounds)
         {
             IsContested = _isContested,
-            WentOn = _wentOn,
+            WentOn = IsRefused ? MayHaveVotes : WentOn,
             Generation = Generation,
             IsRefused = IsRefused,
         };

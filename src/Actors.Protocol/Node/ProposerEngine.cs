@@ -73,7 +73,7 @@ internal sealed class ProposerEngine
             Close(operation);
         _peers.Move(next, marks);
         foreach (var operation in operations)
-            Open(operation.Key, operation.Own, operation.Waiters, operation.Bound);
+            Reopen(operation);
     }
 
     /// <summary>What to do since the last call; null if nothing. Messages to one node that several calls want sent travel
@@ -160,7 +160,7 @@ internal sealed class ProposerEngine
                 Join(list, null, new Waiter(ListRead.Instance, now, now + _options.NoQuorumAfter));
         for (var i = 0; i < replies.Count; i++)
             if (batch.Envelopes[i] is { Operation: Operation { Done: false } operation, Acceptor: var acceptor })
-                _rounds.OnReply(operation, acceptor, replies[i], now);
+                _rounds.OnReply(operation, acceptor, batch.Messages[i].Message, replies[i], now);
             else if (batch.Envelopes[i].Operation is LastSlotRead { Done: false } read)
                 _lastSlots.OnReply(read, batch.NodeIndex, replies[i], now);
             else if (batch.Envelopes[i] is { Operation: Operation ended, Acceptor: var late })
@@ -248,13 +248,16 @@ internal sealed class ProposerEngine
         Open(key, own, new List<Waiter>(1) { waiter }, bound, owned);
     }
 
-    private void Open(RegisterKey key, Proposal? own, List<Waiter> waiters, long? bound, SystemKey? owned = null)
+    private void Reopen(Operation ended) => Open(ended.Key, ended.Own, ended.Waiters, ended.Bound, wentOn: ended.MayHaveVotes);
+
+    private void Open(RegisterKey key, Proposal? own, List<Waiter> waiters, long? bound, SystemKey? owned = null, bool wentOn = false)
     {
         var proposer = new Proposer(_peers.Layout.Quorums, _ids.Next(), own);
         var operation = new Operation(key, own, proposer, _peers.Layout.AcceptorsOf(key), waiters)
         {
             Generation = bound ?? _generation.Of(key),
             Bound = bound,
+            WentOn = wentOn,
         };
         _open[key] = operation;
         _rounds.Begin(operation, owned, _now);
@@ -288,7 +291,7 @@ internal sealed class ProposerEngine
                 foreach (var waiter in operation.Waiters)
                     Fail(waiter.Caller, failure);
             else if (operation is { IsRefused: true, Bound: null })
-                Open(operation.Key, operation.Own, operation.Waiters, bound: null);
+                Reopen(operation);
             else
                 Tell(operation);
             if (operation.Decided is { } proposal)

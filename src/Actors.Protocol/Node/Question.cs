@@ -21,6 +21,12 @@ internal abstract class Question(int[] acceptors) : Timed
     /// <summary>Whether any message was sent. Until then, every reply is newer than a caller that joins now.</summary>
     public bool HasLeft { get; internal set; }
 
+    /// <summary>The acceptors to which the latest message was sent, a bit for each.</summary>
+    protected uint SentTo => _sent;
+
+    /// <summary>Whether an acceptor has processed the latest message, and its reply is lost because an answer had no room for it.</summary>
+    protected bool LacksReply { get; private set; }
+
     /// <summary>Whether it has ended. Late replies are then ignored.</summary>
     public bool Done { get; private set; }
 
@@ -34,7 +40,11 @@ internal abstract class Question(int[] acceptors) : Timed
     public bool IsAsked(int acceptor) => ((_queued | _sent) & (1u << acceptor)) != 0;
 
     /// <summary>The latest message queues, for the first time or because an answer had no room for the reply.</summary>
-    public void OnQueued(int acceptor) => (_queued, _sent) = (_queued | (1u << acceptor), _sent & ~(1u << acceptor));
+    public void OnQueued(int acceptor)
+    {
+        LacksReply |= (_sent & (1u << acceptor)) != 0;
+        (_queued, _sent) = (_queued | (1u << acceptor), _sent & ~(1u << acceptor));
+    }
 
     public void OnDropped(int acceptor) => _queued &= ~(1u << acceptor);
 
@@ -50,5 +60,5 @@ internal abstract class Question(int[] acceptors) : Timed
     public void Close() => (Done, Due) = (true, null);
 
     /// <summary>Another message is the latest one.</summary>
-    protected void OnNextMessage() => (_queued, _sent) = (0, 0);
+    protected void OnNextMessage() => (_queued, _sent, LacksReply) = (0, 0, false);
 }

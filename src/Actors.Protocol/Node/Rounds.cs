@@ -39,17 +39,13 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     }
 
     /// <summary>An acceptor has replied to a message of an operation.</summary>
-    public void OnReply(Operation operation, int acceptor, AcceptorReply reply, TimeSpan now)
+    public void OnReply(Operation operation, int acceptor, AcceptorMessage message, AcceptorReply reply, TimeSpan now)
     {
-        if (reply is OtherGeneration other)
-        {
-            // An acceptor that lags behind is as good as silent.
-            operation.IsRefused = other.Generation > operation.Generation;
-            if (operation.IsRefused)
-                End(operation);
+        operation.NoteReply(acceptor, message, reply);
+        if (operation is { IsRefused: true, MayProveNoVotes: false })
+            End(operation);
+        if (operation.IsRefused || reply is OtherGeneration)
             return;
-        }
-        operation.NoteAnswer(acceptor, reply);
         Advance(operation, acceptor, reply, now);
         if (reply is Report)
             Hasten(operation, now);
@@ -86,7 +82,13 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             GoOn(operation, now);
     }
 
-    private void GoOn(Operation operation, TimeSpan now) => Advance(operation, acceptor: 0, reply: null, now);
+    private void GoOn(Operation operation, TimeSpan now)
+    {
+        if (operation.IsRefused)
+            End(operation);
+        else
+            Advance(operation, acceptor: 0, reply: null, now);
+    }
 
     /// <summary>Contradictory replies end only the operation on their register, so a forged reply cannot stop the node.</summary>
     private void Advance(Operation operation, int acceptor, AcceptorReply? reply, TimeSpan now)

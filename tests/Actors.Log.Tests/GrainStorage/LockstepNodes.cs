@@ -58,6 +58,24 @@ internal sealed class LockstepNodes
             _acceptors[node].Process([message], default);
     }
 
+    /// <summary>Pauses a process that has begun a call. Its messages reach all nodes but one, and their replies are lost.</summary>
+    /// <returns>Lets it go on. Then that node gets its messages.</returns>
+    public Action Pause(ILogRegisters process, string late)
+    {
+        var silo = (Silo)process;
+        _silos.Remove(silo);
+        var batches = silo.Engine.TakeEffects()!.Batches.ToLookup(batch => batch.Node == late);
+        foreach (var batch in batches[false])
+            _acceptors[batch.NodeIndex].Process(batch.Messages, default);
+        return () =>
+        {
+            _silos.Add(silo);
+            Deliver(silo, batches[true].Single(), new Cost());
+            foreach (var batch in batches[false])
+                silo.Engine.OnFailure(batch, _now);
+        };
+    }
+
     /// <summary>All processes forget what they have in memory.</summary>
     public void Restart() =>
         _acceptors = [.. _stores.Select(store => new AcceptorEngine(store, new(store.RaiseIncarnation(), store.Sequence)))];

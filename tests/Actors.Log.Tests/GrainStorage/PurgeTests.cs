@@ -71,6 +71,52 @@ public sealed class PurgeTests
         Assert.Null((await ActivateAsync("n3")).Text);
     }
 
+    /// <summary>The first write of an activation takes the fast round, and the second one is the owner's.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_write_that_has_won_is_no_conflict_because_a_late_acceptor_refuses_it(bool isOwner)
+    {
+        await (await ActivateAsync("n1")).WriteAsync("first");
+        var process = _nodes.Start("guest");
+        var cart = new Activation(this, new CartStorage(process, _time).Open());
+        await cart.ReadAsync();
+        if (isOwner)
+            await cart.WriteAsync("second");
+        var writing = cart.WriteAtOnceAsync("won");
+        var goOn = _nodes.Pause(process, late: "n3");
+        var other = await ActivateAsync("n1");
+        Assert.Equal("won", other.Text);
+        await other.ClearAsync();
+        await PurgeAsync();
+
+        goOn();
+
+        await Assert.ThrowsAsync<UnknownOutcomeException>(() => _nodes.RunAsync(() => writing));
+        await Assert.ThrowsAsync<InconsistentStateException>(() => cart.WriteAsync("again"));
+    }
+
+    [Fact]
+    public async Task What_a_failed_first_write_has_left_goes_when_the_state_is_written_and_cleared()
+    {
+        _grain = GrainId.Create("cart", new string('k', 500));
+        var logs = new CartStorage(_nodes.Start("n1"), _time).Logs;
+        await _nodes.RunAsync(async () =>
+        {
+            var log = logs.StateOf(new GrainStateId(_grain, "cart", "registers"));
+            var absent = await log.FindAsync(0);
+            await log.NameAsync(absent.Life);
+            await absent.Life.DecideAsync(0, new(ProposalId.New(), StateRecord.Part(-1, new byte[10])));
+        });
+        var vote = new Accept(Ballot.Fast, new(ProposalId.New(), StateRecord.Part(-1, new byte[10])));
+        _nodes.Repeat([(2, new RegisterMessage(new SlotKey(Log, 1).Key, vote))]);
+
+        await WriteAndClearAsync();
+        await PurgeAsync();
+
+        Assert.Equal(["log-floor/system/purges", "node//purges"], _nodes.Keys.Distinct().Order());
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
