@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using Actors.Protocol.Register;
@@ -21,6 +22,8 @@ internal static class StateRecord
     // states, and begin with bytes that its serializers cannot read.
     private static readonly byte[] PartMark = [0xff, .. "part of a grain state"u8],
         ListMark = [0xff, .. "parts of a grain state"u8];
+
+    private static readonly byte[] BeforeFirstPlace = [.. ListMark, .. "{\"Places\":["u8];
 
     /// <summary>Says that the state was cleared.</summary>
     public static RegisterValue Cleared { get; } = new(ReadOnlyMemory<byte>.Empty, ClearedType);
@@ -103,8 +106,14 @@ internal static class StateRecord
             ? parts
             : null;
 
-    /// <summary>The first slot that the version in a slot needs: that of its first part, or its own.</summary>
-    public static long FirstSlotOf(RegisterValue version, long slot) => PartsOf(version) is { Places: [var first, ..] } ? first : slot;
+    /// <summary>The first slot that the version in a slot needs: that of its first part, or its own. The start of the value
+    /// suffices, as the sweep reads it.</summary>
+    public static long FirstSlotOf(RegisterValue version, long slot) =>
+        version.ContentType == StateType
+        && Begins(version.Bytes, BeforeFirstPlace)
+        && Utf8Parser.TryParse(version.Bytes.Span[BeforeFirstPlace.Length..], out long first, out _)
+            ? first
+            : slot;
 
     private static bool Begins(ReadOnlyMemory<byte> bytes, byte[] mark) => bytes.Span.StartsWith(mark);
 }

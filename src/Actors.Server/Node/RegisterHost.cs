@@ -129,6 +129,9 @@ internal sealed class RegisterHost(
     /// <summary>Without a membership, the nodes stay in the first format. Then a node of an earlier release counts as down.</summary>
     public bool ReadsRanges => membership is null || Format >= RangeRequest.Format;
 
+    /// <summary>The same for <see cref="RangeKind.Outlines"/>.</summary>
+    public bool ReadsOutlines => membership is null || Format >= RangeRequest.OutlinesFormat;
+
     Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
         Ranges.ReadAsync(RequireRanges(), request, cancellationToken);
 

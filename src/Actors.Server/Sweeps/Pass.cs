@@ -19,13 +19,20 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
     /// <summary>The work on one log counts like reading so many bytes.</summary>
     private const int LogBytes = 1024;
 
-    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(100),
+        AskPause = TimeSpan.FromMilliseconds(200);
 
     private readonly long _began = time.GetTimestamp();
     private TimeSpan _paidAt;
     private long _failed;
 
     public CancellationToken Token => token;
+
+    /// <summary>Whether it waits for answers without a limit. A pass that fails begins again from the start.</summary>
+    public bool IsPatient { get; init; }
+
+    /// <summary>Is told now and then why it gets no answer, and null when it has got one again.</summary>
+    public Action<string?>? OnStall { get; set; }
 
     /// <summary>On how many logs the work has failed.</summary>
     public long Failed => Interlocked.Read(ref _failed);
@@ -40,21 +47,29 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
     public TimeSpan TimeOf(long bytes) => TimeSpan.FromSeconds((double)bytes * (isUrgent ? 1 : Share) / options.ListBytesPerSecond);
 
     /// <summary>Asks until there is an answer, so a restart of nodes does not end a long pass.</summary>
-    /// <exception cref="RegisterException">There was none within the operation timeout.</exception>
+    /// <exception cref="RegisterException">There was none within the operation timeout, and it is not patient.</exception>
     public async Task<T> AskAsync<T>(Func<Task<T>> ask)
     {
-        try
-        {
-            return await ask().WaitAsync(token);
-        }
-        catch (RegisterException exception)
-        {
-            return await RegisterRetry.AgainAsync(_ => ask(), options.OperationTimeout, time, exception).WaitAsync(token);
-        }
+        TimeSpan? toldAt = null;
+        for (var since = Elapsed; ; await Task.Delay(AskPause, time, token))
+            try
+            {
+                var answer = await ask().WaitAsync(token);
+                if (toldAt is not null)
+                    OnStall?.Invoke(null);
+                return answer;
+            }
+            catch (RegisterException exception) when (IsPatient || toldAt is null || Elapsed - since < options.OperationTimeout)
+            {
+                if (Elapsed - toldAt < Pauses.RetryMax)
+                    continue;
+                toldAt = Elapsed;
+                OnStall?.Invoke(exception.Message);
+            }
     }
 
-    /// <summary>Waits until the rate allows for a page that was read.</summary>
-    public Task PayAsync(StorePage page) => PayAsync(page.Registers.Sum(PageCodec.SizeOf));
+    /// <summary>Waits until the rate allows for a page, and for the bytes that its store has read and omitted.</summary>
+    public Task PayAsync(StorePage page, long omitted = 0) => PayAsync(page.Registers.Sum(PageCodec.SizeOf) + omitted);
 
     /// <summary>Waits until <see cref="Elapsed"/> has reached a time.</summary>
     public Task WaitUntilAsync(TimeSpan elapsed) =>
@@ -90,7 +105,7 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
         Interlocked.Increment(ref _failed);
     }
 
-    private Task PayAsync(int bytes)
+    private Task PayAsync(long bytes)
     {
         var now = Elapsed;
         _paidAt = (_paidAt > now ? _paidAt : now) + TimeOf(bytes);

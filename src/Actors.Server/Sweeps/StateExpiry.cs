@@ -37,16 +37,18 @@ internal sealed class StateExpiry(
     /// <summary>Runs one pass on this silo.</summary>
     /// <returns>Whether it has failed on no state.</returns>
     /// <inheritdoc cref="ExpiryPass.RunAsync" path="/exception"/>
-    public Task<bool> RunAsync(string storage, CancellationToken cancellationToken)
-    {
-        var pass = new Pass(options.Value, isUrgent: false, time, cancellationToken);
-        return health.WatchAsync(SubjectOf(storage), pass, async () =>
+    public Task<bool> RunAsync(string storage, CancellationToken cancellationToken) =>
+        RunAsync(storage, NewPass(isPatient: false, cancellationToken));
+
+    private Pass NewPass(bool isPatient, CancellationToken token) =>
+        new(options.Value, isUrgent: false, time, token) { IsPatient = isPatient };
+
+    private Task<bool> RunAsync(string storage, Pass pass) => health.WatchAsync(SubjectOf(storage), pass, async () =>
         {
             var registers = services.GetRequiredService<SiloRegisters>().Registers;
             await ActivatorUtilities.CreateInstance<ExpiryPass>(services, storage, Storages[storage], pass, registers).RunAsync();
             return pass.Failed == 0;
         });
-    }
 
     private static string SubjectOf(string storage) => $"expiry/{storage}";
 
@@ -65,7 +67,7 @@ internal sealed class StateExpiry(
         try
         {
             if (await HasTurnAsync(storage).WaitAsync(stopping))
-                return await RunAsync(storage, stopping);
+                return await RunAsync(storage, NewPass(isPatient: true, stopping));
             health.Forget(SubjectOf(storage));
             return true;
         }

@@ -42,6 +42,13 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, TimeProvid
     public async Task<T> WatchAsync<T>(string subject, Pass pass, Func<Task<T>> run)
     {
         _running[subject] = pass;
+        pass.OnStall = reason =>
+        {
+            if (reason is null)
+                Forget(subject);
+            else
+                OnFailed(subject, reason);
+        };
         try
         {
             var result = await run();

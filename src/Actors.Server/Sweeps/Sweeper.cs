@@ -79,7 +79,7 @@ internal sealed class Sweeper(
                 purger.Forget();
                 return TimeSpan.Zero;
             }
-            var pass = new Pass(options.Value, isUrgent: false, time, either.Token);
+            var pass = new Pass(options.Value, isUrgent: false, time, either.Token) { IsPatient = true };
             var (result, liveBytes) = await PassAsync(pass, onLogs: null);
             return result.Failed > 0 || result.Missed.Any(node => nodes.Find(node) is not null)
                 ? null

@@ -123,7 +123,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
         RegisterKey? after = null;
         do
         {
-            var (_, answers) = await ReadAsync(KeySpace.LogFloor, after);
+            var (_, answers) = await ReadAsync(RangeKind.Rows, KeySpace.LogFloor, after);
             StorePage[] pages = [.. answers.Values.Where(answer => !answer.Inherits).Select(answer => answer.Page)];
             var uneven =
                 from row in StorePage.ByKey(pages)
@@ -153,7 +153,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
         HeldLog? log = null;
         do
         {
-            var (layout, answers) = await ReadAsync(States, after);
+            var (layout, answers) = await ReadAsync(host.ReadsOutlines ? RangeKind.Outlines : RangeKind.Rows, States, after);
             // A node that lags by a purge has missed trims, too.
             var page = RangeMerge.MergeAllLives(layout, RangeKind.Rows, answers);
             foreach (var (key, row) in page.Registers)
@@ -172,12 +172,19 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
             yield return log;
     }
 
-    private async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> ReadAsync(string prefix, RegisterKey? after)
+    private async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> ReadAsync(
+        RangeKind kind,
+        string prefix,
+        RegisterKey? after
+    )
     {
-        var request = new RangeRequest(RangeKind.Rows, prefix, after, int.MaxValue);
+        var request = new RangeRequest(kind, prefix, after, int.MaxValue);
         var (layout, answers) = await pass.AskAsync(() => host.Ranges.AskAllAsync(host.RequireRanges(), request, pass.Token));
         _missed.UnionWith(layout.Nodes.Where(node => answers.GetValueOrDefault(node) is not { Inherits: false }));
-        await pass.PayAsync(answers.Values.Select(answer => answer.Page).MaxBy(page => page.Registers.Count)!);
+        var largest = answers.Values.Select(answer => answer.Page).MaxBy(page => page.Registers.Count)!;
+        var omitted = kind is RangeKind.Outlines ? Math.Max(0, largest.Total - largest.Registers.Sum(PageCodec.SizeOf)) : 0;
+        LiveBytes += omitted;
+        await pass.PayAsync(largest, omitted);
         return (layout, answers);
     }
 }

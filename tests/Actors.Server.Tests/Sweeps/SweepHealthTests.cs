@@ -54,6 +54,30 @@ public sealed class SweepHealthTests
         Assert.Empty(await _health.FindProblemsAsync(End));
     }
 
+    [Fact(Timeout = 600_000)]
+    public async Task A_pass_in_the_background_outlasts_the_loss_of_a_quorum_and_is_a_problem_meanwhile()
+    {
+        var (answer, end) = (new TaskCompletionSource<int>(), new TaskCompletionSource<int>());
+        var pass = new Pass(new WriteOnceOptions(), isUrgent: false, _time, End) { IsPatient = true };
+        var running = _health.WatchAsync("trims", pass, async () =>
+            await pass.AskAsync(() => answer.Task.IsCompleted ? answer.Task : throw new NoQuorumException("Too few.", "Wait."))
+            + await end.Task
+        );
+
+        await ProblemsAsync(count: 1);
+        answer.SetResult(1);
+        await ProblemsAsync(count: 0);
+        end.SetResult(2);
+
+        Assert.Equal(3, await running);
+
+        Task ProblemsAsync(int count) => Eventually.IsAsync($"there are {count} problems", async () =>
+            {
+                _time.Advance(TimeSpan.FromMinutes(2));
+                return running.IsCompleted || (await _health.FindProblemsAsync(End)).Count == count;
+            });
+    }
+
     [Fact]
     public async Task A_pass_keeps_to_an_eighth_of_the_rate_of_lists()
     {

@@ -22,12 +22,16 @@ public sealed class SweptCluster : IAsyncLifetime
 
     public SiloCluster Silos { get; private set; } = null!;
 
+    /// <summary>The pages of their stores that the nodes have sent to each other.</summary>
+    internal ConcurrentQueue<byte[]> Pages { get; } = new();
+
     public async ValueTask InitializeAsync() =>
         Silos = await SiloCluster.StartAsync(
             configure: options => options.SweepInterval = TimeSpan.FromDays(1),
             silo: silo =>
                 silo.AddWriteOnceGrainStorage(Kept)
                     .AddWriteOnceGrainStorage(Expiring, options => options.ExpireAfter = ExpireAfter)
+                    .AddIncomingGrainCallFilter(NotePageAsync)
                     .Services.AddSingleton<TimeOfDay>(services =>
                         Clock(services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName).GetUtcNow
                     )
@@ -67,6 +71,13 @@ public sealed class SweptCluster : IAsyncLifetime
                 .Distinct()
                 .Order(),
         ];
+
+    private async Task NotePageAsync(IIncomingGrainCallContext call)
+    {
+        await call.Invoke();
+        if (call.Result is (byte[] page, bool _))
+            Pages.Enqueue(page);
+    }
 
     /// <summary>Uses a storage as a grain does.</summary>
     internal sealed class Activation(IGrainStorage storage, string name, string key, string type = "swept")

@@ -89,6 +89,19 @@ public sealed class TrimPassTests(SweptCluster cluster)
     }
 
     [Fact(Timeout = 600_000)]
+    public async Task A_pass_fetches_no_values()
+    {
+        var large = await cluster.WriteAsync(Kept, "unfetched", "1", $"{new string('x', 100)} far into a value {new string('x', 80_000)}");
+
+        await Eventually.IsAsync("the old version is gone", async () =>
+            await SweepAsync() is { Missed: [] } && cluster.SlotsOf(large.Log) is [1, 2, 3]
+        );
+
+        Assert.Contains(cluster.Pages, page => page.AsSpan().IndexOf("unfetched"u8) >= 0);
+        Assert.DoesNotContain(cluster.Pages, page => page.AsSpan().IndexOf("far into a value"u8) >= 0);
+    }
+
+    [Fact(Timeout = 600_000)]
     public async Task A_collector_that_fails_keeps_no_value()
     {
         var live = await cluster.WriteAsync(Kept, "uncollected", "1", "2");

@@ -12,6 +12,12 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     /// <summary>The first format in which nodes answer such requests.</summary>
     public const int Format = 6;
 
+    /// <summary>The first format with <see cref="RangeKind.Outlines"/>.</summary>
+    public const int OutlinesFormat = 10;
+
+    /// <summary>How many bytes of its value an outline has.</summary>
+    public const int OutlineBytes = 64;
+
     /// <summary>The error for a cluster that has not reached <see cref="Format"/>.</summary>
     public static NotSupportedException TooEarly(int format) =>
         new(
@@ -38,4 +44,8 @@ internal enum RangeKind
 
     /// <summary>All rows but those of identity. <see cref="StorePage.Total"/> estimates how many there are from this page on.</summary>
     Rows,
+
+    /// <summary>The same rows, with only the start of each value. <see cref="StorePage.Total"/> is the number of bytes that the store has
+    /// read for the page.</summary>
+    Outlines,
 }

@@ -15,6 +15,9 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
 
     private const int StepBytesMin = 2 * 1024;
 
+    /// <summary>About how much a page of outlines reads. It keeps at most <see cref="BytesMax"/> of that.</summary>
+    private const int OutlinedBytesMax = 16 * BytesMax;
+
     /// <summary>About how many bytes it has read.</summary>
     public int Scanned { get; private set; }
 
@@ -24,6 +27,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
         {
             RangeKind.Registers => ReadRows(),
             RangeKind.Heads => StoreGeneration.Read(store, ReadHeads),
+            RangeKind.Outlines => StoreGeneration.Read(store, ReadOutlines),
             _ => StoreGeneration.Read(store, ReadRows),
         };
 
@@ -41,6 +45,41 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
         }
         return new StorePage(rows, null);
     }
+
+    private StorePage ReadOutlines()
+    {
+        var (rows, bytes) = (new List<Row>(), 0);
+        foreach (var (key, state) in Scan(request.Prefix, request.After))
+        {
+            if (HasValue(state) && KeySpace.KindOfAny(key) != KeyKind.Identity)
+            {
+                rows.Add(new(key, OutlineOf(state)));
+                bytes += PageCodec.SizeOf(rows[^1]);
+            }
+            if (rows.Count >= request.RowsMax || bytes > BytesMax || Scanned > OutlinedBytesMax)
+                return new StorePage(rows, key, Scanned);
+        }
+        return new StorePage(rows, null, Scanned);
+    }
+
+    private static AcceptorState OutlineOf(AcceptorState state) =>
+        state.Chosen is { } chosen
+            ? AcceptorState.Initial with
+            {
+                Chosen = OutlineOf(chosen),
+            }
+            : state with
+            {
+                Accepted = state.Accepted! with { Proposal = OutlineOf(state.Accepted.Proposal) },
+            };
+
+    private static Proposal OutlineOf(Proposal proposal) =>
+        proposal.Value is { Bytes.Length: > RangeRequest.OutlineBytes } value
+            ? proposal with
+            {
+                Value = new(value.Bytes[..RangeRequest.OutlineBytes], value.ContentType),
+            }
+            : proposal;
 
     /// <summary>How many rows there are from this page on, if the others are like its own; 0 if the store cannot tell.</summary>
     private long Estimate(int rows, RegisterKey upto) =>
