@@ -48,9 +48,15 @@ public sealed class ErasureTests : IAsyncDisposable
             for (var version = 0; version < 3; version++)
                 await Storage.WriteStateAsync("notes", GrainId.Create("erased", key), state);
         }
-        await Eventually.IsAsync("each node has each value", () =>
-            Task.FromResult(_nodes.Nodes.Keys.All(node => values.All(value => Files.With(_nodes.DataOf(node), value).Length > 0)))
-        );
+        // A node that is late is skipped, and nothing gives it the value afterwards.
+        foreach (var ((key, value), marker) in cleared.Append(("stays", "an-earlier-value")).Zip(values))
+            await Eventually.IsAsync($"each node has {marker}", async () =>
+            {
+                if (_nodes.Nodes.Keys.All(node => Files.With(_nodes.DataOf(node), marker).Length > 0))
+                    return true;
+                await ChangeAsync(key, value);
+                return false;
+            });
         Assert.Equal(all, await FindInBackupAsync(all));
 
         await _nodes.StopAsync("n3");

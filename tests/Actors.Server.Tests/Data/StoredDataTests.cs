@@ -60,7 +60,8 @@ public sealed class StoredDataTests(Shop shop) : IClassFixture<Shop>
         Assert.Single(await shop.Get<IRegisters>("n2").ListAsync("quiet/", End).ToListAsync(End));
         Assert.Equal(1, (await shop.Get<IGrainStates>("n2").CountAsync("shopper/quiet", End)).States);
 
-        Assert.Equal(before, Rounds());
+        // A write may have taken a classic round. Its promise goes when the node learns the decision.
+        Assert.All(before.Zip(Rounds()), round => Assert.InRange(round.Second, 0, round.First));
 
         long[] Rounds() =>
             [.. keys.Select(key => shop.Nodes.Nodes.Keys.Max(node => shop.Get<RegisterHost>(node).Node.Inspect(key).Promised.Round))];
