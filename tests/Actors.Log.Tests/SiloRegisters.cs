@@ -14,6 +14,9 @@ internal sealed class SiloRegisters : ILogRegisters
     /// <summary>If true, states are trimmed with each write. Reads still go slot by slot.</summary>
     public bool ReadsLast { get; init; }
 
+    /// <summary>Null for a guest.</summary>
+    public ILogPeers? Peers { get; init; }
+
     public RunningMachines Machines { get; } = new();
 
     /// <summary>The same cluster, as another silo has it.</summary>

@@ -74,8 +74,11 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         }
         try
         {
-            // A guest may have outlived its cluster. In one that was restored, an earlier slot may be the last one.
-            if (await slots.Of(slots.Name).ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null)
+            // Unlike a node, a guest may have outlived its cluster. In one that was restored, an earlier slot may be the last one.
+            if (
+                slots.Peers is not null
+                || await slots.Of(slots.Name).ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null
+            )
                 Trim(needed);
         }
         catch (Exception)
@@ -102,7 +105,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         }
     }
 
-    /// <summary>Waits until the writes pause. Until then they trim by themselves, which takes no read.</summary>
+    /// <summary>Waits until the writes pause. Until then they trim by themselves, which takes a guest no read.</summary>
     private async Task TrimLaterAsync()
     {
         for (TimeSpan? wait = Interval; wait is not null; wait = WaitForPause())

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using Actors.Infrastructure;
+using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
 
@@ -64,9 +66,49 @@ public sealed class GrainLogTrimsTests
         Assert.DoesNotContain(readsAt, at => at <= ended);
     }
 
+    /// <summary>A silo that stops does this for each of its grains. Only a guest can be in a restored cluster by then.</summary>
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 1)]
+    public async Task The_last_trim_costs_a_node_no_read(bool isNode, int reads)
+    {
+        var registers = new SiloRegisters
+        {
+            Registers = _registers,
+            ReadsLast = true,
+            Peers = isNode ? new Alone() : null,
+        };
+        var log = new CartStorage(registers, _time).Logs.StateOf("grains/cart");
+        var position = log.PositionAt(await log.FindAsync(0), etag: null);
+        var calls = new ConcurrentQueue<RegisterCallKind>();
+        for (var version = 0; version < 3; version++)
+            await log.WriteAsync(position, new byte[100]);
+        _registers.Fault = (call, next) =>
+        {
+            calls.Enqueue(call.Kind);
+            return next();
+        };
+
+        await log.TrimRestAsync();
+
+        await Eventually.IsAsync("one version is left", () => Task.FromResult(_registers.Decided.Count == 1));
+        Assert.Equal(reads, calls.Count(kind => kind == RegisterCallKind.Read));
+        Assert.Contains(RegisterCallKind.Trim, calls);
+    }
+
     private long[] Floors()
     {
         lock (_floors)
             return [.. _floors.Order()];
+    }
+
+    private sealed class Alone : ILogPeers
+    {
+        public string Name => "n1";
+        public IReadOnlyList<string> Nodes => [Name];
+
+        public IDisposable Serve(string log, AppendForPeer append) => throw new NotSupportedException();
+
+        public Task<DecidedSlots?> AppendAsync(string node, string log, long next, SlotBatch entries) => throw new NotSupportedException();
     }
 }
