@@ -49,7 +49,8 @@ internal static class TortureCommand
             parsed.GetValue(options.Callers),
             parsed.GetValue(options.Seed) ?? RandomNumberGenerator.GetInt32(int.MaxValue),
             BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))),
-            WaitMax
+            WaitMax,
+            parsed.GetValue(options.Pause) ?? TimeSpan.Zero
         );
 
     private static async Task<Answer> RunAsync(

@@ -28,6 +28,14 @@ internal sealed class TortureOptions
             CallersMax
         );
 
+    public Option<TimeSpan?> Pause { get; } =
+        new("--pause")
+        {
+            Description = "How long each caller waits between two calls, for a light load. By default not at all.",
+            HelpName = "TIME",
+            CustomParser = result => Parsers.Duration(result),
+        };
+
     public Option<TimeSpan?> KillEvery { get; } =
         new("--kill-every")
         {
@@ -70,7 +78,7 @@ internal sealed class TortureOptions
     public Option<string?> Check { get; } =
         new("--check") { Description = "Make no calls; check a recorded history instead.", HelpName = "FILE" };
 
-    public IReadOnlyList<Option> All => [Duration, Keys, Callers, KillEvery, Nodes, History, Seed, Http, Check];
+    public IReadOnlyList<Option> All => [Duration, Keys, Callers, Pause, KillEvery, Nodes, History, Seed, Http, Check];
 
     private static Option<int> Count(string name, string description, int value, int countMax) =>
         new(name)

@@ -18,6 +18,7 @@ internal sealed class Caller(int number, Route route, TortureRun run)
             // With immediate answers, this caller would never release its thread to others.
             await Task.Yield();
             await StepAsync(cancellationToken);
+            await Task.Delay(run.Settings.Pause, run.Time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -7,4 +7,13 @@ namespace Actors.Client.Torture;
 /// <param name="Seed">Seed for the callers' random choices.</param>
 /// <param name="Run">Tells the registers of this run from those of every other.</param>
 /// <param name="WaitMax">How long a caller waits for a decision before it gives up.</param>
-internal sealed record TortureSettings(TimeSpan Duration, int Keys, int Callers, int Seed, ulong Run, TimeSpan WaitMax);
+/// <param name="Pause">How long a caller waits between two calls.</param>
+internal sealed record TortureSettings(
+    TimeSpan Duration,
+    int Keys,
+    int Callers,
+    int Seed,
+    ulong Run,
+    TimeSpan WaitMax,
+    TimeSpan Pause = default
+);

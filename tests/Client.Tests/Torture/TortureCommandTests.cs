@@ -29,6 +29,15 @@ public sealed class TortureCommandTests
     }
 
     [Fact]
+    public async Task A_pause_bounds_the_calls()
+    {
+        var client = new CommandLine { Clock = TimeProvider.System };
+        var (_, json) = await client.RunJsonAsync("torture", "--duration", "500ms", "--callers", "2", "--pause", "100ms");
+        // At most six steps of each caller, and one last read of each register.
+        Assert.InRange(json.GetProperty("all").GetProperty("calls").GetInt64(), 0, 2 * 6 * 2);
+    }
+
+    [Fact]
     public async Task The_numbers_are_printed()
     {
         Assert.Equal(0, await _client.RunAsync("torture", "--duration", "200ms"));
