@@ -5,12 +5,15 @@ using Orleans.Configuration;
 // Three processes: dotnet run -- n1, dotnet run -- n2, dotnet run -- n3.
 var node = args.FirstOrDefault() ?? "n1";
 var builder = WebApplication.CreateBuilder();
-builder.WebHost.UseUrls($"http://127.0.0.1:{5130 + int.Parse(node[1..])}");
+builder.WebHost.UseUrls(builder.Configuration["Urls"] ?? $"http://127.0.0.1:{5130 + int.Parse(node[1..])}");
 builder.UseOrleans(silo =>
 {
     // Clustering, and the state of grains.
     silo.UseWriteOnce(o =>
     {
+        // On several machines, the settings under Orleans:Clustering name the nodes, and the zone of this one.
+        if (o.Nodes.Count > 0)
+            return;
         o.Node = node;
         for (var n = 1; n <= 3; n++)
             o.Nodes[$"n{n}"] = $"127.0.0.1:{7390 + 10 * n}";
@@ -74,5 +77,9 @@ app.MapGet("/sum", (Teller teller) => teller.SumAsync());
 app.MapGet("/auditor", async (ILeaderElection election, CancellationToken closed) =>
     await election.WatchAsync("auditor", closed).FirstAsync(closed)
 );
+
+// Registers, the map and locks for other programs. This asks for no login, so it is for a closed network.
+if (app.Configuration.GetValue<bool>("AnonymousApi"))
+    app.MapWriteOnceApi("/api").AllowAnonymous();
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 app.Run();

@@ -1,7 +1,8 @@
-# Three nodes and room for a fourth, each in a network namespace of its own, and one for callers; sourced by the scripts beside this file. By hand, as root.
+# Three nodes and room for a fourth, or as many as machines says, each in a network namespace of its own, and one for callers; sourced by the scripts
+# beside this file. By hand, as root.
 [ "$(id -u)" = 0 ] || { echo "Run this as root: it makes network namespaces." >&2; exit 1; }
 work=$(mktemp -d)
-nodes="n1 n2 n3"
+nodes="n1 n2 n3" machines=${machines:-4}
 silo=Silo/bin/Release/net10.0/Silo.dll
 declare -A pid joins
 
@@ -28,7 +29,7 @@ network_up() {
   in_hub ip addr add 10.99.0.254/24 dev br0
   in_hub ip link set br0 up
   in_hub ip link set lo up
-  for i in 1 2 3 4; do
+  for i in $(seq "$machines"); do
     ip netns add "chaos-n$i"
     in_node "n$i" ip link set lo up
     in_node "n$i" ip link add eth0 type veth peer name "port$i" netns chaos-hub
@@ -65,7 +66,7 @@ wipe() { kill_node "$1"; wait "${pid[$1]}" 2> /dev/null || true; find "$work/$1"
 stop_all() {
   for n in "${!pid[@]}"; do kill -CONT "${pid[$n]}" 2>/dev/null || true; kill -9 "${pid[$n]}" 2>/dev/null || true; done
   wait 2>/dev/null || true
-  for n in hub n1 n2 n3 n4; do ip netns del "chaos-$n" 2>/dev/null || true; done
+  for n in hub $(seq -f n%g "$machines"); do ip netns del "chaos-$n" 2>/dev/null || true; done
 }
 trap stop_all EXIT
 trap 'exit 1' INT TERM

@@ -1,0 +1,113 @@
+# The sample Bank on $size nodes in the zones a, b and c, each on a machine of its own, and callers of its registers, its map and its locks; sourced by the
+# scripts beside this file. As root.
+machines=$((size + size / 3 + 1))
+source tests/chaos/cluster.sh
+source tests/chaos/bank.sh
+build samples/Bank Client src/Actors.Tool
+bank=${BANK:-$PWD/samples/Bank/bin/Release/net10.0} client=$PWD/Client/bin/Release/net10.0 tool=$PWD/src/Actors.Tool/bin/Release/net10.0
+nodes=$(seq -f n%g "$size" | paste -sd' ') zones=(c a b) guest=g1 step=0 callers=()
+# The machine of each silo, and its setting. n1 and n4 are in a.
+declare -A on=([$guest]=n$machines) zone=()
+for node in $nodes; do on[$node]=$node zone[$node]=${zones[${node#n} % 3]}; done
+# So many processes share the cores: none compiles hot methods again for speed.
+export DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=1000000 DOTNET_EnableWriteXorExecute=0
+trap 'kill $(jobs -p) 2>/dev/null || true; stop_all' EXIT
+echo "# data, logs and histories in $work" >&2
+network_up
+
+host() { echo "10.99.0.${on[$1]#n}"; }
+at() { http "${on[$1]}"; }
+curl() { in_hub curl "$@"; }
+of() { for node in $nodes; do [ "${zone[$node]}" != "$1" ] || echo "$node"; done; }
+outside() { for node in $nodes; do [ "${zone[$node]}" = "$1" ] || echo "$node"; done; }
+# The silos to which a load balancer would send calls.
+serve() { printf '%s\n' "$@" > serving.new; mv serving.new serving; }
+any() { shuf -n 1 serving; }
+actors() { in_hub timeout 300 dotnet "$tool/Actors.Tool.dll" "$@" --node "$(host "$(grep -vx $guest serving | shuf -n 1)"):7100"; }
+# A cut separates a machine from the other zones. Callers still reach it.
+others() { for node in $nodes; do [ "${on[$node]}" != "$1" ] || for other in $(outside "${zone[$node]}"); do echo -n "$(host "$other"), "; done; done; }
+
+# Starts a silo, with further settings as KEY=VALUE.
+start() {
+  local key=Orleans__Clustering__ other settings=("Urls=$(at "$1")" AnonymousApi=true Orleans__ClusterId=actors Orleans__ServiceId=actors)
+  settings+=("${key}ProviderType=WriteOnce" "${key}Insecure=true" "${key}StartTimeout=00:03:00" "${key}Node=$1")
+  for other in $nodes; do settings+=("${key}Nodes__$other=$(host "$other"):7100"); done
+  if [ "$1" = $guest ]; then
+    settings+=("${key}Votes=false" "Orleans__Endpoints__AdvertisedIPAddress=$(host "$1")")
+  else
+    settings+=("${key}DataDirectory=data/$1" "${key}Zone=${zone[$1]}")
+  fi
+  settings+=(Logging__LogLevel__Microsoft=Warning Logging__Console__FormatterName=simple "Logging__Console__FormatterOptions__TimestampFormat=HH:mm:ss ")
+  exec_node "${on[$1]}" env "${settings[@]}" "${@:2}" dotnet "$bank/Bank.dll" "$1" >> "$1.log" 2>&1 &
+  pid[$1]=$!
+}
+runs() { kill -0 "${pid[$1]}" 2> /dev/null; }
+ended() { ! runs "$1"; }
+# Sends silos a signal, all at once, and waits until they have ended.
+end() {
+  local node
+  for node in "${@:2}"; do kill "-$1" "${pid[$node]}"; done
+  for node in "${@:2}"; do await "$node ends" ended "$node"; wait "${pid[$node]}" || true; done
+} 2> >(grep -v Killed >&2)
+await_ready() { local node; for node; do await "$node is ready" ready "$node"; done; }
+status_is() { answers api/cluster | jq -e "$1" > /dev/null; }
+# Waits until all nodes vote in the zones of their settings, and nothing changes.
+await_zones() {
+  local wanted; wanted=$(for node in $nodes; do echo "{\"$node\":\"${zone[$node]}\"}"; done | jq -sc add)
+  await "the nodes vote in the zones $wanted" status_is ".settled and ([.nodes[] | select(.state == \"Voting\") | {(.name): .zone}] | add) == $wanted"
+}
+
+# Begins callers of registers at all nodes, one for each: over http, or as orleans clients.
+call() {
+  local way options cluster
+  cluster=$(for node in $nodes; do echo "$node=$(host "$node"):7100"; done | paste -sd,)
+  for way; do
+    options=(--history "$((++step))-$way.jsonl")
+    [ "$way" != http ] || options+=(--http "$(for node in $nodes; do echo "$(at "$node")/api"; done | paste -sd,)")
+    exec_node hub dotnet "$client/Client.dll" torture --json --cluster "$cluster" "${options[@]}" --callers $((size + 1)) --keys 200 \
+      --pause "${PAUSE:-200ms}" --duration 1h --connect-timeout 60 > "$step-$way.json" 2> "$step-$way.errors" &
+    pid[$step-$way]=$! callers+=("$step-$way")
+    await "the callers begin" test -s "$step-$way.jsonl"
+  done
+}
+# Ends the callers. Demands linearizable histories, and that those at the given nodes have decided, without any error.
+judge() {
+  local name spared
+  spared=$(printf '%s\n' "$@" | jq -R . | jq -sc .)
+  end TERM "${callers[@]}"
+  for name in "${callers[@]}"; do
+    jq -e .linearizable "$name.json" > /dev/null || fail "the history $name.jsonl is not linearizable, or its callers have failed"
+    note "  $name: $(jq -r --argjson spared "$spared" '[.routes[] | select(.through | IN($spared[]))] as $routes
+      | "\(.all.calls) calls, linearizable, \([.all.errors[]] | add + 0) errors"
+      + if $routes == [] then "" else "; through \($spared | join(" ")): \([$routes[].errors[]] | add + 0), p99 \([$routes[].p99Ms] | max | round) ms" end' \
+      "$name.json")"
+    jq -e --argjson spared "$spared" '[.routes[] | select((.through | IN($spared[])) and .errors == {} and .decisions > 0)] | length' "$name.json" \
+      | grep -qx $# || fail "callers at $* saw errors, or decided nothing: see $name.json"
+  done
+  callers=()
+}
+
+# Writes registers and items of the map, and takes locks, at one silo. No call is repeated, so none may fail.
+write() {
+  local api; api=$(at "$1")/api
+  for path in "registers/kept/$((++step))/[1-50]" "kv/kept/$step/[1-20]"; do
+    curl -sS --fail-with-body --fail-early -m 30 -X PUT -H 'Content-Type: text/plain' -d "$step" "$api/$path" > answer || fail "$1: $(cat answer)"
+  done
+  curl -sS --fail-with-body --fail-early -m 30 -H 'Content-Type: application/json' -d '{"owner":"chaos","leaseSeconds":30}' \
+    "$api/locks/$step-[1-20]/acquire" > answer || fail "$1: $(cat answer)"
+  echo "$step" >> written
+}
+# Demands that a silo reads all that a file of such writes has.
+check_written() {
+  local api each; api=$(at "$1")/api
+  while read -r each; do
+    [ "$(curl -s -m 30 -w '\n' "$api/registers/kept/$each/[1-50]" "$api/kv/kept/$each/[1-20]" | grep -cx "$each")" = 70 ] \
+      || fail "$1 does not read all that step $each has written"
+  done < "$2"
+}
+# Demands that everything works at the silos that serve, and that nothing is lost.
+works() {
+  write "$(any)"
+  check_written "$(any)" written
+  goes_on "$1"
+}
