@@ -33,7 +33,7 @@ internal sealed class NodeInheritance(
 
     /// <summary>Inherits what the lost stores held. The gates stay closed, and report the progress.</summary>
     public Task InheritLostStoresAsync(long replacedIn, CancellationToken cancellationToken) =>
-        InheritAsync(cluster.Configuration, replacedIn, progress => voting.Close($"Its stores are new. {progress}"), cancellationToken);
+        InheritAsync(cluster.Configuration, replacedIn, progress => voting.Close($"Its stores are new. It {progress}"), cancellationToken);
 
     /// <summary>Runs until it is cancelled. If another node is removed or registers get more acceptors, this node inherits its new share,
     /// and votes on all other registers meanwhile. Before registers get fewer acceptors, all nodes inherit.</summary>
