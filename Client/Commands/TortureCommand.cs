@@ -22,6 +22,8 @@ internal static class TortureCommand
             "torture --http http://127.0.0.1:5081,http://127.0.0.1:5082,http://127.0.0.1:5083",
             "torture --check history.jsonl"
         );
+        // An interrupted run still has its verdict, after it has closed a connection to each node.
+        command.EndsWithin = TimeSpan.FromSeconds(30);
         foreach (var option in options.All)
             command.Options.Add(option);
         runner.Handle(command, async (parsed, cancellationToken) =>

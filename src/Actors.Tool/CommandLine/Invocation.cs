@@ -41,6 +41,8 @@ internal static class Invocation
         if (parsed.Errors.Count > 0 && parsed.Action is not ExampleHelp)
             return Refuse(ProblemOf(parsed));
         var configuration = new InvocationConfiguration { Output = terminal.Output, Error = terminal.Error };
+        if (parsed.CommandResult.Command is ToolCommand command)
+            configuration.ProcessTerminationTimeout = command.EndsWithin;
         return await parsed.InvokeAsync(configuration, cancellationToken);
 
         int Refuse(string problem)

@@ -14,6 +14,9 @@ internal sealed class ToolCommand(string name, string description, params string
     /// <summary>Whether the command changes nothing, and prints so long that it has to end when its reader goes.</summary>
     public Func<ParseResult, bool> EndsWithReader { get; set; } = _ => false;
 
+    /// <summary>How long it may take to give its answer after Ctrl-C or SIGTERM.</summary>
+    public TimeSpan EndsWithin { get; set; } = TimeSpan.FromSeconds(2);
+
     /// <summary>What to type after the name of the program.</summary>
     public IReadOnlyList<string> Examples { get; } = examples;
 
