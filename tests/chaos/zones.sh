@@ -50,7 +50,7 @@ end() {
   for node in "${@:2}"; do await "$node ends" ended "$node"; wait "${pid[$node]}" || true; done
 } 2> >(grep -v Killed >&2)
 await_ready() { local node; for node; do await "$node is ready" ready "$node"; done; }
-status_is() { answers api/cluster | jq -e "$1" > /dev/null; }
+status_is() { [ "$(answers api/cluster | jq "$1")" = true ]; }
 # Waits until all nodes vote in the zones of their settings, and nothing changes.
 await_zones() {
   local wanted; wanted=$(for node in $nodes; do echo "{\"$node\":\"${zone[$node]}\"}"; done | jq -sc add)
@@ -76,7 +76,7 @@ judge() {
   spared=$(printf '%s\n' "$@" | jq -R . | jq -sc .)
   end TERM "${callers[@]}"
   for name in "${callers[@]}"; do
-    jq -e .linearizable "$name.json" > /dev/null || fail "the history $name.jsonl is not linearizable, or its callers have failed"
+    [ "$(jq .linearizable "$name.json")" = true ] || fail "the history $name.jsonl is not linearizable, or its callers have failed"
     note "  $name: $(jq -r --argjson spared "$spared" '[.routes[] | select(.through | IN($spared[]))] as $routes
       | "\(.all.calls) calls, linearizable, \([.all.errors[]] | add + 0) errors"
       + if $routes == [] then "" else "; through \($spared | join(" ")): \([$routes[].errors[]] | add + 0), p99 \([$routes[].p99Ms] | max | round) ms" end' \
