@@ -23,7 +23,15 @@ outside() { for node in $nodes; do [ "${zone[$node]}" = "$1" ] || echo "$node"; 
 # The silos to which a load balancer would send calls.
 serve() { printf '%s\n' "$@" > serving.new; mv serving.new serving; }
 any() { shuf -n 1 serving; }
-actors() { in_hub timeout 300 dotnet "$tool/Actors.Tool.dll" "$@" --node "$(host "$(grep -vx $guest serving | shuf -n 1)"):7100"; }
+# Runs the command at any node. Exit code 3 is no answer, as from a busy machine, and each command may be repeated.
+actors() {
+  local code
+  for _ in $(seq 10); do
+    in_hub timeout 300 dotnet "$tool/Actors.Tool.dll" "$@" --node "$(host "$(grep -vx $guest serving | shuf -n 1)"):7100" && code=0 || code=$?
+    [ $code = 3 ] || break
+  done
+  return $code
+}
 # A cut separates a machine from the other zones. Callers still reach it.
 others() { for node in $nodes; do [ "${on[$node]}" != "$1" ] || for other in $(outside "${zone[$node]}"); do echo -n "$(host "$other"), "; done; done; }
 
