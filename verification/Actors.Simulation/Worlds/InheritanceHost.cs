@@ -117,7 +117,7 @@ internal sealed class InheritanceHost
             var page = StoreGeneration.ReadPage(other.Disk, after, size);
             foreach (var (key, state) in page.Registers)
                 _world.Changes.OnShown(other, other.Present.Epoch, key, state.Accepted);
-            return page;
+            return _world.Plan.Zones is null ? page : _node.Present.Succession!.PageFor(_node.Name, page);
         }
         catch (StoreException)
         {
