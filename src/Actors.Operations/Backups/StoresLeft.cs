@@ -37,7 +37,8 @@ internal sealed class StoresLeft : IDisposable
             var recent = _stores.Where(store => _generation.Follows(StorePurges.GenerationOf(store.Read)));
             string[] whole = [.. Nodes.Intersect(recent.Select(store => StoreOwner.Of(store.Read)?.Node).OfType<string>())];
             WithoutStates = [.. Nodes.Except(whole)];
-            if (new ClusterLayout(Owner.Nodes, Owner.Acceptors, zones: Owner.Zones).Covers(whole))
+            var layout = new ClusterLayout(Owner.Nodes, Owner.Acceptors, remaining: Owner.Remaining, zones: Owner.Zones);
+            if (layout.Covers(whole.Except(_stores.Where(MayBeUnbound).Select(store => StoreOwner.Of(store.Read)?.Node).OfType<string>())))
                 throw new BackupException(
                     $"{string.Join(" and ", whole)} have everything. Start them, and replace the others with the command 'replace'."
                 );
@@ -84,6 +85,10 @@ internal sealed class StoresLeft : IDisposable
             after = page.Upto;
         } while (after is not null);
     }
+
+    /// <summary>Whether a store is new and has never voted. It needs a quorum of the others to be bound.</summary>
+    private static bool MayBeUnbound(RocksDbRegisterStore store) =>
+        store.Sequence == 0 && InheritanceRecord.Of(store.Read) is { Since: null };
 
     private StorePage[] ReadPages(RegisterKey? after) => [.. _stores.Select(store => StoreGeneration.ReadPage(store, after, PageBytesMax))];
 

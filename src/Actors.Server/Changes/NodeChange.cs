@@ -40,19 +40,28 @@ internal sealed class NodeChange(
         if (IsSingleNode)
             return $"{node} is a cluster of one, so it has no node to inherit from. If its data is lost, restore a backup.";
         var heirs = await FindHeirsAsync([node], cancellationToken);
+        var elsewhere = address?.ToString() is { } asked && asked != members.Nodes[node] ? asked : null;
         if (heirs.Contains(node))
-            return null;
-        var lost = _present.ReplacedWith(node, heirs.Where(heir => ProblemOf(heir) is null));
+            return elsewhere is null ? null : Unsettled(heirs);
+        // It was replaced together with another node of its zone, which left its address as it was.
+        if (elsewhere is not null && _present.GenerationOf(node) > 0 && !Silent([]).Contains(node))
+            return Unsettled(await FindHeirsAsync([], cancellationToken))
+                ?? await DecideAsync(
+                    _present.Moving(members, node, elsewhere),
+                    next => next.Members?.Nodes.GetValueOrDefault(node) == elsewhere,
+                    cancellationToken
+                );
+        var lost = _present.ReplacedWith(node, heirs.Where(IsLost));
         return Unsettled(heirs.Except(lost))
             ?? ProblemOf(node)
             ?? ProblemOfOthers(members.NodesInZoneOf(node))
             ?? await DecideAsync(
-                address is { } other && other.ToString() != members.Nodes[node]
-                    ? _present.Replacing(members, node, other.ToString(), lost)
-                    : _present.Replacing([node, .. lost]),
+                elsewhere is null ? _present.Replacing([node, .. lost]) : _present.Replacing(members, node, elsewhere, lost),
                 next => next.Replaced.Contains(node),
                 cancellationToken
             );
+
+        bool IsLost(string heir) => ProblemOf(heir) is null || (othersMayBeDown && nodes.All(other => other.Node != heir));
     }
 
     /// <summary>Has a node vote that is none of the cluster yet.</summary>

@@ -44,8 +44,10 @@ public sealed class ZoneChangeTests
     }
 
     /// <summary>Each of the two would wait for the other to finish as an heir.</summary>
-    [Fact]
-    public async Task A_zone_that_loses_its_disks_during_a_removal_is_replaced_in_one_epoch()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_zone_that_loses_its_disks_during_a_removal_is_replaced_in_one_epoch(bool elsewhere)
     {
         await using var nodes = await StartAsync("aabbccd");
         var n1 = nodes["n1"];
@@ -54,11 +56,14 @@ public sealed class ZoneChangeTests
         await DecideAllAsync(n1, "shipped");
         await LoseAsync(nodes, LastZone);
         await UntilAcceptedAsync(() => n1.Changes.RemoveAsync("n7", othersMayBeDown: true));
+        if (elsewhere)
+            Array.ForEach(LastZone, nodes.Relocate);
         await Task.WhenAll(LastZone.Select(name => nodes.StartAsync(name)));
 
-        await UntilAcceptedAsync(() => n1.Changes.ReplaceAsync("n5"));
+        await UntilAcceptedAsync(() => n1.Changes.ReplaceAtAsync("n5", $"{nodes.AddressOf("n5")}", othersMayBeDown: elsewhere));
 
         Assert.Equal(LastZone, n1.Configuration.Replaced);
+        await UntilAcceptedAsync(() => n1.Changes.ReplaceAtAsync("n6", $"{nodes.AddressOf("n6")}"));
         await SettledAsync(n1);
         await Task.WhenAll(nodes.StopAsync("n1"), nodes.StopAsync("n2"), nodes.StopAsync("n7"));
         await DecideAllAsync(nodes["n5"], "cancelled");

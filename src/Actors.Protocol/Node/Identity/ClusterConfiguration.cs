@@ -83,6 +83,14 @@ internal sealed record ClusterConfiguration(
             Before = members,
         };
 
+    /// <summary>The next configuration, in which a node has the same stores at a new address.</summary>
+    public ClusterConfiguration Moving(ClusterMembers members, string node, string address) =>
+        Next() with
+        {
+            Members = members.Moving(node, address),
+            Before = members,
+        };
+
     /// <summary>The nodes that are replaced in the same epoch as another one: heirs that were lost with its zone could never finish. The
     /// other zones have a quorum of every register.</summary>
     /// <param name="node">The node to replace.</param>

@@ -14,13 +14,15 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
 /// <param name="Format">The format of that epoch; null for the first format.</param>
 /// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
+/// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>. Null before format <see cref="ZoneRules.Format"/>.</param>
 internal sealed record StoreOwner(
     string Node,
     IReadOnlyList<string> Nodes,
     int Acceptors,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] long Epoch = 0,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Format = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Remaining = null
 )
 {
     /// <summary>Appended to the error message for a store that has never voted on a register of the application.</summary>
@@ -43,7 +45,8 @@ internal sealed record StoreOwner(
             layout.Quorums.Acceptors,
             layout.Epoch,
             format,
-            layout.Zones.Count > 0 ? layout.Zones : null
+            layout.Zones.Count > 0 ? layout.Zones : null,
+            format >= ZoneRules.Format ? layout.Quorums.Remaining : null
         );
         if (Of(store.Read) is { } bound && (bound.Epoch >= owner.Epoch || bound.Node != node))
             return owner.Conflict(bound);
