@@ -139,8 +139,27 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token, cancellationToken);
         await MeetAsync(either.Token);
-        Heartbeats.Meet(await Versions.LatestAsync(either.Token));
+        Heartbeats.Meet(await ReadTableAsync(either.Token));
         await _exchange.RunAsync(either.Token);
+    }
+
+    /// <summary>A node that greets may have lost its quorum since. <see cref="MembershipWait"/> limits the wait for it.</summary>
+    private async Task<MemberTable> ReadTableAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                var table = await Versions.LatestAsync(cancellationToken);
+                _waits.End();
+                return table;
+            }
+            catch (ClusteringException exception)
+            {
+                _waits.Wait($"waits for the membership table: {exception.Message}");
+            }
+            await Task.Delay(AskInterval, _time, cancellationToken);
+        }
     }
 
     /// <summary>Waits until a node greets this silo. A node does so once it knows its cluster, that is, after a

@@ -3,10 +3,13 @@ using Actors.ClusterClient;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
+using Actors.Server.Clustering.Hosting;
+using Actors.Server.Membership;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging.Abstractions;
 using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
@@ -43,6 +46,33 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
             node.GetRequiredService<IGrainFactory>().GetGrain<IProposerGrain>("guest").GetIncarnationAsync()
         );
         await nodes.StopAsync("guest");
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_guest_that_is_greeted_while_there_is_no_quorum_waits_for_one()
+    {
+        await using var nodes = await BareNodes.StartAsync();
+        var options = new WriteOnceClusteringOptions
+        {
+            OperationTimeout = TimeSpan.FromSeconds(1),
+            Nodes = { ["n1"] = $"{nodes.AddressOf("n1")}" },
+        };
+        // From its first guest on, n1 greets without asking the others.
+        await using (var first = NewGuest())
+            await first.StartAsync(Token);
+        await Task.WhenAll(nodes.StopAsync("n2"), nodes.StopAsync("n3"));
+        await using var guest = NewGuest();
+
+        var started = guest.StartAsync(Token);
+
+        await Eventually.IsAsync("the first read has failed", () =>
+            Task.FromResult(started.IsCompleted || guest.WaitsBecause?.Contains("membership table", StringComparison.Ordinal) == true)
+        );
+        await nodes.StartAsync("n2");
+        await started;
+        Assert.Null(guest.WaitsBecause);
+
+        MembershipGuest NewGuest() => new("guest", "test", options, NullLogger<MembershipGuest>.Instance, TimeProvider.System);
     }
 
     [Fact(Timeout = 600_000)]
