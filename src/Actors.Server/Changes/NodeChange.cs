@@ -24,6 +24,7 @@ internal sealed class NodeChange(
 )
 {
     private readonly ClusterConfiguration _present = reconfiguration.Present;
+    private readonly NodeChecks _checks = new(members, nodes, othersMayBeDown);
 
     private bool IsSingleNode => members.Nodes.Count == 1;
 
@@ -44,24 +45,22 @@ internal sealed class NodeChange(
         if (heirs.Contains(node))
             return elsewhere is null ? null : Unsettled(heirs);
         // It was replaced together with another node of its zone, which left its address as it was.
-        if (elsewhere is not null && _present.GenerationOf(node) > 0 && !Silent([]).Contains(node))
+        if (elsewhere is not null && _present.GenerationOf(node) > 0 && _checks.Votes(node))
             return Unsettled(await FindHeirsAsync([], cancellationToken))
                 ?? await DecideAsync(
                     _present.Moving(members, node, elsewhere),
                     next => next.Members?.Nodes.GetValueOrDefault(node) == elsewhere,
                     cancellationToken
                 );
-        var lost = _present.ReplacedWith(node, heirs.Where(IsLost));
+        var lost = _present.ReplacedWith(node, heirs.Where(_checks.IsLost));
         return Unsettled(heirs.Except(lost))
-            ?? ProblemOf(node)
-            ?? ProblemOfOthers(members.NodesInZoneOf(node))
+            ?? _checks.ProblemOfReplacement(node)
+            ?? _checks.ProblemOfOthers(members.NodesInZoneOf(node))
             ?? await DecideAsync(
                 elsewhere is null ? _present.Replacing([node, .. lost]) : _present.Replacing(members, node, elsewhere, lost),
                 next => next.Replaced.Contains(node),
                 cancellationToken
             );
-
-        bool IsLost(string heir) => ProblemOf(heir) is null || (othersMayBeDown && nodes.All(other => other.Node != heir));
     }
 
     /// <summary>Has a node vote that is none of the cluster yet.</summary>
@@ -77,8 +76,8 @@ internal sealed class NodeChange(
         if (IsSingleNode)
             return SingleNode.Growth;
         return await FindOtherChangeAsync(cancellationToken)
-            ?? ProblemOf(node, address, newcomer)
-            ?? ProblemOfOthers([node])
+            ?? _checks.ProblemOfNewcomer(node, address, newcomer, _present.Format)
+            ?? _checks.ProblemOfOthers([node])
             ?? await DecideAsync(
                 _present.Adding(members, node, address.ToString(), members.Zones is null ? null : newcomer!.Zone),
                 next => next.Members?.Nodes.ContainsKey(node) == true,
@@ -96,8 +95,8 @@ internal sealed class NodeChange(
             return $"{node} is the only node of the cluster.";
         return await FindOtherChangeAsync(cancellationToken)
             ?? members.Without(node).Problem()
-            ?? ProblemOfHeirs(node)
-            ?? ProblemOfOthers([node])
+            ?? _checks.ProblemOfHeirs(node)
+            ?? _checks.ProblemOfOthers([node])
             ?? await DecideAsync(
                 _present.Removing(members, node),
                 next => next.Members?.Nodes.ContainsKey(node) == false,
@@ -121,7 +120,7 @@ internal sealed class NodeChange(
                     ? $"{acceptors} acceptors need {acceptors} nodes, and there are {members.Nodes.Count}. Add nodes first."
                     : members.With(acceptors).Problem()
             )
-            ?? ProblemOfOthers([])
+            ?? _checks.ProblemOfOthers([])
             ?? await DecideAsync(
                 _present.With(members, acceptors),
                 next => next.Members is { } decided && (decided.Remaining ?? decided.Acceptors.Values.Max()) == acceptors,
@@ -147,10 +146,10 @@ internal sealed class NodeChange(
                 return problem;
             zones[node] = ZoneRules.Normalize(zone)!;
         }
-        if (named.Count > 0 && IsAsked(members) && (asked is { Count: > 0 } || Silent([]).Count == 0))
+        if (named.Count > 0 && IsAsked(members) && (asked is { Count: > 0 } || _checks.ProblemOfMove() is null))
             return null;
         return await FindOtherChangeAsync(cancellationToken)
-            ?? (Silent([]) is [_, ..] silent ? $"{DoNotVote(silent)} A move to zones needs all nodes." : null)
+            ?? _checks.ProblemOfMove()
             ?? (
                 named.Count == 0
                     ? "No node has a zone in its settings. Set Zone or --zone on each, or name the zones, as in n1=a n2=b n3=c."
@@ -206,54 +205,6 @@ internal sealed class NodeChange(
             ? null
             : $"Another change is under way: {heir} has not inherited everything yet. Wait until {statusCommand} shows that it "
                 + "has, then ask again.";
-
-    private string? ProblemOf(string node)
-    {
-        var found = nodes.FirstOrDefault(description => description.Node == node);
-        if (found is null)
-            return $"{node} does not answer. Start it with an empty data directory first; then ask again.";
-        if (found.NotVotingReason is null)
-            return $"{node} votes: its stores are not lost.";
-        return found.IsFresh
-            ? null
-            : $"The stores of {node} are not new, and it does not vote: {found.NotVotingReason} If they are lost for good, stop "
-                + $"it, delete its data directory, start it, and ask again.";
-    }
-
-    private string? ProblemOf(string node, NodeAddress address, NodeDescription? newcomer)
-    {
-        if (newcomer is null)
-            return $"{node} does not answer at {address}. Start it with an empty data directory and --join first; then ask again.";
-        if (newcomer.Cluster.ClusterId != nodes[0].Cluster.ClusterId)
-            return $"{node} is configured for the cluster '{newcomer.Cluster.ClusterId}', and this is '{nodes[0].Cluster.ClusterId}'.";
-        if (!newcomer.IsFresh)
-            return $"The stores of {node} were used before. Stop it, delete its data directory, start it with --join, and ask again.";
-        if (members.Zones is not null && newcomer.Zone is null)
-            return $"{node} names no zone, and this cluster has zones: "
-                + $"{string.Join(", ", members.Zones.Values.Distinct().Order(StringComparer.Ordinal))}. "
-                + "Start it with Zone or --zone, and ask again.";
-        return newcomer.Formats is { } formats
-            ? formats.Refusal(_present.Format)
-            : $"{node} runs an earlier version, which cannot follow any change. Install the present version there first.";
-    }
-
-    private string? ProblemOfHeirs(string node) =>
-        members.SilentHeirsOf(node, Silent([])) is [_, ..] silent
-            ? $"{DoNotVote(silent)} The nodes of zone {members.ZoneOf(node)} inherit what {node} holds, so bring them back "
-                + "or replace them first."
-            : null;
-
-    private string? ProblemOfOthers(string[] except) =>
-        Silent(except) is [_, ..] silent && !othersMayBeDown
-            ? $"{DoNotVote(silent)} Bring all nodes back first: nodes inherit from each other during the change, and if the disk of "
-                + "another one is lost too, what only the lost stores held is lost for good."
-            : null;
-
-    /// <summary>The nodes that do not vote.</summary>
-    private List<string> Silent(string[] except) =>
-        [.. members.Nodes.Keys.Except(except).Except(from node in nodes where node.NotVotingReason is null select node.Node)];
-
-    private static string DoNotVote(List<string> silent) => $"{string.Join(", ", silent)} {(silent.Count == 1 ? "does" : "do")} not vote.";
 
     private async Task<string?> DecideAsync(
         ClusterConfiguration next,
