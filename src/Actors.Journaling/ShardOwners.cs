@@ -11,8 +11,10 @@ namespace Actors.Journaling;
 /// <param name="table">Has the latest version.</param>
 internal sealed class ShardOwners(IClusterMembershipService membership, IMembershipTable table)
 {
-    private const string Owner = "DurableJobsOwner",
-        Version = "DurableJobsMembershipVersion";
+    /// <summary>The property of a shard's journal that names its owner.</summary>
+    public const string Owner = "DurableJobsOwner";
+
+    private const string Version = "DurableJobsMembershipVersion";
 
     /// <summary>The entry of a journal without what another cluster has noted of its owner.</summary>
     public async Task<JournalEntry> InThisClusterAsync(JournalEntry entry, CancellationToken cancellationToken)

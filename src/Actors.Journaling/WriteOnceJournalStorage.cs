@@ -8,7 +8,8 @@ namespace Actors.Journaling;
 /// <param name="id">The journal.</param>
 /// <param name="formatKey">The format of what this object writes.</param>
 /// <param name="catalog">Where the journal is found.</param>
-internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, JournalCatalog catalog) : IJournalStorage
+/// <param name="newShards">Told when the journal is created and used.</param>
+internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, JournalCatalog catalog, NewShards newShards) : IJournalStorage
 {
     private OpenJournal? _journal;
     private bool _isRead;
@@ -33,11 +34,14 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
     {
         var properties = Checked(metadata ?? new Dictionary<string, string>());
         while (await LookAsync(cancellationToken).ConfigureAwait(false) is null)
+        {
+            newShards.OnCreating(id.Value, properties);
             if (await catalog.TryAddAsync(id, properties, cancellationToken).ConfigureAwait(false) is { } created)
             {
                 _journal = created;
                 return true;
             }
+        }
         return false;
     }
 
@@ -80,6 +84,7 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
 
     public async ValueTask DeleteAsync(CancellationToken cancellationToken)
     {
+        newShards.OnUsed(id.Value);
         if ((_isRead ? _journal : await LookAsync(cancellationToken).ConfigureAwait(false)) is not { } journal)
             return;
         await journal.Log.EndAsync(cancellationToken).ConfigureAwait(false);
@@ -98,6 +103,7 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
     /// <summary>The journal to write to, which is created if this object has found none.</summary>
     private async Task<OpenJournal> OpenAsync(CancellationToken cancellationToken)
     {
+        newShards.OnUsed(id.Value);
         if (!_isRead)
             await LookAsync(cancellationToken).ConfigureAwait(false);
         return _journal ??= await catalog.TryAddAsync(id, new Dictionary<string, string>(), cancellationToken).ConfigureAwait(false)

@@ -15,6 +15,7 @@ namespace Actors.Journaling;
 internal sealed class WriteOnceJournalStorageProvider : IJournalStorageProvider, IJournalStorageCatalog, IAsyncDisposable
 {
     private readonly Lazy<JournalCatalog> _catalog;
+    private readonly NewShards _newShards = new();
     private readonly string _formatKey;
 
     public WriteOnceJournalStorageProvider(string name, MachineQuota? quota, IServiceProvider services)
@@ -41,7 +42,7 @@ internal sealed class WriteOnceJournalStorageProvider : IJournalStorageProvider,
     public IJournalStorage CreateStorage(JournalId journalId) =>
         KeyValueMap.ProblemOfKey(journalId.Value) is { } problem
             ? throw new ArgumentException($"Journal '{journalId}': {problem}", nameof(journalId))
-            : new WriteOnceJournalStorage(journalId, _formatKey, _catalog.Value);
+            : new WriteOnceJournalStorage(journalId, _formatKey, _catalog.Value, _newShards);
 
     public async IAsyncEnumerable<JournalCatalogEntry> ListAsync(
         JournalCatalogListOptions? options = null,
@@ -54,6 +55,7 @@ internal sealed class WriteOnceJournalStorageProvider : IJournalStorageProvider,
                 id.StartsWith(prefix, StringComparison.Ordinal)
                 && (min is null || string.CompareOrdinal(id, min) >= 0)
                 && (max is null || string.CompareOrdinal(id, max) <= 0)
+                && !_newShards.Contains(id)
             )
                 yield return new JournalCatalogEntry(new JournalId(id), null);
     }

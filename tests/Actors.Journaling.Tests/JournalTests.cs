@@ -6,6 +6,7 @@ using Actors.Server.Membership;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Orleans.DurableJobs;
 using Orleans.Journaling;
 using Orleans.Storage;
 
@@ -32,6 +33,27 @@ public sealed class JournalTests
         Assert.Equal(1, await Tally("n3").AddAsync(0) % 10);
 
         ITallyGrain Tally(string node) => cluster.Grains(node).GetGrain<ITallyGrain>("tally");
+    }
+
+    /// <summary>Otherwise the silo could open its shard twice, and run the copy without the jobs.</summary>
+    [Fact(Timeout = 600_000)]
+    public async Task A_silo_finds_a_shard_that_it_creates_only_once_that_has_a_job()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartAsync(node => Build(nodes, node));
+        var (shards, due) = (nodes.Services("n1").GetRequiredService<JobShardManager>(), DateTimeOffset.UtcNow.AddDays(7));
+
+        var shard = await shards.CreateShardAsync(due, due.AddHours(1), new Dictionary<string, string>(), Token);
+
+        Assert.Empty(await shards.AssignJobShardsAsync(due, maxNewClaims: 0, Token));
+        var job = new ScheduleJobRequest
+        {
+            Target = GrainId.Create("tally", "later"),
+            JobName = "add",
+            DueTime = due,
+        };
+        Assert.NotNull(await shard.TryScheduleJobAsync(job, Token));
+        Assert.Same(shard, Assert.Single(await shards.AssignJobShardsAsync(due, maxNewClaims: 0, Token)));
     }
 
     [Fact(Timeout = 600_000)]
@@ -213,7 +235,7 @@ public sealed class JournalTests
     private static JournalCatalog Catalog(MemoryRegisters registers, CancellationToken stopping = default) =>
         new(registers, new KeyValueMap(registers), TimeProvider.System, stopping);
 
-    private static WriteOnceJournalStorage Open(JournalCatalog catalog) => new(Id, "json", catalog);
+    private static WriteOnceJournalStorage Open(JournalCatalog catalog) => new(Id, "json", catalog, new());
 
     private static ReadOnlySequence<byte> Bytes(string text) => new(Encoding.ASCII.GetBytes(text));
 
