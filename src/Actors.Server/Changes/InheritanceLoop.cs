@@ -84,7 +84,7 @@ internal sealed partial class InheritanceLoop(
         var succession = configuration.SuccessionOf(name, store.Layout)!;
         if (!succession.Inherits(node))
             return;
-        var (sweep, before) = (new InheritanceSweep(succession, node, noted), _registers);
+        var (sweep, before, share) = (new InheritanceSweep(succession, node, noted), _registers, succession.ShareOf(node));
         var heir = configuration.Format >= ZoneRules.Format ? node : null;
         var sources = new PageSources(succession.Sources, (source, after) =>
             source == node
@@ -106,7 +106,7 @@ internal sealed partial class InheritanceLoop(
                     continue;
                 }
                 _waitsFor = null;
-                Interlocked.Exchange(ref _total, before + (long)(succession.ShareOf(node) * pages.Values.Max(page => page.Total)));
+                Interlocked.Exchange(ref _total, before + (long)(share * pages.Values.Max(page => page.Total)));
                 Interlocked.Add(ref _registers, step.Registers.Count);
                 Interlocked.Add(ref _bytes, step.Bytes);
                 onProgress(Progress);
