@@ -44,7 +44,7 @@ internal sealed class RecoverJob(IReadOnlyList<string> directories, IProgress<Ba
             At = now,
             From = left.Nodes,
             Lost = gone,
-            LostRegisters = Shares.OnlyOn(new ClusterLayout(owner.Nodes, owner.Acceptors, zones: owner.Zones), gone),
+            LostRegisters = Shares.OnlyOn(owner.ToLayout(), gone),
             WithoutStates = left.WithoutStates,
             LostSlots = lost.Entries,
         };

@@ -28,17 +28,15 @@ internal sealed class StoresLeft : IDisposable
                 _stores.Add(RocksDbRegisterStore.OpenExisting(Path.Combine(directory, Registers)));
             if (_stores.Exists(store => RestoreRecord.Of(store.Read) is { Stage: not RestoreStage.Open }))
                 throw new BackupException("A backup was being restored into this cluster. Restore it into a new one.");
-            StoreOwner[] owners = [.. _stores.Select(store => StoreOwner.Of(store.Read)).OfType<StoreOwner>()];
-            Owner = owners.MaxBy(owner => owner.Epoch) ?? throw new BackupException("The node has never voted: nothing is left.");
+            Owner = OwnersOf(_stores).MaxBy(owner => owner.Epoch)
+                ?? throw new BackupException("The node has never voted: nothing is left.");
             if (FormatRange.Present.Refusal(Owner.Format ?? FormatRange.First) is { } refusal)
                 throw new BackupException(refusal);
             _generation = StoreGeneration.LatestOf(ReadPages(null));
-            Nodes = [.. owners.Select(owner => owner.Node).Distinct().Order(StringComparer.Ordinal)];
-            var recent = _stores.Where(store => _generation.Follows(StorePurges.GenerationOf(store.Read)));
-            string[] whole = [.. Nodes.Intersect(recent.Select(store => StoreOwner.Of(store.Read)?.Node).OfType<string>())];
+            Nodes = NodesOf(_stores);
+            var whole = NodesOf(_stores.Where(store => _generation.Follows(StorePurges.GenerationOf(store.Read))));
             WithoutStates = [.. Nodes.Except(whole)];
-            var layout = new ClusterLayout(Owner.Nodes, Owner.Acceptors, remaining: Owner.Remaining, zones: Owner.Zones);
-            if (layout.Covers(whole.Except(_stores.Where(MayBeUnbound).Select(store => StoreOwner.Of(store.Read)?.Node).OfType<string>())))
+            if (Owner.ToLayout().Covers(whole.Except(NodesOf(_stores.Where(MayBeUnbound)))))
                 throw new BackupException(
                     $"{string.Join(" and ", whole)} have everything. Start them, and replace the others with the command 'replace'."
                 );
@@ -85,6 +83,12 @@ internal sealed class StoresLeft : IDisposable
             after = page.Upto;
         } while (after is not null);
     }
+
+    private static IEnumerable<StoreOwner> OwnersOf(IEnumerable<RocksDbRegisterStore> stores) =>
+        stores.Select(store => StoreOwner.Of(store.Read)).OfType<StoreOwner>();
+
+    private static string[] NodesOf(IEnumerable<RocksDbRegisterStore> stores) =>
+        [.. OwnersOf(stores).Select(owner => owner.Node).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>Whether a store is new and has never voted. It needs a quorum of the others to be bound.</summary>
     private static bool MayBeUnbound(RocksDbRegisterStore store) =>

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
@@ -17,14 +16,8 @@ internal sealed record CleanupRecord(long Epoch, string? After, bool IsWhole, lo
     /// <summary>Reads the record of a store; null if it has never begun a cleanup.</summary>
     /// <param name="read">Reads the store: see <see cref="IRegisterStore.Read"/>.</param>
     public static CleanupRecord? Of(Func<RegisterKey, AcceptorState> read) =>
-        read(NodeKeys.OwnCleanup).Chosen is { } record
-            ? JsonSerializer.Deserialize(record.Value.Bytes.Span, NodeJson.Default.CleanupRecord)
-            : null;
+        OwnRecord.In(read(NodeKeys.OwnCleanup), NodeJson.Default.CleanupRecord);
 
     /// <summary>The record in the form in which the store keeps it.</summary>
-    public Proposal ToProposal() =>
-        IdentityProposal.Of(
-            NodeKeys.OwnCleanup,
-            new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(this, NodeJson.Default.CleanupRecord), ContentType)
-        );
+    public Proposal ToProposal() => OwnRecord.ToProposal(NodeKeys.OwnCleanup, this, NodeJson.Default.CleanupRecord, ContentType);
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Actors.Protocol.Register;
 
@@ -35,14 +34,8 @@ internal sealed record InheritanceRecord(
     /// <summary>Reads the record of a store; null if the store has never inherited anything.</summary>
     /// <param name="read">Reads the store: see <see cref="IRegisterStore.Read"/>.</param>
     public static InheritanceRecord? Of(Func<RegisterKey, AcceptorState> read) =>
-        read(NodeKeys.OwnInheritance).Chosen is { } record
-            ? JsonSerializer.Deserialize(record.Value.Bytes.Span, NodeJson.Default.InheritanceRecord)
-            : null;
+        OwnRecord.In(read(NodeKeys.OwnInheritance), NodeJson.Default.InheritanceRecord);
 
     /// <summary>The record in the form in which the store keeps it.</summary>
-    public Proposal ToProposal() =>
-        IdentityProposal.Of(
-            NodeKeys.OwnInheritance,
-            new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(this, NodeJson.Default.InheritanceRecord), ContentType)
-        );
+    public Proposal ToProposal() => OwnRecord.ToProposal(NodeKeys.OwnInheritance, this, NodeJson.Default.InheritanceRecord, ContentType);
 }

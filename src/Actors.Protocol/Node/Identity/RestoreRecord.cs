@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
@@ -19,9 +18,7 @@ internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Sta
     /// <summary>The record of a store; null if nothing was restored into it.</summary>
     /// <param name="read">Reads the store: see <see cref="IRegisterStore.Read"/>.</param>
     public static RestoreRecord? Of(Func<RegisterKey, AcceptorState> read) =>
-        read(NodeKeys.OwnRestore).Chosen is { } record
-            ? JsonSerializer.Deserialize(record.Value.Bytes.Span, NodeJson.Default.RestoreRecord)
-            : null;
+        OwnRecord.In(read(NodeKeys.OwnRestore), NodeJson.Default.RestoreRecord);
 
     /// <summary>Whether a store accepts a backup: the store is new, or its restore is incomplete.</summary>
     public static bool IsMissing(IRegisterStore store) =>
@@ -38,10 +35,7 @@ internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Sta
     internal AcceptorState ToState() =>
         AcceptorState.Initial with
         {
-            Chosen = IdentityProposal.Of(
-                NodeKeys.OwnRestore,
-                new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(this, NodeJson.Default.RestoreRecord), ContentType)
-            ),
+            Chosen = OwnRecord.ToProposal(NodeKeys.OwnRestore, this, NodeJson.Default.RestoreRecord, ContentType),
         };
 }
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Actors.Protocol.Register;
 
@@ -50,16 +49,18 @@ internal sealed record StoreOwner(
         );
         if (Of(store.Read) is { } bound && (bound.Epoch >= owner.Epoch || bound.Node != node))
             return owner.Conflict(bound);
-        store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = IdentityProposal.Of(NodeKeys.Owner, owner.Encode()) });
+        store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = owner.ToProposal() });
         return null;
     }
 
     /// <summary>The owner of a store; null if it never had one.</summary>
     /// <param name="read">Reads the store: see <see cref="IRegisterStore.Read"/>.</param>
-    public static StoreOwner? Of(Func<RegisterKey, AcceptorState> read) =>
-        read(NodeKeys.Owner).Chosen is { } record ? JsonSerializer.Deserialize(record.Value.Bytes.Span, NodeJson.Default.StoreOwner) : null;
+    public static StoreOwner? Of(Func<RegisterKey, AcceptorState> read) => OwnRecord.In(read(NodeKeys.Owner), NodeJson.Default.StoreOwner);
 
-    private RegisterValue Encode() => new(JsonSerializer.SerializeToUtf8Bytes(this, NodeJson.Default.StoreOwner), ContentType);
+    /// <summary>The layout in which the store votes.</summary>
+    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format ?? FormatRange.First, Remaining, Zones);
+
+    private Proposal ToProposal() => OwnRecord.ToProposal(NodeKeys.Owner, this, NodeJson.Default.StoreOwner, ContentType);
 
     private string? Conflict(StoreOwner bound)
     {
