@@ -33,15 +33,12 @@ internal sealed class AutomaticChanges(
 
     /// <summary>The configuration with which a new cluster begins to serve. If all nodes are there, it has their latest format at once, and
     /// callers meet no change.</summary>
-    public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken) => FirstOf(await ask(cancellationToken));
-
-    private ClusterConfiguration FirstOf(IReadOnlyList<NodeDescription> nodes) =>
-        ClusterConfiguration.First.In(
-            nodes.Count == all() ? nodes.Min(node => node.Formats?.Max ?? FormatRange.First) : FormatRange.First
-        ) with
-        {
-            AwaitsZones = nodes.Any(node => node.Zone is not null),
-        };
+    public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken)
+    {
+        var nodes = await ask(cancellationToken);
+        var format = nodes.Count == all() ? nodes.Min(node => node.Formats?.Max ?? FormatRange.First) : FormatRange.First;
+        return ClusterConfiguration.First.In(format) with { AwaitsZones = nodes.Any(node => node.Zone is not null) };
+    }
 
     /// <summary>Takes them until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)

@@ -137,7 +137,7 @@ internal sealed class NodeChange(
         if (IsSingleNode)
             return SingleNode.Growth;
         var named = asked is { Count: > 0 } ? asked : NodeDescription.ZonesOf(nodes.Where(node => members.Nodes.ContainsKey(node.Node)));
-        var zones = (members.PlannedZones ?? members.Zones)?.ToDictionary() ?? [];
+        var zones = members.FinalZones.ToDictionary();
         foreach (var (node, zone) in named)
         {
             if (!members.Nodes.ContainsKey(node))
@@ -163,7 +163,7 @@ internal sealed class NodeChange(
                 cancellationToken
             );
 
-        bool IsAsked(ClusterMembers decided) => (decided with { Zones = decided.PlannedZones ?? decided.Zones }).HasZones(zones);
+        bool IsAsked(ClusterMembers decided) => (decided with { Zones = decided.FinalZones }).HasZones(zones);
     }
 
     private string? ProblemOfFormat() =>

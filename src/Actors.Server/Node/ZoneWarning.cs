@@ -18,7 +18,7 @@ internal sealed partial class ZoneWarning(string node, string? named, ILogger lo
         // A new cluster is about to take the zone, or says why it does not.
         if (named is null || configuration.AwaitsZones || members?.Nodes.ContainsKey(node) == false)
             return;
-        var decided = members?.PlannedZones?.GetValueOrDefault(node) ?? members?.ZoneOf(node);
+        var decided = members?.FinalZones.GetValueOrDefault(node);
         var difference =
             decided == named ? null
             : decided is null ? "has no zones"

@@ -26,6 +26,10 @@ internal sealed record ClusterMembers(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? PlannedZones = null
 )
 {
+    /// <summary>The zones after a move that is under way, or else the present ones.</summary>
+    [JsonIgnore]
+    public IReadOnlyDictionary<string, string> FinalZones => PlannedZones ?? Zones ?? None;
+
     /// <summary>A copy with one more node.</summary>
     public ClusterMembers With(string node, string address) => this with { Nodes = Sorted(Nodes, node, address) };
 
