@@ -4,32 +4,21 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Tool.Tests;
 
-public sealed class CompactTests : IAsyncLifetime
+public sealed class CompactTests : FakeNodeTests
 {
     private static readonly NodeCompaction Done = new("n1", CompactionState.Done, null, 5_000_000, 2_000),
         Running = new("n2", CompactionState.Running, "rewrites its files");
-
-    private readonly ToolLine _tool = new();
-    private FakeNode _node = null!;
-
-    public async ValueTask InitializeAsync()
-    {
-        _node = await FakeNode.StartAsync();
-        _tool.Options = ["--node", _node.Address, "--connect-timeout", "60"];
-    }
-
-    public ValueTask DisposeAsync() => _node.DisposeAsync();
 
     [Fact]
     public async Task It_says_which_nodes_are_done_and_which_are_down()
     {
         Answers(new([Done, Running]), new([Done, new("n2", CompactionState.Down, "It does not answer.")]));
-        Assert.Equal(3, await _tool.RunAsync("compact"));
+        Assert.Equal(3, await Tool.RunAsync("compact"));
         Assert.Equal(
             "node  before   after  result\nn1    5.0 MB  2.0 kB  done\nn2                    down: It does not answer.\n",
-            _tool.Output
+            Tool.Output
         );
-        Assert.Contains("n2 may still have cleared state", _tool.Error, StringComparison.Ordinal);
+        Assert.Contains("n2 may still have cleared state", Tool.Error, StringComparison.Ordinal);
     }
 
     [Theory, InlineData(0, null, null), InlineData(1, "It runs 0.4.", null), InlineData(1, null, "It could not trim.")]
@@ -38,7 +27,7 @@ public sealed class CompactTests : IAsyncLifetime
         Answers(
             new CompactionStatus([Done, new("n2", ofNode is null ? CompactionState.Done : CompactionState.Failed, ofNode)], null, ofSweep)
         );
-        var (code, json) = await _tool.RunJsonAsync("compact");
+        var (code, json) = await Tool.RunJsonAsync("compact");
         Assert.Equal((exitCode, exitCode == 0), (code, json.GetProperty("done").GetBoolean()));
         Assert.Equal("Done", json.GetProperty("nodes")[0].GetProperty("state").GetString());
     }
@@ -47,19 +36,19 @@ public sealed class CompactTests : IAsyncLifetime
     public async Task An_answer_that_ends_early_is_no_success()
     {
         Answers(new CompactionStatus([Done, Running]));
-        Assert.Equal(3, await _tool.RunAsync("compact"));
-        Assert.Contains("stopped during the compaction", _tool.Error, StringComparison.Ordinal);
+        Assert.Equal(3, await Tool.RunAsync("compact"));
+        Assert.Contains("stopped during the compaction", Tool.Error, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_node_of_the_last_release_does_not_know_the_call()
     {
-        Assert.Equal(1, await _tool.RunAsync("compact"));
-        Assert.Contains("runs 0.4", _tool.Error, StringComparison.Ordinal);
+        Assert.Equal(1, await Tool.RunAsync("compact"));
+        Assert.Contains("runs 0.4", Tool.Error, StringComparison.Ordinal);
     }
 
     private void Answers(params CompactionStatus[] lines) =>
-        _node.Answers["POST cluster/compact"] = context =>
+        Node.Answers["POST cluster/compact"] = context =>
             context.Response.WriteAsync(
                 string.Concat(lines.Select(line => JsonSerializer.Serialize(line, JsonSerializerOptions.Web) + "\n"))
             );

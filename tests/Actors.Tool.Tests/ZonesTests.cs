@@ -2,19 +2,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Tool.Tests;
 
-public sealed class ZonesTests : IAsyncLifetime
+public sealed class ZonesTests : FakeNodeTests
 {
-    private readonly ToolLine _tool = new();
-    private FakeNode _node = null!;
-
-    public async ValueTask InitializeAsync()
-    {
-        _node = await FakeNode.StartAsync();
-        _tool.Options = ["--node", _node.Address, "--connect-timeout", "60"];
-    }
-
-    public ValueTask DisposeAsync() => _node.DisposeAsync();
-
     [Theory]
     [InlineData("")]
     [InlineData("n1=a,n2=b", "n1=a", "n2=b")]
@@ -23,20 +12,20 @@ public sealed class ZonesTests : IAsyncLifetime
     public async Task The_zones_reach_the_node_however_they_are_typed(string expected, params string[] typed)
     {
         string? asked = null;
-        _node.Status = new()
+        Node.Status = new()
         {
             Settled = true,
             Epoch = 8,
             Nodes = [],
         };
-        _node.Answers["POST cluster/zones"] = context =>
+        Node.Answers["POST cluster/zones"] = context =>
         {
             (asked, context.Response.StatusCode) = (context.Request.Query["zones"].ToString(), StatusCodes.Status202Accepted);
             return Task.CompletedTask;
         };
-        Assert.Equal(0, await _tool.RunAsync(["zones", .. typed]));
+        Assert.Equal(0, await Tool.RunAsync(["zones", .. typed]));
         Assert.Equal(expected, asked);
-        Assert.StartsWith("All nodes are in their zones.", _tool.Output, StringComparison.Ordinal);
+        Assert.StartsWith("All nodes are in their zones.", Tool.Output, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -46,14 +35,14 @@ public sealed class ZonesTests : IAsyncLifetime
     [InlineData("n1=a,n1=b", "n1 is given two zones")]
     public async Task A_wrong_list_is_a_bad_argument(string typed, string error)
     {
-        Assert.Equal(2, await _tool.RunAsync("zones", typed));
-        Assert.Contains(error, _tool.Error, StringComparison.Ordinal);
+        Assert.Equal(2, await Tool.RunAsync("zones", typed));
+        Assert.Contains(error, Tool.Error, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_node_of_an_earlier_release_is_named_as_the_cause()
     {
-        Assert.Equal(1, await _tool.RunAsync("zones"));
-        Assert.Contains("runs an earlier release", _tool.Error, StringComparison.Ordinal);
+        Assert.Equal(1, await Tool.RunAsync("zones"));
+        Assert.Contains("runs an earlier release", Tool.Error, StringComparison.Ordinal);
     }
 }

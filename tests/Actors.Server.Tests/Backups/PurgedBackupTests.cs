@@ -79,18 +79,7 @@ public sealed class PurgedBackupTests
         using var files = new TempDirectory();
         var layout = new ClusterLayout(["n1", "n2", "n3", "n4", "n5"], 3, format: PurgeList.Format);
         var written = Decided(new SlotKey(Purged, 0).Key, StateRecord.Whole(new byte[1])!);
-        string[] directories = [Path.Combine(files.Path, "n1"), Path.Combine(files.Path, "n2")];
-        foreach (var directory in directories)
-        {
-            var node = Path.GetFileName(directory);
-            using var store = RocksDbRegisterStore.Open(Path.Combine(directory, "registers"), node);
-            StoreOwner.Claim(store, node, layout);
-            store.Write(Closed, durable: true);
-            if (node != "n1")
-                continue;
-            Apply(store);
-            store.Write([written], durable: true);
-        }
+        var directories = WriteStores(files, layout, store => store.Write([written], durable: true));
 
         using var left = new StoresLeft(directories);
         var keys = left.Read().SelectMany(page => page.Registers).Select(row => row.Key);
@@ -106,6 +95,17 @@ public sealed class PurgedBackupTests
     {
         using var files = new TempDirectory();
         var layout = new ClusterLayout(Enumerable.Range(1, nodes).Select(number => $"n{number}"), 3, format: PurgeList.Format);
+        var directories = WriteStores(files, layout, store => new StorePurges(new AcceptorMemory(store)).Apply(2, PurgeList.Empty));
+
+        var losses = (await new RecoverJob(directories, null, TimeProvider.System).WriteAsync(new MemoryStream(), Token)).Losses;
+
+        Assert.Equal(["n2"], losses.WithoutStates);
+        Assert.Contains("No grain state was taken from n2", losses.ToString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>The data directories of n1, which has applied the purge and then does more, and of n2, which has missed it.</summary>
+    private static string[] WriteStores(TempDirectory files, ClusterLayout layout, Action<RocksDbRegisterStore> afterPurge)
+    {
         string[] directories = [Path.Combine(files.Path, "n1"), Path.Combine(files.Path, "n2")];
         foreach (var directory in directories)
         {
@@ -116,13 +116,9 @@ public sealed class PurgedBackupTests
             if (node != "n1")
                 continue;
             Apply(store);
-            new StorePurges(new AcceptorMemory(store)).Apply(2, PurgeList.Empty);
+            afterPurge(store);
         }
-
-        var losses = (await new RecoverJob(directories, null, TimeProvider.System).WriteAsync(new MemoryStream(), Token)).Losses;
-
-        Assert.Equal(["n2"], losses.WithoutStates);
-        Assert.Contains("No grain state was taken from n2", losses.ToString(), StringComparison.Ordinal);
+        return directories;
     }
 
     private static async Task<BackupState?> TryBeginAsync(ClusterBackups backups)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
@@ -36,25 +37,17 @@ internal static class ChangeSteps
         }
     }
 
-    public static async Task SettledAsync(MembershipHost node)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        while (
-            node.Configuration.Members?.PlannedZones is not null
-            || (await node.Reporter.StatusAsync(late.Token)).Any(other =>
-                node.Cluster.Nodes.Contains(other.Node)
-                && !(other is { Problem: null, HasInherited: true } && other.Epoch == node.Configuration.Epoch)
+    public static Task SettledAsync(MembershipHost node) =>
+        Eventually.IsAsync("the change is settled", async () =>
+            node.Configuration.Members?.PlannedZones is null
+            && (await node.Reporter.StatusAsync(TestContext.Current.CancellationToken)).All(other =>
+                !node.Cluster.Nodes.Contains(other.Node)
+                || (other is { Problem: null, HasInherited: true } && other.Epoch == node.Configuration.Epoch)
             )
-        )
-            await Task.Delay(50, late.Token);
-    }
+        );
 
-    public static async Task WaitAsync(Func<bool> condition)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        while (!condition())
-            await Task.Delay(20, late.Token);
-    }
+    public static Task WaitAsync(Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
+        Eventually.IsAsync(what, () => Task.FromResult(condition()));
 
     /// <summary>All registers hold what was decided first.</summary>
     public static async Task DecideAllAsync(MembershipHost node, string value)
