@@ -21,13 +21,14 @@ internal sealed class LogDriver : IAsyncDisposable
     private readonly LogReplica _replica;
     private readonly Action<AppliedSlot>? _apply;
     private readonly PendingAppends _appends = new();
+    private readonly Dictionary<long, OwnProposal> _proposed = [];
     private readonly LatestSlots _latest = new();
     private readonly LogPeer _peer;
     private readonly CancellationTokenSource _stopping = new();
     private TaskCompletionSource? _moved;
     private Task _following = Task.CompletedTask;
     private long _ownMoveAt;
-    private volatile SystemKey? _won;
+    private SystemKey? _won;
     private readonly AppendBackoff _backoff;
     private readonly AppendGathering _gathering;
 
@@ -145,14 +146,12 @@ internal sealed class LogDriver : IAsyncDisposable
         }
     }
 
-    /// <summary>A slot is decided.</summary>
-    /// <param name="slot">The slot.</param>
-    /// <param name="winner">Its value.</param>
-    /// <param name="own">The proposal of this driver; null if there was none.</param>
-    public void OnDecided(long slot, Proposal winner, (Proposal Proposal, SlotBatch Batch)? own = null)
+    /// <summary>A slot is decided. The follower or a reader may learn of this driver's win before its proposal is answered.</summary>
+    public void OnDecided(long slot, Proposal winner)
     {
         lock (_lock)
         {
+            _proposed.Remove(slot, out var own);
             if (Broken is not null)
                 return;
             if (winner == TrimmedSlot.Proposal)
@@ -161,7 +160,9 @@ internal sealed class LogDriver : IAsyncDisposable
             {
                 _latest.Add(slot, winner);
                 _peer.OnDecided(slot, winner.Id);
-                _replica.OnDecided(slot, own is { } mine && winner == mine.Proposal ? mine.Batch : SlotBatch.Decode(winner.Value));
+                var won = own?.Proposal == winner ? own : null;
+                _replica.OnDecided(slot, won?.Batch ?? SlotBatch.Decode(winner.Value));
+                _won = won?.Key ?? _won;
                 if (own is not null)
                     _ownMoveAt = _time.GetTimestamp();
                 Advance();
@@ -382,18 +383,16 @@ internal sealed class LogDriver : IAsyncDisposable
         if (TryEncode(wanted.Batch) is not { } own)
             return;
         var started = _time.GetTimestamp();
-        var key = new SystemKey(new SlotKey(_slots.Name, wanted.Slot), _won) { IsShared = true };
+        var key = NoteProposal(wanted, own);
         try
         {
             // The node that was asked may be gone. Proposing again finds out what became of the proposal.
             var outcome = await RegisterRetry.UntilKnownAsync(AskAsync, _time, _stopping.Token, static _ => true).ConfigureAwait(false);
             var winner = outcome.Proposal!;
-            if (winner == own)
-                _won = key;
             // The winner need not leave slots to other nodes, because they forward their entries to it.
             if (!_peer.IsOthers(winner.Id))
                 _backoff.OnDecided(winner == own, outcome.IsContested, _time.GetElapsedTime(started), Pump);
-            OnDecided(wanted.Slot, winner, (own, wanted.Batch));
+            OnDecided(wanted.Slot, winner);
         }
         catch (OperationCanceledException)
         {
@@ -407,6 +406,17 @@ internal sealed class LogDriver : IAsyncDisposable
                 Fail(wanted, outcome.Answered);
             _ = outcome.Winner(key.Key);
             return outcome;
+        }
+    }
+
+    /// <returns>The key to propose under, which owns the slot if this driver has won the one before.</returns>
+    private SystemKey NoteProposal(SlotProposal wanted, Proposal own)
+    {
+        lock (_lock)
+        {
+            var key = new SystemKey(new SlotKey(_slots.Name, wanted.Slot), _won) { IsShared = true };
+            _proposed[wanted.Slot] = new(key, own, wanted.Batch);
+            return key;
         }
     }
 
@@ -439,4 +449,6 @@ internal sealed class LogDriver : IAsyncDisposable
 
     private UnknownOutcomeException Unknown(EntryId id, Exception cause) =>
         new($"Log '{_slots.Name}': entry {id.Value} is not decided yet.", "It may still be appended: ask again under the same id.", cause);
+
+    private sealed record OwnProposal(SystemKey Key, Proposal Proposal, SlotBatch Batch);
 }

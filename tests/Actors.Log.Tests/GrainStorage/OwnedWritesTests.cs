@@ -82,9 +82,15 @@ public sealed class OwnedWritesTests
         Assert.Equal([false, true], _owned);
     }
 
-    [Fact]
-    public async Task An_appender_owns_the_slot_after_its_own_and_not_after_that_of_another()
+    /// <summary>If the answers to its proposals are late, the appender learns of its wins by following the log.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_appender_owns_the_slot_after_its_own_and_not_after_that_of_another(bool isAnswerLate)
     {
+        var never = new TaskCompletionSource<Outcome>();
+        RegisterFault late = async (_, next) => await next() is var outcome && isAnswerLate ? await never.Task : outcome;
+        _registers.Fault = late.When(call => call.Kind == RegisterCallKind.Propose && call.Key == new SlotKey("orders", 0).Key);
         var slots = new LogSlots(_wrapper, "orders");
         await using var driver = await LogDriver.StartAtEndAsync(slots, 4, new LogOptions(), new FakeTimeProvider(), Token);
         await AppendAsync();
