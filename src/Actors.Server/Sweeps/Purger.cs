@@ -89,7 +89,7 @@ internal sealed class Purger(
         [.. (await host.Node.Inquiries.GenerationsAsync(cancellationToken)).Where(node => node.Value is null).Select(node => node.Key)];
 
     /// <summary>The logs that all running silos can do without. A moving storage marks its own tombstones, but others are older, or were
-    /// written by a silo that knows of no move.</summary>
+    /// written by a silo that knows of no move. Guests may be of several kinds, so only a silo with the grain's class counts.</summary>
     private async Task<List<string>> AllowedAsync(List<string> names, CancellationToken cancellationToken)
     {
         if (names.Count == 0)
@@ -103,20 +103,20 @@ internal sealed class Purger(
                 $"Implement {nameof(ILogRegisters)}.{nameof(ILogRegisters.AllowsPurges)} in the wrapper."
             );
         var moving = terms.SelectMany(silo => silo.Moving).ToHashSet();
-        var lacksGuests = !asked.Except(host.Nodes).Any() && await MayHaveGuestsAsync();
-        if (moving.Count == 0 && !lacksGuests)
+        var mayHaveGuests = await MayHaveGuestsAsync();
+        if (moving.Count == 0 && !mayHaveGuests)
             return names;
         var settled = new List<string>();
         foreach (var name in names)
         {
             if ((GrainLogNames.Parse(name) ?? await Logs.FindNameAsync(name)) is not { } id || moving.Contains(id.Storage))
                 continue;
-            if (!lacksGuests || silos.With(id.Grain.Type, manifests.Current).Exists(silo => asked.Contains(silo.Name)))
+            if (!mayHaveGuests || silos.With(id.Grain.Type, manifests.Current).Exists(silo => asked.Contains(silo.Name)))
                 settled.Add(name);
             else
                 _hindrance =
-                    $"The ids of cleared states of '{id.Grain.Type}' stay until a guest runs: no node has that grain class, so "
-                    + "none knows whether its storage has MoveFrom.";
+                    $"The ids of cleared states of '{id.Grain.Type}' stay until a silo with that grain class runs: "
+                    + "no other knows whether its storage has MoveFrom.";
         }
         return settled;
     }

@@ -32,7 +32,7 @@ public sealed class PurgerTests : IAsyncDisposable
         );
         var (ada, bo) = (await ClearedAsync("guest", "ada"), await ClearedAsync("n1", "bo"));
         // As a guest of 0.4 has left it: without the mark of a moving storage.
-        var moved = GrainLogNames.Of(new GrainStateId(GrainId.Create("swept", "moved"), "state", Moving));
+        var moved = GrainLogNames.Of(new GrainStateId(GrainId.Create("visit", "moved"), "state", Moving));
         await Get<GrainLogs>().Of(moved).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
         Assert.Contains("format", (await Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause, StringComparison.Ordinal);
         Assert.True(IsStored(ada.Log));
@@ -54,8 +54,9 @@ public sealed class PurgerTests : IAsyncDisposable
         await WaitsForAsync("n3", bo.Log);
     }
 
+    /// <summary>Guests that have the class may have a moving storage, and guests of another kind do not know.</summary>
     [Fact(Timeout = 600_000)]
-    public async Task While_no_guest_runs_only_the_names_of_grains_that_the_nodes_have_go()
+    public async Task With_guests_only_the_names_of_grains_that_a_running_silo_has_go()
     {
         await _nodes.StartInFormatAsync(PurgeList.Format - 1);
         await _nodes.StartGuestAsync("guest");
@@ -70,10 +71,18 @@ public sealed class PurgerTests : IAsyncDisposable
         await _nodes.UpgradeAsync();
         await SweepUntilGoneAsync(logs[1]);
 
-        Assert.True(IsStored(logs[0]));
-        await Eventually.IsAsync("a pass names the class", async () =>
-            (await Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause?.Contains("'swept'", StringComparison.Ordinal) == true
-        );
+        await StaysAsync();
+        await _nodes.StartGuestAsync("other");
+        await SweepUntilGoneAsync((await ClearedAsync("other", "ada")).Log);
+        await StaysAsync();
+
+        async Task StaysAsync()
+        {
+            Assert.True(IsStored(logs[0]));
+            await Eventually.IsAsync("a pass names the class", async () =>
+                (await Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause?.Contains("'swept'", StringComparison.Ordinal) == true
+            );
+        }
 
         static string LogOf(string type) => GrainLogNames.Of(new GrainStateId(GrainId.Create(type, "moved"), "state", Default));
     }
@@ -109,7 +118,7 @@ public sealed class PurgerTests : IAsyncDisposable
 
     private async Task<Activation> ClearedAsync(string silo, string key)
     {
-        var activation = new Activation(_nodes.Services(silo).GetRequiredKeyedService<IGrainStorage>(Default), Default, key);
+        var activation = new Activation(_nodes.Services(silo).GetRequiredKeyedService<IGrainStorage>(Default), Default, key, "visit");
         await activation.WriteAsync("first");
         await activation.ClearAsync();
         return activation;
