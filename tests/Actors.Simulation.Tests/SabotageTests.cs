@@ -25,6 +25,7 @@ public class SabotageTests
         [("forget-floor", 5)] = 55,
         [("forget-stop", 3)] = 1021,
         [("forget-stop", 5)] = 1252,
+        [("forget-votes", 5)] = 405,
         [("forgotten-is-lost", 3)] = 53,
         [("forgotten-is-lost", 5)] = 55,
         [("ignore-closed", 5)] = 24,

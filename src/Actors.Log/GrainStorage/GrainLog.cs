@@ -57,7 +57,7 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
     /// <inheritdoc cref="LogSlots.TrimAsync"/>
     public Task<int> TrimAsync(long below, CancellationToken cancellationToken) => slots.TrimAsync(below, cancellationToken);
 
-    /// <summary>A slot that is trimmed does not tell who won it. A proposal that was under way for more than one attempt may have: another
+    /// <summary>A slot that is trimmed does not tell who won it. A proposal that may have got a vote may have won: another
     /// writer may have read it, and written over it.</summary>
     private async Task<Proposal> DecideAsync(SystemKey key, Proposal own, bool doubts)
     {
@@ -73,7 +73,7 @@ internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider ti
             isRepeated = true;
             outcome = await RegisterRetry.AgainAsync(Repetition(key, own), left, time, exception).ConfigureAwait(false);
         }
-        return doubts && outcome.Proposal == TrimmedSlot.Proposal && (isRepeated || outcome.WentOn || outcome.IsContested)
+        return doubts && outcome.Proposal == TrimmedSlot.Proposal && (isRepeated || outcome.WentOn)
             ? throw new UnknownOutcomeException(
                 $"{Name}: another activation of the grain has written later versions, and version {key.Slot.Slot} is trimmed. "
                     + "It is unknown whether this write was that version.",

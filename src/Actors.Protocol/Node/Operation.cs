@@ -10,6 +10,7 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     private uint _answered,
         _replied;
     private bool _isContested,
+        _isTrimmed,
         _hasVote;
 
     public RegisterKey Key => key;
@@ -26,7 +27,10 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     public long? Bound { get; init; }
 
     /// <summary>Whether it ends because an acceptor is in a later generation.</summary>
-    public bool IsRefused { get; set; }
+    public bool IsRefused { get; private set; }
+
+    /// <summary>Whether it ends without a winner, because an acceptor refuses it or has trimmed the version that it writes.</summary>
+    public bool IsOvertaken => IsRefused || _isTrimmed;
 
     /// <inheritdoc cref="Register.Outcome.WentOn"/>
     public bool WentOn { get; set; }
@@ -34,8 +38,8 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>Whether an acceptor may have voted at its request.</summary>
     public bool MayHaveVotes => WentOn || _hasVote || (Latest is Accept && LacksReply) || AwaitsVotes;
 
-    /// <summary>Whether only replies that are under way can tell a writer that its proposal has no vote. One refusal does not: the other
-    /// acceptors may have voted before the purge.</summary>
+    /// <summary>Whether only replies that are under way can tell a writer that its proposal has no vote. One reply does not: the other
+    /// acceptors may have voted before the purge or the trim.</summary>
     public bool MayProveNoVotes => Bound is not null && AwaitsVotes && !(WentOn || _hasVote || LacksReply);
 
     private bool AwaitsVotes => Latest is Accept && (SentTo & ~_replied) != 0;
@@ -76,6 +80,7 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
             return;
         }
         _answered |= 1u << acceptor;
+        _isTrimmed |= Bound is not null && (reply as Chosen)?.Proposal == TrimmedSlot.Proposal;
         var accepted = (reply as Nack)?.Pair ?? (reply as Promise)?.Accepted;
         _isContested |= accepted is not null && accepted.Proposal != own;
     }
@@ -96,7 +101,7 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
         new(kind, proposal, Answered, Rounds)
         {
             IsContested = _isContested,
-            WentOn = IsRefused ? MayHaveVotes : WentOn,
+            WentOn = IsOvertaken ? MayHaveVotes : WentOn,
             Generation = Generation,
             IsRefused = IsRefused,
         };

@@ -42,9 +42,9 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     public void OnReply(Operation operation, int acceptor, AcceptorMessage message, AcceptorReply reply, TimeSpan now)
     {
         operation.NoteReply(acceptor, message, reply);
-        if (operation is { IsRefused: true, MayProveNoVotes: false })
-            End(operation);
-        if (operation.IsRefused || reply is OtherGeneration)
+        if (operation is { IsOvertaken: true, MayProveNoVotes: false })
+            GiveUp(operation);
+        if (operation.IsOvertaken || reply is OtherGeneration)
             return;
         Advance(operation, acceptor, reply, now);
         if (reply is Report)
@@ -84,8 +84,8 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
 
     private void GoOn(Operation operation, TimeSpan now)
     {
-        if (operation.IsRefused)
-            End(operation);
+        if (operation.IsOvertaken)
+            GiveUp(operation);
         else
             Advance(operation, acceptor: 0, reply: null, now);
     }
@@ -142,6 +142,12 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
                 operation.Straggler = (i, learn);
             peers.Hint(operation.Acceptors.AsSpan(i, 1), new RegisterMessage(operation.Key, learn, operation.Generation), now);
         }
+    }
+
+    private void GiveUp(Operation overtaken)
+    {
+        overtaken.Decided = overtaken.IsRefused ? null : TrimmedSlot.Proposal;
+        End(overtaken);
     }
 
     private void End(Operation operation)

@@ -15,7 +15,7 @@ public sealed record Outcome(OutcomeKind Kind, Proposal? Proposal, int Answered,
     /// runs.</summary>
     internal bool IsContested { get; init; }
 
-    /// <summary>Whether a round has asked for votes, and was given up. It may have won unseen.</summary>
+    /// <summary>Whether a round that was given up may have got votes. It may have won unseen.</summary>
     internal bool WentOn { get; init; }
 
     /// <summary>For a read of the last slot of a log: that slot if the outcome is decided. If it is unknown, a slot at which to look first.

@@ -73,9 +73,11 @@ public sealed class PurgeTests
 
     /// <summary>The first write of an activation takes the fast round, and the second one is the owner's.</summary>
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_write_that_has_won_is_no_conflict_because_a_late_acceptor_refuses_it(bool isOwner)
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public async Task A_write_that_has_won_is_no_conflict_because_a_late_acceptor_has_trimmed_or_purged_it(bool isOwner, bool isPurged)
     {
         await (await ActivateAsync("n1")).WriteAsync("first");
         var process = _nodes.Start("guest");
@@ -88,7 +90,8 @@ public sealed class PurgeTests
         var other = await ActivateAsync("n1");
         Assert.Equal("won", other.Text);
         await other.ClearAsync();
-        await PurgeAsync();
+        if (isPurged)
+            await PurgeAsync();
 
         goOn();
 

@@ -5,7 +5,8 @@ using Orleans.Storage;
 namespace Actors.Simulation.Purges;
 
 /// <summary>An activation of a grain, on the product's <see cref="StateLog"/>. Others have the same state at the same time. A read returns
-/// no earlier version than any process knew when it began, a confirmed change has won, and no ETag is given twice.</summary>
+/// no earlier version than any process knew when it began, a confirmed change has won, one that met a conflict has not, and no
+/// ETag is given twice.</summary>
 internal sealed class Activation
 {
     /// <summary>A state that begins so is written in parts, however small it is.</summary>
@@ -93,7 +94,16 @@ internal sealed class Activation
         var life = Ledger.PlaceOf(_log.Name, 0, position.Life.Generation!.Value).Life;
         _over.Add(state);
         Tell($"begins {change}");
-        await (state is null ? _log.ClearAsync(position) : _log.WriteAsync(position, state));
+        try
+        {
+            await (state is null ? _log.ClearAsync(position) : _log.WriteAsync(position, state));
+        }
+        catch (InconsistentStateException)
+        {
+            Tell($"meets a conflict in {change}");
+            Ledger.OnConflict(change);
+            throw;
+        }
         Tell($"confirms {change}");
         if (change.Place is not { } place)
             _world.Report("Winner", $"{change} of {_log.Name} is confirmed, and has not won");

@@ -30,8 +30,8 @@ internal sealed record Change(int Number, byte[]? State, IReadOnlyList<byte[]?> 
 }
 
 /// <summary>
-/// What is proposed and decided in each life of each log. It checks that each place has one winner, that no call takes effect twice or
-/// replaces another state than it has read, that no purge takes a state, and that no row of one life shows in another.
+/// What is proposed and decided in each life of each log. It checks that each place has one winner, that no call takes effect twice,
+/// in spite of a conflict or on another state than it has read, that no purge takes a state, and that no row of one life shows in another.
 /// </summary>
 internal sealed class Ledger(World world)
 {
@@ -43,6 +43,7 @@ internal sealed class Ledger(World world)
     private readonly Dictionary<string, SortedDictionary<Place, Proposal>> _winners = [];
     private readonly Dictionary<string, Place> _latest = [];
     private readonly Dictionary<long, IReadOnlyList<string>> _lists = [];
+    private readonly HashSet<Change> _conflicts = [];
 
     /// <summary>How many lives have ended.</summary>
     public int Purges => _lists.Values.Sum(list => list.Count);
@@ -113,8 +114,20 @@ internal sealed class Ledger(World world)
             world.Report("Agreement", $"{place} of {slot.Log} holds {Name.Of(other)} and {Name.Of(winner)}");
         if (IsVersion(slot.Log, winner) && place.CompareTo(Latest(slot.Log)) > 0)
             _latest[slot.Log] = place;
-        if (_changes.GetValueOrDefault(winner.Id) is { } change && (change.Place ??= place) != place)
+        if (_changes.GetValueOrDefault(winner.Id) is not { } change)
+            return;
+        if ((change.Place ??= place) != place)
             world.Report("Winner", $"{change} takes effect in {change.Place} and again in {place} of {slot.Log}");
+        if (_conflicts.Contains(change))
+            OnConflict(change);
+    }
+
+    /// <summary>A caller is told that its change was not made.</summary>
+    public void OnConflict(Change change)
+    {
+        _conflicts.Add(change);
+        if (change.Place is { } place)
+            world.Report("Honesty", $"{change} is reported as a conflict, and has won {place}");
     }
 
     /// <summary>Checks that the rows of a store, a backup or a list all belong to the lives of one generation.</summary>

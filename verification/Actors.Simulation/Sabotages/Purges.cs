@@ -47,6 +47,12 @@ internal sealed class IgnoreClosed : PurgeWorlds
             : outcome;
 }
 
+/// <summary>A writer whose slot is trimmed or purged takes its proposal for lost, although it may have votes.</summary>
+internal sealed class ForgetVotes : PurgeWorlds
+{
+    public override Outcome OnAnswer(RegisterKey key, Proposal? own, Outcome outcome) => outcome with { WentOn = false };
+}
+
 /// <summary>A collector goes on without the nodes that lag or do not answer.</summary>
 internal sealed class PurgeWithoutAll : PurgeWorlds
 {
