@@ -1,4 +1,7 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using Orleans.Core.Internal;
 
 namespace Actors.Server.Tests;
 
@@ -42,6 +45,35 @@ public sealed class TransactionsTests
         }
     }
 
+    [Fact(Timeout = 600_000)]
+    public async Task An_account_that_deactivates_while_a_commit_waits_for_an_unconfirmed_one_answers_again()
+    {
+        var protocol = new HeldConfirmation();
+        await using var cluster = await TestClusters.DeployAsync(
+            silo =>
+                silo.UseTransactions()
+                    .AddIncomingGrainCallFilter(protocol.OnIncomingAsync)
+                    .AddOutgoingGrainCallFilter(protocol.OnOutgoingAsync),
+            silos: 1
+        );
+        var grains = cluster.Grains("n1");
+        await grains.GetGrain<ITellerGrain>(0).TransferAsync(0, 1, 5);
+        var account = grains.GetGrain<IAccountGrain>(await protocol.Receiver.Task);
+        // Callers keep the timeout that the silo has started with.
+        var messaging = cluster.Services("n1").GetRequiredService<IOptions<SiloMessagingOptions>>().Value;
+        messaging.ResponseTimeout = TimeSpan.FromSeconds(2);
+        var waiting = TryAsync(() => account.AddAsync(0));
+        await protocol.NextCommit.Task;
+
+        await account.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
+        protocol.Release.SetResult();
+
+        await waiting;
+        var balance = 0;
+        await Eventually.IsAsync("the account answers", () => TryAsync(async () => balance = await account.BalanceAsync()));
+        Assert.Equal(account.GetPrimaryKeyLong() == 0 ? -5 : 5, balance);
+    }
+
     /// <summary>Whether a transaction took place; false if it did not, or if that is unknown.</summary>
     private static async Task<bool> TryAsync(Func<Task> transaction)
     {
@@ -53,6 +85,28 @@ public sealed class TransactionsTests
         catch (Exception exception) when (exception is OrleansException or TimeoutException)
         {
             return false;
+        }
+    }
+
+    /// <summary>Holds back the message that tells an account that its transaction has committed.</summary>
+    private sealed class HeldConfirmation
+    {
+        public TaskCompletionSource<long> Receiver { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource NextCommit { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource Release { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public async Task OnOutgoingAsync(IOutgoingGrainCallContext call)
+        {
+            if (call.MethodName == "Confirm" && Receiver.TrySetResult(call.TargetId.GetIntegerKey()))
+                await Release.Task;
+            await call.Invoke();
+        }
+
+        public Task OnIncomingAsync(IIncomingGrainCallContext call)
+        {
+            if (call.MethodName == "PrepareAndCommit" && Receiver.Task.IsCompleted)
+                NextCommit.TrySetResult();
+            return call.Invoke();
         }
     }
 }

@@ -1,0 +1,25 @@
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+
+namespace Actors.Server.GrainState;
+
+/// <summary>
+/// Ends a call of Orleans' two-phase commit at the response timeout, when its caller has given up. Such a call may wait for another one
+/// that settles an earlier transaction. But a grain that deactivates takes no more calls, and waits for those that run, so it would hang
+/// for two hours. Orleans deactivates grains when another silo leaves, which is just when transactions are unsettled.
+/// </summary>
+/// <remarks>Orleans treats a <see cref="TimeoutException"/> as an unknown outcome. The next activation settles the transaction from its
+/// stored state, as after a crash.</remarks>
+internal sealed class CommitDeadline(IOptions<SiloMessagingOptions> messaging) : IIncomingGrainCallFilter
+{
+    private const string Protocol = "Orleans.Transactions.Abstractions";
+
+    /// <summary>Whether the application has the package of transactions. Others need no filter, which slows each call.</summary>
+    public static bool IsNeeded { get; } = Type.GetType($"{Protocol}.ITransactionManagerExtension, Orleans.Transactions") is not null;
+
+    /// <inheritdoc/>
+    public Task Invoke(IIncomingGrainCallContext context) =>
+        context.InterfaceMethod.DeclaringType?.Namespace == Protocol
+            ? context.Invoke().WaitAsync(messaging.Value.ResponseTimeout)
+            : context.Invoke();
+}
