@@ -81,6 +81,12 @@ internal sealed class Churn : IAsyncDisposable
         await ((IAsyncDisposable)_host).DisposeAsync();
     }
 
+    internal interface ISessionGrain : IGrainWithStringKey;
+
+    /// <summary>Never activated. With guests, the nodes purge a state only while a silo has its grain class.</summary>
+    [GrainType(State)]
+    internal sealed class SessionGrain : Grain, ISessionGrain;
+
     private sealed class Session(IGrainStorage storage)
     {
         private readonly GrainId _grain = GrainId.Create(State, $"{Guid.NewGuid():N}");

@@ -56,11 +56,11 @@ internal sealed class SoakRun(string tool, int states, BenchSettings settings, P
         return result;
     }
 
-    /// <summary>The first half warms up.</summary>
+    /// <summary>The first half of the same run, so that it is as warm and loses as many nodes for each state.</summary>
     private async Task<double> WithoutPurgesAsync(RunningSystem running, Churn churn, string directory, CancellationToken cancellationToken)
     {
-        await churn.RunAsync(Tenth / 2, cancellationToken);
-        return await churn.RunAsync(Tenth - (Tenth / 2), cancellationToken);
+        await churn.RunAsync(Tenth, cancellationToken);
+        return await GoOnAsync(running, churn, directory, tenths: 5, cancellationToken);
     }
 
     private async Task<SoakResult> SoakAsync(RunningSystem running, Churn churn, string directory, double unswept, CancellationToken token)
@@ -69,8 +69,16 @@ internal sealed class SoakRun(string tool, int states, BenchSettings settings, P
         _rowsNeeded = await CountRowsAsync(token) + Alive + 1;
         await churn.RunAsync(Tenth, token);
         var first = await MeasureAsync(running, churn, directory, token);
+        var perSecond = await GoOnAsync(running, churn, directory, tenths: 10, token);
+        return new(states, first, await MeasureAsync(running, churn, directory, token), perSecond, unswept);
+    }
+
+    /// <summary>Runs the tenths after the first, and kills a node in every other one.</summary>
+    /// <returns>The median of their states a second.</returns>
+    private async Task<double> GoOnAsync(RunningSystem running, Churn churn, string directory, int tenths, CancellationToken token)
+    {
         var rates = new List<double>();
-        for (var tenth = 2; tenth <= 10; tenth++)
+        for (var tenth = 2; tenth <= tenths; tenth++)
         {
             var churning = churn.RunAsync(Tenth, token);
             // The first node runs throughout, so that its memory shows a leak.
@@ -79,8 +87,7 @@ internal sealed class SoakRun(string tool, int states, BenchSettings settings, P
             rates.Add(await churning);
             progress.Say($"{tenth} tenths: {rates[^1]:#,0} states/s, {await DiskMiBAsync(directory):0} MiB on disk");
         }
-        var last = await MeasureAsync(running, churn, directory, token);
-        return new(states, first, last, rates.Order().ElementAt(rates.Count / 2), unswept);
+        return rates.Order().ElementAt(rates.Count / 2);
     }
 
     private async Task RestartAsync(RunningSystem running, int node)
