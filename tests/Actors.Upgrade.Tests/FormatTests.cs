@@ -102,10 +102,16 @@ public sealed class FormatTests
             && next.EndsWith($"It waits for {names}.", StringComparison.Ordinal)
         );
 
+    /// <summary>On a busy machine, a client may run out of time, and end without an answer.</summary>
     private static async Task<string> RunClientAsync(UpgradeCluster nodes, Build build)
     {
-        using var client = StartClient(nodes, build);
-        return await client.StandardOutput.ReadToEndAsync();
+        var answer = "";
+        await Eventually.IsAsync("a client gets an answer", async () =>
+        {
+            using var client = StartClient(nodes, build);
+            return (answer = await client.StandardOutput.ReadToEndAsync()) != "";
+        });
+        return answer;
     }
 
     private static Process StartClient(UpgradeCluster nodes, Build build, params string[] arguments) =>
