@@ -21,4 +21,23 @@ internal static class Programs
         OperatingSystem.IsWindows() && Find("dotnet") is null
             ? new(Path.ChangeExtension(assembly, ".exe"), arguments)
             : new("dotnet", [assembly, .. arguments]);
+
+    /// <summary>Starts a program whose output is of no interest. It must not share that of the tests, which carries their results.</summary>
+    public static Process StartSilent(ProcessStartInfo start)
+    {
+        start.RedirectStandardOutput = true;
+        var process = Process.Start(start)!;
+        process.BeginOutputReadLine();
+        return process;
+    }
+
+    /// <summary>Runs such a program to its end.</summary>
+    public static async Task<(int ExitCode, string Errors)> RunSilentAsync(ProcessStartInfo start)
+    {
+        start.RedirectStandardError = true;
+        using var process = StartSilent(start);
+        var errors = await process.StandardError.ReadToEndAsync();
+        await process.WaitForExitAsync();
+        return (process.ExitCode, errors);
+    }
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Actors.Server.Tests;
 
 /// <summary>Three real processes, one of which stands still for longer than its lease, as a virtual machine that is moved may.</summary>
@@ -18,7 +16,9 @@ public sealed class PausedSiloTests
         var processes = Names.ToDictionary(
             name => name,
             name =>
-                Process.Start(Programs.Dotnet(GetType().Assembly.Location, "node", name, nodes, Path.Combine(data.Path, name), urls[name]))!
+                Programs.StartSilent(
+                    Programs.Dotnet(GetType().Assembly.Location, "node", name, nodes, Path.Combine(data.Path, name), urls[name])
+                )
         );
         using var client = new HttpClient();
         try

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Actors.Client.Tests.EndToEnd;
 
 /// <summary>Users of services may have no home directory, in which .NET looks for certificates that they distrust.</summary>
@@ -26,11 +24,5 @@ public sealed class HomelessTests
         string PathOf(string file) => Path.Combine(directory.Path, file);
     }
 
-    private static async Task<(int ExitCode, string Error)> RunAsync(string[] command)
-    {
-        using var process = Process.Start(new ProcessStartInfo("env", command) { RedirectStandardError = true })!;
-        var error = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return (process.ExitCode, error);
-    }
+    private static Task<(int ExitCode, string Errors)> RunAsync(string[] command) => Programs.RunSilentAsync(new("env", command));
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.IO.Compression;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.Configuration;
@@ -170,11 +169,9 @@ public sealed class CommandLineTests(SharedSilo silo)
     private static async Task<(int ExitCode, string Errors)> RunAsync(string variable, string value, params string[] arguments)
     {
         var start = Programs.Dotnet(SiloProcess.Program, arguments);
-        (start.RedirectStandardError, start.Environment[variable]) = (true, value);
-        using var process = Process.Start(start)!;
-        var errors = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return (process.ExitCode, errors.TrimEnd());
+        start.Environment[variable] = value;
+        var (exitCode, errors) = await Programs.RunSilentAsync(start);
+        return (exitCode, errors.TrimEnd());
     }
 
     /// <returns>What it said.</returns>
