@@ -15,6 +15,7 @@ internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnce
         services.TryAddSingleton<JobHost>();
         services.AddSingleton<SweepHealth>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<SweepHealth>());
+        services.AddSingleton<PurgeConsent>();
         services.AddSingleton<Purger>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Purger>());
         services.AddSingleton<Sweeper>();

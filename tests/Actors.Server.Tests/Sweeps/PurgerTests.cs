@@ -75,6 +75,9 @@ public sealed class PurgerTests : IAsyncDisposable
         await _nodes.StartGuestAsync("other");
         await SweepUntilGoneAsync((await ClearedAsync("other", "ada")).Log);
         await StaysAsync();
+        var purger = await WaitsForAsync("'swept'", logs[0]);
+        await purger.TakeAsync([], isLast: true, End);
+        Assert.Empty(await purger.FindProblemsAsync(End));
 
         async Task StaysAsync()
         {
@@ -103,7 +106,7 @@ public sealed class PurgerTests : IAsyncDisposable
         Assert.True(IsStored(cleared.Log));
     }
 
-    private async Task WaitsForAsync(string node, string log)
+    private async Task<Purger> WaitsForAsync(string what, string log)
     {
         var clock = new WrongClock(TimeSpan.Zero);
         var purger = ActivatorUtilities.CreateInstance<Purger>(_nodes.Services("n1"), clock);
@@ -112,8 +115,9 @@ public sealed class PurgerTests : IAsyncDisposable
         clock.Pass(Purger.WaitMax);
         var problem = Assert.Single(await purger.FindProblemsAsync(End));
         Assert.Equal(ProblemNames.PurgeWaiting, problem.Kind);
-        Assert.Contains(node, problem.Detail, StringComparison.Ordinal);
+        Assert.Contains(what, problem.Detail, StringComparison.Ordinal);
         Assert.True(IsStored(log));
+        return purger;
     }
 
     private async Task<Activation> ClearedAsync(string silo, string key)
