@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
@@ -10,7 +11,8 @@ namespace Actors.Server.GrainState;
 /// </summary>
 /// <remarks>Orleans treats a <see cref="TimeoutException"/> as an unknown outcome. The next activation settles the transaction from its
 /// stored state, as after a crash.</remarks>
-internal sealed class CommitDeadline(IOptions<SiloMessagingOptions> messaging) : IIncomingGrainCallFilter
+internal sealed partial class CommitDeadline(IOptions<SiloMessagingOptions> messaging, ILogger<CommitDeadline> logger)
+    : IIncomingGrainCallFilter
 {
     private const string Protocol = "Orleans.Transactions.Abstractions";
 
@@ -20,6 +22,26 @@ internal sealed class CommitDeadline(IOptions<SiloMessagingOptions> messaging) :
     /// <inheritdoc/>
     public Task Invoke(IIncomingGrainCallContext context) =>
         context.InterfaceMethod.DeclaringType?.Namespace == Protocol
-            ? context.Invoke().WaitAsync(messaging.Value.ResponseTimeout)
+            ? InvokeWithinAsync(context, messaging.Value.ResponseTimeout)
             : context.Invoke();
+
+    private async Task InvokeWithinAsync(IIncomingGrainCallContext context, TimeSpan timeout)
+    {
+        var call = context.Invoke();
+        try
+        {
+            await call.WaitAsync(timeout);
+        }
+        catch (TimeoutException) when (!call.IsCompleted)
+        {
+            LogEnded(context.MethodName, context.TargetId, timeout);
+            throw;
+        }
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The call {Method} of a transaction on grain {Grain} has not ended within {Timeout}. Its outcome is unknown."
+    )]
+    private partial void LogEnded(string method, GrainId grain, TimeSpan timeout);
 }

@@ -40,8 +40,6 @@ public static class GrainStorageSiloBuilderExtensions
         builder.Services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IPostConfigureOptions<WriteOnceGrainStorageOptions>, StateSerializer>()
         );
-        if (CommitDeadline.IsNeeded)
-            builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, CommitDeadline>());
         builder.Services.AddGrainStorage(name, static (services, name) => Create(services, name));
         builder.Services.AddKeyedSingleton(name, static (services, name) => MoveOf(services, (string)name!));
         return builder;
