@@ -17,8 +17,8 @@ internal sealed class NewShards
             _ids[id] = true;
     }
 
-    /// <summary>A journal is written to or deleted, so its creator has opened it.</summary>
-    public void OnUsed(string id) => _ids.TryRemove(id, out _);
+    /// <summary>Its creator no longer opens the journal: it writes to it, deletes it, or has failed.</summary>
+    public void Remove(string id) => _ids.TryRemove(id, out _);
 
     public bool Contains(string id) => _ids.ContainsKey(id);
 }

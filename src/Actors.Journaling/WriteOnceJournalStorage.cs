@@ -36,11 +36,18 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
         while (await LookAsync(cancellationToken).ConfigureAwait(false) is null)
         {
             newShards.OnCreating(id.Value, properties);
-            if (await catalog.TryAddAsync(id, properties, cancellationToken).ConfigureAwait(false) is { } created)
+            try
             {
-                _journal = created;
-                return true;
+                _journal = await catalog.TryAddAsync(id, properties, cancellationToken).ConfigureAwait(false);
             }
+            finally
+            {
+                // The shard may exist all the same, and this silo may have to take it over.
+                if (_journal is null)
+                    newShards.Remove(id.Value);
+            }
+            if (_journal is not null)
+                return true;
         }
         return false;
     }
@@ -84,7 +91,7 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
 
     public async ValueTask DeleteAsync(CancellationToken cancellationToken)
     {
-        newShards.OnUsed(id.Value);
+        newShards.Remove(id.Value);
         if ((_isRead ? _journal : await LookAsync(cancellationToken).ConfigureAwait(false)) is not { } journal)
             return;
         await journal.Log.EndAsync(cancellationToken).ConfigureAwait(false);
@@ -103,7 +110,7 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
     /// <summary>The journal to write to, which is created if this object has found none.</summary>
     private async Task<OpenJournal> OpenAsync(CancellationToken cancellationToken)
     {
-        newShards.OnUsed(id.Value);
+        newShards.Remove(id.Value);
         if (!_isRead)
             await LookAsync(cancellationToken).ConfigureAwait(false);
         return _journal ??= await catalog.TryAddAsync(id, new Dictionary<string, string>(), cancellationToken).ConfigureAwait(false)

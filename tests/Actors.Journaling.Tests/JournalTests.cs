@@ -56,6 +56,24 @@ public sealed class JournalTests
         Assert.Same(shard, Assert.Single(await shards.AssignJobShardsAsync(due, maxNewClaims: 0, Token)));
     }
 
+    /// <summary>It may have been created all the same, and a silo takes over only the shards that it lists.</summary>
+    [Fact(Timeout = 600_000)]
+    public async Task A_shard_whose_creation_has_failed_is_not_hidden()
+    {
+        using var impatience = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        var (registers, shards) = (new MemoryRegisters(), new NewShards());
+        await using var catalog = Catalog(registers);
+        registers.Fault = RegisterFaults.NoQuorum.When(call => call.Proposal is not null);
+        var owner = new Dictionary<string, string> { [ShardOwners.Owner] = "n1" };
+        var creation = new WriteOnceJournalStorage(Id, "json", catalog, shards).CreateIfNotExistsAsync(owner, impatience.Token).AsTask();
+        await Eventually.IsAsync("the shard is hidden", () => Task.FromResult(shards.Contains(Id.Value)));
+
+        await impatience.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => creation);
+        Assert.False(shards.Contains(Id.Value));
+    }
+
     [Fact(Timeout = 600_000)]
     public async Task A_durable_job_of_a_backup_runs_in_the_restored_cluster()
     {
