@@ -21,14 +21,13 @@ internal sealed class LogDriver : IAsyncDisposable
     private readonly LogReplica _replica;
     private readonly Action<AppliedSlot>? _apply;
     private readonly PendingAppends _appends = new();
-    private readonly Dictionary<long, OwnProposal> _proposed = [];
+    private readonly OwnProposals _proposed;
     private readonly LatestSlots _latest = new();
     private readonly LogPeer _peer;
     private readonly CancellationTokenSource _stopping = new();
     private TaskCompletionSource? _moved;
     private Task _following = Task.CompletedTask;
     private long _ownMoveAt;
-    private SystemKey? _won;
     private readonly AppendBackoff _backoff;
     private readonly AppendGathering _gathering;
 
@@ -40,6 +39,7 @@ internal sealed class LogDriver : IAsyncDisposable
     public LogDriver(LogSlots slots, LogReplica replica, LogOptions options, TimeProvider time, Action<AppliedSlot>? apply = null)
     {
         (_slots, _replica, _options, _time, _apply) = (slots, replica, options, time, apply);
+        _proposed = new OwnProposals(slots.Name);
         _backoff = new AppendBackoff(time, _stopping.Token);
         _gathering = new AppendGathering(Pump);
         _peer = new LogPeer(slots, AppendForPeerAsync, time);
@@ -146,12 +146,12 @@ internal sealed class LogDriver : IAsyncDisposable
         }
     }
 
-    /// <summary>A slot is decided. The follower or a reader may learn of this driver's win before its proposal is answered.</summary>
+    /// <summary>A slot is decided.</summary>
     public void OnDecided(long slot, Proposal winner)
     {
         lock (_lock)
         {
-            _proposed.Remove(slot, out var own);
+            var wasProposed = _proposed.Close(slot, winner, out var won);
             if (Broken is not null)
                 return;
             if (winner == TrimmedSlot.Proposal)
@@ -160,10 +160,8 @@ internal sealed class LogDriver : IAsyncDisposable
             {
                 _latest.Add(slot, winner);
                 _peer.OnDecided(slot, winner.Id);
-                var won = own?.Proposal == winner ? own : null;
-                _replica.OnDecided(slot, won?.Batch ?? SlotBatch.Decode(winner.Value));
-                _won = won?.Key ?? _won;
-                if (own is not null)
+                _replica.OnDecided(slot, won ?? SlotBatch.Decode(winner.Value));
+                if (wasProposed)
                     _ownMoveAt = _time.GetTimestamp();
                 Advance();
             }
@@ -383,7 +381,9 @@ internal sealed class LogDriver : IAsyncDisposable
         if (TryEncode(wanted.Batch) is not { } own)
             return;
         var started = _time.GetTimestamp();
-        var key = NoteProposal(wanted, own);
+        SystemKey key;
+        lock (_lock)
+            key = _proposed.Add(wanted, own);
         try
         {
             // The node that was asked may be gone. Proposing again finds out what became of the proposal.
@@ -406,17 +406,6 @@ internal sealed class LogDriver : IAsyncDisposable
                 Fail(wanted, outcome.Answered);
             _ = outcome.Winner(key.Key);
             return outcome;
-        }
-    }
-
-    /// <returns>The key to propose under, which owns the slot if this driver has won the one before.</returns>
-    private SystemKey NoteProposal(SlotProposal wanted, Proposal own)
-    {
-        lock (_lock)
-        {
-            var key = new SystemKey(new SlotKey(_slots.Name, wanted.Slot), _won) { IsShared = true };
-            _proposed[wanted.Slot] = new(key, own, wanted.Batch);
-            return key;
         }
     }
 
@@ -449,6 +438,4 @@ internal sealed class LogDriver : IAsyncDisposable
 
     private UnknownOutcomeException Unknown(EntryId id, Exception cause) =>
         new($"Log '{_slots.Name}': entry {id.Value} is not decided yet.", "It may still be appended: ask again under the same id.", cause);
-
-    private sealed record OwnProposal(SystemKey Key, Proposal Proposal, SlotBatch Batch);
 }
