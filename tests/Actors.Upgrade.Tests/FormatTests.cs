@@ -36,7 +36,7 @@ public sealed class FormatTests
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await HoldLocksAsync(nodes, "n1");
             await HoldLocksAsync(nodes, Guest);
-            var waiter = nodes.Own("waiter", StartClient(nodes, release, "n1-0"));
+            var waiter = nodes.Own("waiter", Process.Start(Client(nodes, release, "n1-0"))!);
             Assert.Equal("held", await waiter.StandardOutput.ReadLineAsync());
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
             await nodes.StopAsync("n3");
@@ -105,17 +105,20 @@ public sealed class FormatTests
     /// <summary>On a busy machine, a client may run out of time, and end without an answer.</summary>
     private static async Task<string> RunClientAsync(UpgradeCluster nodes, Build build)
     {
-        var answer = "";
-        await Eventually.IsAsync("a client gets an answer", async () =>
+        var errors = "";
+        for (var attempt = 0; attempt < 3; attempt++)
         {
-            using var client = StartClient(nodes, build);
-            return (answer = await client.StandardOutput.ReadToEndAsync()) != "";
-        });
-        return answer;
+            var start = Client(nodes, build);
+            start.RedirectStandardError = true;
+            using var client = Process.Start(start)!;
+            var error = client.StandardError.ReadToEndAsync();
+            if (await client.StandardOutput.ReadToEndAsync() is { Length: > 0 } answer)
+                return answer;
+            errors += await error;
+        }
+        throw new InvalidOperationException($"Three clients have ended without an answer:\n{errors}");
     }
 
-    private static Process StartClient(UpgradeCluster nodes, Build build, params string[] arguments) =>
-        Process.Start(
-            new ProcessStartInfo("dotnet", [build.Path, "client", nodes.Addresses, .. arguments]) { RedirectStandardOutput = true }
-        )!;
+    private static ProcessStartInfo Client(UpgradeCluster nodes, Build build, params string[] arguments) =>
+        new("dotnet", [build.Path, "client", nodes.Addresses, .. arguments]) { RedirectStandardOutput = true };
 }
