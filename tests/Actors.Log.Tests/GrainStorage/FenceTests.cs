@@ -68,8 +68,7 @@ public sealed class FenceTests
     {
         for (var i = 0; i < 50; i++)
             await ActivateAsync();
-        while (_registers.Decided.Count > 32)
-            await Task.Delay(1, TestContext.Current.CancellationToken);
+        await Eventually.IsAsync("old tokens are trimmed", () => Task.FromResult(_registers.Decided.Count <= 32));
     }
 
     /// <summary>Tokens that were given out after the backup are lost, and no later one may equal them.</summary>
