@@ -22,7 +22,7 @@ internal static class Programs
             ? new(Path.ChangeExtension(assembly, ".exe"), arguments)
             : new("dotnet", [assembly, .. arguments]);
 
-    /// <summary>Starts a program whose output is of no interest. It must not share that of the tests, which carries their results.</summary>
+    /// <summary>Starts a program, and drops its output. It must not share that of the tests, which carries their results.</summary>
     public static Process StartSilent(ProcessStartInfo start)
     {
         start.RedirectStandardOutput = true;
