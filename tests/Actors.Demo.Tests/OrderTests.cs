@@ -44,10 +44,6 @@ public sealed class OrderTests
             },
             Good with
             {
-                Customer = "an\uD800na",
-            },
-            Good with
-            {
                 Items = [],
             },
             Good with
@@ -87,6 +83,10 @@ public sealed class OrderTests
     [Theory]
     [MemberData(nameof(Bad), DisableDiscoveryEnumeration = true)]
     public void Limits_are_checked(Order order) => Assert.NotNull(order.Problem());
+
+    /// <summary>No row of the theory above, because the runner cannot read a test's name with such a character.</summary>
+    [Fact]
+    public void Half_a_surrogate_pair_is_refused() => Assert.NotNull((Good with { Customer = "an\uD800na" }).Problem());
 
     [Fact]
     public void The_largest_order_fits_into_a_register()
