@@ -74,7 +74,7 @@ internal sealed class App(TextWriter output, TextWriter error)
         return command;
     }
 
-    /// <summary>What this program starts for each silo of <c>--storage</c>.</summary>
+    /// <summary>What this program starts for each silo of <c>--storage</c>, <c>--restart</c> and <c>--soak</c>.</summary>
     private Command SiloCommand()
     {
         var settings = new Argument<string>("settings");

@@ -82,7 +82,12 @@ internal sealed class InsteadOptions
 
     private readonly Option<bool> _storage = new("--storage")
     {
-        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and a rolling restart.",
+        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults.",
+    };
+
+    private readonly Option<bool> _restart = new("--restart")
+    {
+        Description = "Instead: restart three silos in turn, while 1,000 grains write their state.",
     };
 
     private readonly Option<int?> _stored = OptionKinds.Count(
@@ -141,6 +146,7 @@ internal sealed class InsteadOptions
             _tls,
             _storage,
             _stored,
+            _restart,
             _activations,
             _reminders,
             _maps,
@@ -180,6 +186,7 @@ internal sealed class InsteadOptions
         parsed.GetValue(_grains) ? new GrainRun(settings, progress)
         : parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
         : parsed.GetValue(_storage) ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), settings, progress)
+        : parsed.GetValue(_restart) ? new RestartRun(settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
         : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)
         : parsed.GetValue(_maps) ? new MapRun(settings, progress)

@@ -24,7 +24,10 @@ public sealed class StorageComparisonTests
     public void Each_phase_of_a_restart_is_compared_with_the_time_before(double p50, string verdict) =>
         Assert.Matches(
             $"p50 ms, n2 is down +≤ 1.11 × before the restart +{verdict}",
-            Text(new(1, "write-once", "before the restart", 1000, P50Ms: 2), new(1, "write-once", "n2 is down", 1000, P50Ms: p50))
+            Text(
+                RestartComparison.Comparison,
+                [new(1, "write-once", "before the restart", 1000, P50Ms: 2), new(1, "write-once", "n2 is down", 1000, P50Ms: p50)]
+            )
         );
 
     [Theory]
@@ -38,10 +41,12 @@ public sealed class StorageComparisonTests
     public void A_table_of_which_nothing_was_measured_is_left_out() =>
         Assert.Single(Report.Numbers(StorageComparison.Comparison, [new(1, "write-once", "write", 1, 900)]));
 
-    private static string Text(params IReadOnlyList<Measurement> all)
+    private static string Text(params IReadOnlyList<Measurement> all) => Text(StorageComparison.Comparison, all);
+
+    private static string Text(Comparison comparison, IReadOnlyList<Measurement> all)
     {
         var text = new StringWriter();
-        foreach (var table in Report.Tables(StorageComparison.Comparison, all))
+        foreach (var table in Report.Tables(comparison, all))
             Tables.Write(table, text);
         return text.ToString();
     }

@@ -30,6 +30,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
     [
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage"),
+        Compared(RestartComparison.Comparison, "--restart"),
         Compared(ActivationComparison.Comparison, "--activations"),
         Compared(ReminderComparison.Comparison, "--reminders"),
         Compared(StreamComparison.Comparison, "--streams"),

@@ -5,10 +5,13 @@ using Actors.Bench.Results;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Calls each grain once a second. While a grain has not answered, it gets no further call, and each call that is left out counts
-/// until that answer: so a stall weighs as long as it lasts.</summary>
+/// <summary>Calls each grain at a fixed pace. While a grain has not answered, it gets no further call, and each call that is left out
+/// counts until that answer: so a stall weighs as long as it lasts.</summary>
 internal sealed class PacedWriters : IAsyncDisposable
 {
+    /// <summary>Four times as many calls fill two cores before any silo stops, and then mostly wait for them.</summary>
+    private static readonly TimeSpan Period = TimeSpan.FromSeconds(4);
+
     private readonly ConcurrentQueue<(long Started, Task<double> Ms)> _calls = [];
     private readonly Task _pacing;
     private volatile bool _goes = true;
@@ -40,7 +43,7 @@ internal sealed class PacedWriters : IAsyncDisposable
         var (started, index) = (Stopwatch.GetTimestamp(), 0);
         var latest = new Task?[grains.Count];
         for (; _goes; Thread.Sleep(1))
-        for (; index < Stopwatch.GetElapsedTime(started).TotalSeconds * grains.Count; index++)
+        for (; index < Stopwatch.GetElapsedTime(started) / Period * grains.Count; index++)
         {
             var (grain, now) = (index % grains.Count, Stopwatch.GetTimestamp());
             var call = latest[grain] is { IsCompleted: false } open ? open : grains[grain].StoreAsync(Keys.Value(grain, index));

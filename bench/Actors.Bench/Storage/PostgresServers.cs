@@ -1,18 +1,16 @@
-using System.Net;
 using Actors.Bench.Systems;
 using Npgsql;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>The servers behind Orleans' own providers: PostgreSQL with two standbys, PostgreSQL alone, and Redis. Each answers a write when
-/// it is on the disk; the first one, when it is on the disk of a standby too.</summary>
-internal sealed class Databases : IAsyncDisposable
+/// <summary>The servers behind Orleans' ADO.NET provider: PostgreSQL with two standbys, and alone. Each answers a write when it is on the
+/// disk; the first one, when it is on the disk of a standby too.</summary>
+internal sealed class PostgresServers : IAsyncDisposable
 {
     private const string Versions = "/usr/lib/postgresql",
         User = "postgres",
         Host = "127.0.0.1";
-    private const int RedisPort = 7640,
-        AlonePort = 7641,
+    private const int AlonePort = 7641,
         PrimaryPort = 7642,
         Standbys = 2,
         ConnectionsPerSilo = 30;
@@ -23,36 +21,32 @@ internal sealed class Databases : IAsyncDisposable
     private readonly string _directory;
     private readonly string _programs;
 
-    private Databases(string directory, string programs) => (_directory, _programs) = (directory, programs);
+    private PostgresServers(string directory, string programs) => (_directory, _programs) = (directory, programs);
 
     public static void AddStorages(ISiloBuilder silo)
     {
         foreach (var (name, port) in ((string, int)[])[(StoringGrains.Replicated, PrimaryPort), (StoringGrains.Postgres, AlonePort)])
             silo.AddAdoNetGrainStorage(name, options => (options.Invariant, options.ConnectionString) = ("Npgsql", ConnectionTo(port)));
-        silo.AddRedisGrainStorage(StoringGrains.Redis, options =>
-            options.ConfigurationOptions = new() { EndPoints = { { IPAddress.Loopback, RedisPort } } }
-        );
     }
 
     /// <param name="directory">Where their data goes; empty.</param>
     /// <param name="progress">Where to name the version.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="BenchException">A server is not installed, or does not start.</exception>
-    public static async Task<Databases> StartAsync(string directory, Progress progress, CancellationToken cancellationToken)
+    public static async Task<PostgresServers> StartAsync(string directory, Progress progress, CancellationToken cancellationToken)
     {
         if ((Directory.Exists(Versions) ? Directory.GetDirectories(Versions).Max(StringComparer.Ordinal) : null) is not { } latest)
             throw new BenchException($"PostgreSQL is missing in {Versions}. Install it: apt-get install postgresql; bench/run does so.");
-        var databases = new Databases(directory, Path.Combine(latest, "bin"));
+        var servers = new PostgresServers(directory, Path.Combine(latest, "bin"));
         try
         {
-            progress.Say((await databases.RunAsync("postgres", ["--version"], cancellationToken)).Trim());
-            await databases.StartRedisAsync(cancellationToken);
-            await databases.StartPostgresAsync(cancellationToken);
-            return databases;
+            progress.Say((await servers.RunAsync("postgres", ["--version"], cancellationToken)).Trim());
+            await servers.StartPostgresAsync(cancellationToken);
+            return servers;
         }
         catch
         {
-            await databases.DisposeAsync();
+            await servers.DisposeAsync();
             throw;
         }
     }
@@ -72,16 +66,6 @@ internal sealed class Databases : IAsyncDisposable
 
     private static string ConnectionTo(int port) =>
         $"Host={Host};Port={port};Username={User};Maximum Pool Size={ConnectionsPerSilo};Max Auto Prepare=10;No Reset On Close=true";
-
-    private async Task StartRedisAsync(CancellationToken cancellationToken)
-    {
-        await Tool.RunAsync("redis-server", ["--version"], "Redis", "apt-get install redis-server", cancellationToken);
-        var data = Path.Combine(_directory, "redis");
-        string[] durable = ["--dir", data, "--appendonly", "yes", "--appendfsync", "always", "--save", ""];
-        _servers.Add(
-            ServerProcess.Start(new("redis", data, "redis-server", ["--bind", Host, "--port", $"{RedisPort}", .. durable], [RedisPort]))
-        );
-    }
 
     private async Task StartPostgresAsync(CancellationToken cancellationToken)
     {

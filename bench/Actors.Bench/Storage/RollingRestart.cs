@@ -9,11 +9,11 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Actors.Bench.Storage;
 
 /// <summary>
-/// Stops and starts each silo in turn, while an Orleans client has grains write once a second. Callers that wait for their answers would
-/// use all cores, and their latency would only show what a start takes of these. Some grains keep their state in Redis, which is not
-/// restarted: their steps are those of Orleans, .NET and the machine.
+/// Stops and starts each silo in turn, while an Orleans client has grains write at a fixed pace. Callers that wait for their answers
+/// would use all cores, and their latency would only show what a start takes of these. Some grains keep their state in Redis, which is
+/// not restarted: their steps are those of Orleans, .NET and the machine.
 /// </summary>
-/// <param name="running">Silos with databases.</param>
+/// <param name="running">Silos with Redis.</param>
 /// <param name="settings">For how long.</param>
 /// <param name="progress">Where to write the latency of each second.</param>
 internal sealed class RollingRestart(RunningSystem running, BenchSettings settings, Progress progress)
@@ -24,9 +24,7 @@ internal sealed class RollingRestart(RunningSystem running, BenchSettings settin
     public const string Before = "before the restart",
         Whole = "the restart";
 
-    // Apart from the grains of other loads, which a dead silo has left on the others.
-    private const int FirstKey = 10_000,
-        RedisGrains = 100;
+    private const int RedisGrains = 100;
 
     public static IReadOnlyList<string> Phases { get; } =
     [
@@ -49,7 +47,7 @@ internal sealed class RollingRestart(RunningSystem running, BenchSettings settin
         await ClosedLoop.RunAsync(
             all.Length,
             (caller, index) => all[caller].StoreAsync(Keys.Value(caller, index)),
-            new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp / 3),
+            new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp / 2),
             [],
             null,
             cancellationToken
@@ -64,12 +62,12 @@ internal sealed class RollingRestart(RunningSystem running, BenchSettings settin
     }
 
     private static IStoringGrain[] GrainsOf(IGrainFactory factory, string way, int count) =>
-        [.. Enumerable.Range(FirstKey, count).Select(key => factory.Get<IStoringGrain>(way, key))];
+        [.. Enumerable.Range(0, count).Select(key => factory.Get<IStoringGrain>(way, key))];
 
     /// <returns>When each of <see cref="Phases"/> began, and when the last one ended.</returns>
     private async Task<List<long>> RestartAsync(CancellationToken cancellationToken)
     {
-        await Task.Delay(settings.Times.WarmUp, cancellationToken);
+        await Task.Delay(settings.FirstWarmUp / 2, cancellationToken);
         List<long> bounds = [Stopwatch.GetTimestamp()];
         await PhaseAsync(Task.Delay(settings.Times.Window, cancellationToken));
         for (var node = 0; node < SiloSettings.Count; node++)

@@ -18,8 +18,11 @@ internal sealed record SiloCluster(string Program) : IServers
 
     public string Name => "the silos";
 
-    /// <summary>Whether the silos also have the storages of <see cref="Databases"/>.</summary>
-    public bool HasDatabases { get; init; }
+    /// <inheritdoc cref="SiloSettings.HasRedis"/>
+    public bool HasRedis { get; init; }
+
+    /// <inheritdoc cref="SiloSettings.HasPostgres"/>
+    public bool HasPostgres { get; init; }
 
     /// <inheritdoc cref="SiloSettings.Sweeps"/>
     public bool Sweeps { get; init; } = true;
@@ -89,7 +92,7 @@ internal sealed record SiloCluster(string Program) : IServers
     private ServerSpec Server(string directory, int node)
     {
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
-        var settings = new SiloSettings(node, Path.Combine(directory, name), HasDatabases, Network is not null, Sweeps);
+        var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, HasPostgres, Network is not null, Sweeps);
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);
         if (node == Faulty && Disk is not null)

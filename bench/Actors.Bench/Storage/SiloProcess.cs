@@ -34,8 +34,10 @@ internal static class SiloProcess
                 );
                 silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
                 silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
-                if (settings.HasDatabases)
-                    Databases.AddStorages(silo);
+                if (settings.HasRedis)
+                    RedisServer.AddStorage(silo);
+                if (settings.HasPostgres)
+                    PostgresServers.AddStorages(silo);
                 if (!settings.Sweeps)
                     silo.Configure<WriteOnceOptions>(options => options.SweepInterval = TimeSpan.FromDays(1));
             }

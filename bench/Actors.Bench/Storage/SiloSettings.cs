@@ -5,10 +5,11 @@ namespace Actors.Bench.Storage;
 /// <summary>The argument of a <see cref="SiloProcess"/>.</summary>
 /// <param name="Node">Which of the three, from 0.</param>
 /// <param name="Directory">Its data.</param>
-/// <param name="HasDatabases">Whether it also has the storages of <see cref="Databases"/>.</param>
+/// <param name="HasRedis">Whether it also has the storage of <see cref="RedisServer"/>.</param>
+/// <param name="HasPostgres">Whether it also has the storages of <see cref="PostgresServers"/>.</param>
 /// <param name="IsPlaced">Whether the silos are in the places of a <see cref="DelayedNetwork"/>.</param>
 /// <param name="Sweeps">Whether it sweeps as often as by default, or only after a start.</param>
-internal sealed record SiloSettings(int Node, string Directory, bool HasDatabases, bool IsPlaced, bool Sweeps)
+internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, bool HasPostgres, bool IsPlaced, bool Sweeps)
 {
     public const int Count = 3;
 

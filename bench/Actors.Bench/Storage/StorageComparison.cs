@@ -20,7 +20,7 @@ internal static class StorageComparison
         Killed = "a node killed",
         Slow = "a disk 20 ms slower";
 
-    // What a fault or a restart may leave of the speed, and what a write may take beyond its round trip.
+    // What a fault may leave of the speed, and what a write may take beyond its round trip.
     private const double Kept = 0.9,
         Slack = 1.15;
 
@@ -51,7 +51,7 @@ internal static class StorageComparison
             ]
         )
         {
-            Further = [Activations, Faults, FromPlaces, Restart],
+            Further = [Activations, Faults, FromPlaces],
         };
 
     private static Comparison Activations =>
@@ -105,24 +105,6 @@ internal static class StorageComparison
                     1,
                     Target.AtMost(new Bound(Slack * nearest))
                 ),
-            ]
-        );
-
-    private static Comparison Restart =>
-        new(
-            "restart",
-            WriteOnce,
-            [Redis],
-            [
-                .. RollingRestart.Phases.Select(phase => new Metric(
-                    $"p50 ms, {phase}",
-                    phase,
-                    RollingRestart.Grains,
-                    one => one.P50Ms,
-                    2,
-                    phase == RollingRestart.Before ? null : Target.AtMost(new Bound(1 / Kept, WriteOnce, RollingRestart.Before))
-                )),
-                new("% of calls that fail", RollingRestart.Whole, RollingRestart.Grains, one => one.FailedPercent, 2),
             ]
         );
 

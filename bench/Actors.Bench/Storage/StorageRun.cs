@@ -32,7 +32,8 @@ internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Pr
         var network = Environment.IsPrivilegedProcess ? await DelayedNetwork.OpenAsync(PlaceComparison.Uneven, cancellationToken) : null;
         if (network is null)
             progress.Say("Only root may make networks, so the three places are not measured.");
-        await using (await Databases.StartAsync(settings.EmptyPlace("databases"), progress, cancellationToken))
+        await using (await RedisServer.StartAsync(settings.EmptyPlace("redis"), cancellationToken))
+        await using (await PostgresServers.StartAsync(settings.EmptyPlace("postgres"), progress, cancellationToken))
             for (_round = 1; _round <= settings.Rounds; _round++)
             {
                 await using (var running = await stored.StartAsync(earlier, filledEarlier, cancellationToken))
@@ -40,18 +41,17 @@ internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Pr
                     await stored.WarmUpAsync(running, Own, settings.FirstWarmUp / 2);
                     Add(await stored.ActivateAsync(running, Own) with { System = Earlier }, Activate);
                 }
-                var silos = s_silos with { HasDatabases = true, Disk = disk };
+                var silos = s_silos with { HasRedis = true, HasPostgres = true, Disk = disk };
                 await using (var running = await stored.StartAsync(silos, filled, cancellationToken))
                 {
                     await CompareAsync(running, cancellationToken);
                     await MeasureFaultsAsync(running, disk);
-                    foreach (var phase in await new RollingRestart(running, settings, progress).RunAsync(cancellationToken))
-                        Add(phase with { Round = _round });
                 }
                 if (network is not null)
                     await MeasurePlacesAsync(network, cancellationToken);
             }
-        settings.EmptyPlace("databases");
+        settings.EmptyPlace("redis");
+        settings.EmptyPlace("postgres");
         settings.EmptyPlace("silos");
     }
 

@@ -36,7 +36,7 @@ internal sealed class StoredGrains(int count, BenchSettings settings, Progress p
     public async Task FillPostgresAsync(RunningSystem running, CancellationToken cancellationToken)
     {
         await SiloCluster.OrderAsync(running, new SiloOrder.Fill(StoringGrains.Postgres, count, Versions: 1));
-        await Databases.SettleAsync(cancellationToken);
+        await PostgresServers.SettleAsync(cancellationToken);
     }
 
     /// <summary>Starts silos on a copy of filled stores.</summary>

@@ -1,0 +1,32 @@
+using System.Net;
+using Actors.Bench.Systems;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>The server behind Orleans' Redis provider. It answers a write when it is on the disk.</summary>
+internal sealed class RedisServer(ServerProcess server) : IAsyncDisposable
+{
+    private const int Port = 7640;
+
+    public static void AddStorage(ISiloBuilder silo) =>
+        silo.AddRedisGrainStorage(StoringGrains.Redis, options =>
+            options.ConfigurationOptions = new() { EndPoints = { { IPAddress.Loopback, Port } } }
+        );
+
+    /// <param name="directory">Where its data goes; empty.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <exception cref="BenchException">It is not installed.</exception>
+    public static async Task<RedisServer> StartAsync(string directory, CancellationToken cancellationToken)
+    {
+        await Tool.RunAsync("redis-server", ["--version"], "Redis", "apt-get install redis-server", cancellationToken);
+        string[] durable = ["--dir", directory, "--appendonly", "yes", "--appendfsync", "always", "--save", ""];
+        string[] arguments = ["--bind", $"{IPAddress.Loopback}", "--port", $"{Port}", .. durable];
+        return new(ServerProcess.Start(new("redis", directory, "redis-server", arguments, [Port])));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await server.StopAsync();
+        server.Dispose();
+    }
+}
