@@ -22,7 +22,7 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes silos, IClusterM
         new(
             $"a silo with the grain class '{type}'",
             "Start such a silo: no other knows whether the storage has MoveFrom. "
-                + $"If the class is gone, an empty one with [GrainType(\"{type}\")] will do."
+                + $"If the class is gone, add an empty one: [GrainType(\"{type}\")] class Gone : Grain, IGrain;"
         );
 
     /// <returns>The logs that may be purged, and the grain types for which no running silo can answer.</returns>

@@ -60,7 +60,7 @@ public sealed class PurgerTests : IAsyncDisposable
     {
         await _nodes.StartInFormatAsync(PurgeList.Format - 1);
         await _nodes.StartGuestAsync("guest");
-        string[] logs = [LogOf("swept"), LogOf("visit")];
+        string[] logs = [LogOf("swept"), LogOf("retired")];
         foreach (var log in logs)
             await Get<GrainLogs>().Of(log).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
         await _nodes.StopAsync("guest");
@@ -142,3 +142,7 @@ public sealed class PurgerTests : IAsyncDisposable
     private T Get<T>()
         where T : notnull => _nodes.Services("n1").GetRequiredService<T>();
 }
+
+/// <summary>The remedy of <c>purge-waiting</c> for a class that is gone.</summary>
+[GrainType("retired")]
+internal sealed class RetiredGrain : Grain, IGrain;
