@@ -86,8 +86,13 @@ public sealed class AutomaticChangesTests
     public async Task A_change_that_loses_its_epoch_to_a_new_format_takes_the_next_one()
     {
         await using var nodes = new BareNodes(5) { Formats = Old };
-        var step = new Lazy<Task>(() => ProposeAsync(nodes["n2"]));
-        nodes.WrapTransport = way => new Detour(way, request => IsChange(request) ? step.Value : Task.CompletedTask);
+        var decided = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var step = new Lazy<Task>(async () =>
+        {
+            await ProposeAsync(nodes["n2"]);
+            decided.SetResult();
+        });
+        nodes.WrapTransport = way => new Detour(way, Before);
         await nodes.StartAllAsync();
         foreach (var name in nodes.Names)
             nodes[name].Formats = New;
@@ -97,8 +102,12 @@ public sealed class AutomaticChangesTests
         Assert.Equal(Later, nodes["n1"].Configuration.Format);
         Assert.NotNull(nodes["n1"].Configuration.Members);
 
-        static bool IsChange(AcceptorRequest request) =>
-            request.From == "n1" && request.Messages.Any(each => each.Key == NodeKeys.Configuration(2) && each.Message is not Read);
+        // The acceptor of n1 votes for the change at once. A classic round of the step that heard of this vote would decide the change.
+        Task Before(string node, AcceptorRequest request) =>
+            !request.Messages.Any(each => each.Key == NodeKeys.Configuration(2) && each.Message is not Read) ? Task.CompletedTask
+            : request.From == "n1" ? step.Value
+            : node == "n1" ? decided.Task
+            : Task.CompletedTask;
     }
 
     /// <summary>The node that proposed the step was killed, and another one was down.</summary>

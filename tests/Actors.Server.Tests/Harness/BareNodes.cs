@@ -82,7 +82,7 @@ internal sealed class BareNodes : IAsyncDisposable
         {
             if (Interlocked.Decrement(ref missing) == 0)
                 allListen.TrySetResult();
-            return wrap(new Detour(way, _ => allListen.Task));
+            return wrap(new Detour(way, (_, _) => allListen.Task));
         };
         Task[] started = [.. Names.Select(name => StartAsync(name))];
         WrapTransport = wrap;
