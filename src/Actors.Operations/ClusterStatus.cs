@@ -29,7 +29,7 @@ public sealed record ClusterStatus
     internal ProblemList ProblemList => new(Problems, MoreProblems);
 
     /// <summary>Whether the node that was asked has no list of problems, and another one runs a later release.</summary>
-    internal bool HasProblemsElsewhere => _problems is null && Nodes.Any(node => node.LatestFormat > FormatRange.LastRelease.Format);
+    internal bool HasProblemsElsewhere => _problems is null && Nodes.Any(node => node.LatestFormat > FormatRange.First);
 
     private ClusterProblem NotTold =>
         new()

@@ -40,8 +40,8 @@ public sealed class UpgradeStatusTests
             Nodes = [new() { Name = "n1", LatestFormat = 4 }],
             EarlierGuests = ["web"],
         };
-        Assert.Equal("The way back to 0.4 is open.", status.WayBack);
+        Assert.Equal("The way back to 0.5 is open.", status.WayBack);
         Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
-        Assert.Equal("The way back to 0.4 is closed: it does not read format 4.", (status with { Format = 4 }).WayBack);
+        Assert.Equal("The way back to 0.5 is closed: it does not read format 11.", (status with { Format = 11 }).WayBack);
     }
 }

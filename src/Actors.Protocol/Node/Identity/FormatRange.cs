@@ -9,11 +9,14 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>The format in which every cluster is set up: 3.</summary>
     public const int First = 3;
 
+    /// <summary>From this format on, every silo declares what it is: no silo of 0.5 takes part any more.</summary>
+    public const int Declarations = 11;
+
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, 10);
+    public static FormatRange Present { get; } = new(First, Declarations);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
-    public static (string Name, int Format) LastRelease { get; } = ("0.4", 3);
+    public static (string Name, int Format) LastRelease { get; } = ("0.5", 10);
 
     /// <summary>Why a build with this range cannot take part in a cluster, and what to do; null if it can.</summary>
     /// <param name="format">The format of the cluster; 0 if its nodes state none.</param>
