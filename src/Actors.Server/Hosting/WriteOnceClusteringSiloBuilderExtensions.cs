@@ -1,9 +1,11 @@
 using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
+using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Compaction;
+using Actors.Server.Declarations;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Hosting;
 using Actors.Server.Maps;
@@ -71,6 +73,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetRequiredService<OwnAddress>()
         ));
         RecentLines.Add(builder.Services);
+        builder.Services.AddDeclarations();
+        builder.Services.Declare(static _ => [Feature.Of(FeatureKinds.Clustering)]);
         builder.Services.AddProblems();
         builder.Services.AddSingleton<NodeOperator>();
         ApplicationMap.Add(builder.Services);

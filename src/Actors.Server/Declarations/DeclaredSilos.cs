@@ -1,0 +1,98 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using Actors.Protocol.Declarations;
+using Orleans.Metadata;
+using Orleans.Runtime.Services;
+
+namespace Actors.Server.Declarations;
+
+/// <summary>An active silo.</summary>
+/// <param name="Name">Its name. Guests may share one.</param>
+/// <param name="Address">Its address.</param>
+/// <param name="Manifest">Its grain classes and interfaces; null if it has not answered.</param>
+/// <param name="Declaration">Null if it has not answered, or declares nothing: it runs 0.5, or has no part of this library.</param>
+internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManifest? Manifest, SiloDeclaration? Declaration)
+{
+    public bool HasAnswered => Manifest is not null;
+}
+
+/// <summary>Finds out what the active silos are. Each is asked once, and no answer needs a quorum.</summary>
+internal sealed class DeclaredSilos(
+    IServiceProvider services,
+    OwnDeclaration own,
+    ILocalSiloDetails local,
+    IClusterMembershipService members,
+    IClusterManifestProvider manifests,
+    GrainInterfaceTypeResolver interfaces,
+    TimeProvider time
+) : GrainServiceClient<IDeclarationService>(services)
+{
+    private static readonly TimeSpan ManifestPause = TimeSpan.FromMilliseconds(20);
+
+    private readonly GrainInterfaceType _service = interfaces.GetGrainInterfaceType(typeof(IDeclarationService));
+    private readonly ConcurrentDictionary<SiloAddress, RunningSilo> _known = new();
+
+    /// <summary>The declaration of this silo.</summary>
+    public SiloDeclaration Own => own.Value;
+
+    /// <summary>All active silos, in the order of their names.</summary>
+    /// <param name="patience">How long to wait for a silo that has never answered.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    public Task<RunningSilo[]> AllAsync(TimeSpan patience, CancellationToken cancellationToken) =>
+        Task.WhenAll(
+            members
+                .CurrentSnapshot.Members.Values.Where(member => member.Status == SiloStatus.Active)
+                .OrderBy(member => member.Name, StringComparer.Ordinal)
+                .Select(member => FindAsync(member, patience, cancellationToken))
+        );
+
+    /// <summary>One active silo.</summary>
+    /// <param name="member">Its row in the membership.</param>
+    /// <param name="patience">How long to wait if it has never answered.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    public async Task<RunningSilo> FindAsync(ClusterMember member, TimeSpan patience, CancellationToken cancellationToken)
+    {
+        var address = member.SiloAddress;
+        if (address.Equals(local.SiloAddress))
+            return new(member.Name, address, manifests.LocalGrainManifest, Own);
+        if (_known.TryGetValue(address, out var known))
+            return known;
+        ForgetDead();
+        using var late = new CancellationTokenSource(patience, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+        try
+        {
+            var manifest = await ManifestOfAsync(address, either.Token);
+            // An earlier release would log an error for each call.
+            var told = manifest.Interfaces.ContainsKey(_service)
+                ? await GetGrainService(address).TellAsync().WaitAsync(either.Token)
+                : null;
+            var declaration = told is null ? null : JsonSerializer.Deserialize(told, DeclarationJson.Default.SiloDeclaration);
+            return _known[address] = new(member.Name, address, manifest, declaration);
+        }
+        catch (Exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            return new(member.Name, address, Manifest: null, Declaration: null);
+        }
+    }
+
+    /// <summary>Waits for that of a silo that has just joined.</summary>
+    private async Task<GrainManifest> ManifestOfAsync(SiloAddress silo, CancellationToken cancellationToken)
+    {
+        GrainManifest? manifest;
+        while (!manifests.Current.Silos.TryGetValue(silo, out manifest))
+            await Task.Delay(
+                members.CurrentSnapshot.GetSiloStatus(silo).IsTerminating() ? throw new SiloUnavailableException() : ManifestPause,
+                time,
+                cancellationToken
+            );
+        return manifest;
+    }
+
+    private void ForgetDead()
+    {
+        var snapshot = members.CurrentSnapshot;
+        foreach (var silo in _known.Keys.Where(silo => snapshot.GetSiloStatus(silo) is SiloStatus.Dead or SiloStatus.None))
+            _known.TryRemove(silo, out _);
+    }
+}
