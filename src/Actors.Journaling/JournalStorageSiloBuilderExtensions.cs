@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Actors.Journaling;
 using Actors.Log.Machines;
+using Actors.Protocol.Declarations;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Journaling;
 using Orleans.Journaling.Json;
@@ -32,6 +33,10 @@ public static class JournalStorageSiloBuilderExtensions
     {
         // After the application, so that its own contracts of types count first.
         builder.Services.PostConfigure<JsonJournalOptions>(AddAllTypes);
+        var (bytes, keys) = quota ?? MachineQuota.Default;
+        builder.Services.AddSingleton<FeatureSource>(_ =>
+            [Feature.Of(FeatureKinds.Journals, name, (nameof(MachineQuota.Bytes), bytes), (nameof(MachineQuota.Keys), keys))]
+        );
         return builder.AddJournalStorage(name, services => new WriteOnceJournalStorageProvider(name, quota, services));
     }
 

@@ -1,4 +1,5 @@
 using Actors.Log.Locks;
+using Actors.Protocol.Declarations;
 using Actors.Scheduling;
 
 namespace Actors;
@@ -42,6 +43,20 @@ public sealed class ScheduleOptions
     /// <summary>How long after its time an occurrence without a result is listed as a problem, up to 30 days. Default: 30 s after the next
     /// one is due.</summary>
     public TimeSpan? OverdueAfter { get; set; }
+
+    internal Feature ToFeature(string name) =>
+        Feature.Of(
+            FeatureKinds.Schedule,
+            name,
+            (nameof(Expression), Expression),
+            (nameof(TimeZone), TimeZone),
+            (nameof(Missed), Missed),
+            (nameof(MayOverlap), MayOverlap),
+            (nameof(Attempts), Attempts),
+            (nameof(RetryDelay), RetryDelay),
+            (nameof(Lease), Lease),
+            (nameof(TimeLimit), TimeLimit)
+        );
 
     /// <summary>What is wrong; null if nothing is.</summary>
     internal string? Problem() =>

@@ -2,6 +2,7 @@ using Actors;
 using Actors.Infrastructure;
 using Actors.Protocol.Register;
 using Actors.Scheduling;
+using Actors.Server.Declarations;
 using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -49,6 +50,7 @@ public static class ScheduleServiceCollectionExtensions
             .Configure(configure ?? (static _ => { }))
             .ValidateOnStart();
         services.AddSingleton<IValidateOptions<ScheduleOptions>>(new ScheduleOptionsValidator(name));
+        services.Declare(all => [all.GetOptionsByName<ScheduleOptions>(name).ToFeature(name)]);
         services.TryAddTransient<TJob>();
         services.AddSingleton(new AddedJob(name, static scope => scope.GetRequiredService<TJob>()));
         services.TryAddKeyedSingleton<TimeProvider>(ScheduleStore.Clock, static (services, _) =>

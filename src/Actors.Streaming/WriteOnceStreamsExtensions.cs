@@ -1,5 +1,7 @@
 using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
+using Actors.Protocol.Declarations;
+using Actors.Server.Declarations;
 using Actors.Server.Node;
 using Actors.Server.Streaming;
 using Actors.Streaming;
@@ -53,6 +55,7 @@ public static class WriteOnceStreamsExtensions
         builder.Services.AddSingleton<IProblemSource>(services => new StreamProblems(StreamAdapterFactory.Of(services, name), services));
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new LagGauge(services, name));
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
+        builder.Services.Declare(services => [FeatureOf(services, name)]);
         AddBalancer(builder.Services, name);
         // The queue itself waits for events. The agent's timer only delays what comes between two waits.
         builder.Services.Configure<StreamPullingAgentOptions>(name, static options =>
@@ -87,6 +90,23 @@ public static class WriteOnceStreamsExtensions
                     services.GetService<TimeProvider>() ?? TimeProvider.System
                 ),
             static _ => { }
+        );
+    }
+
+    private static Feature FeatureOf(IServiceProvider services, string name)
+    {
+        var options = services.GetOptionsByName<WriteOnceStreamOptions>(name);
+        var agents = services.GetOptionsByName<StreamPullingAgentOptions>(name);
+        var subscriptions = services.GetOptionsByName<StreamPubSubOptions>(name);
+        return Feature.Of(
+            FeatureKinds.Streams,
+            name,
+            (nameof(options.Queues), options.Queues),
+            (nameof(options.Retention), options.Retention),
+            (nameof(options.RetentionBytes), options.RetentionBytes),
+            (nameof(options.FailuresMax), options.FailuresMax),
+            (nameof(agents.MaxEventDeliveryTime), agents.MaxEventDeliveryTime),
+            (nameof(subscriptions.PubSubType), subscriptions.PubSubType)
         );
     }
 

@@ -53,6 +53,9 @@ internal sealed record Feature(string Kind, string Name, IReadOnlyDictionary<str
     public override string ToString() => Name.Length == 0 ? Kind : $"{Kind} '{Name}'";
 }
 
+/// <summary>The features that one part of a silo adds, from the silo's services. It is a service itself.</summary>
+internal delegate IEnumerable<Feature> FeatureSource(IServiceProvider services);
+
 /// <summary>The kinds of features. They are stored, so they never change.</summary>
 internal static class FeatureKinds
 {
@@ -62,6 +65,8 @@ internal static class FeatureKinds
         Reminders = "reminders",
         Streams = "streams",
         Schedule = "schedule",
+        Singleton = "singleton",
         Journals = "journals",
+        Lease = "lease",
         Directory = "directory";
 }

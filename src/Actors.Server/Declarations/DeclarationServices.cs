@@ -19,5 +19,5 @@ internal static class DeclarationServices
     /// <param name="services">Those of the silo.</param>
     /// <param name="features">Is called once, while the silo starts and after its options were validated.</param>
     public static void Declare(this IServiceCollection services, Func<IServiceProvider, IEnumerable<Feature>> features) =>
-        services.AddSingleton(new OwnDeclaration.Part(features));
+        services.AddSingleton(new FeatureSource(features));
 }

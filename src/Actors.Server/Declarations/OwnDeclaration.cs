@@ -44,14 +44,11 @@ internal sealed class OwnDeclaration(IServiceProvider services)
             Classes(),
             [
                 .. services
-                    .GetServices<Part>()
+                    .GetServices<FeatureSource>()
                     .SelectMany(part => part(services))
                     .DistinctBy(feature => (feature.Kind, feature.Name))
                     .OrderBy(feature => feature.Kind, StringComparer.Ordinal)
                     .ThenBy(feature => feature.Name, StringComparer.Ordinal),
             ]
         );
-
-    /// <summary>The features that one part of the silo adds.</summary>
-    internal delegate IEnumerable<Feature> Part(IServiceProvider services);
 }

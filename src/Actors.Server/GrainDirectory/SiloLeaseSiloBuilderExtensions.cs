@@ -1,7 +1,10 @@
 using Actors;
+using Actors.Protocol.Declarations;
+using Actors.Server.Declarations;
 using Actors.Server.GrainDirectory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
 
 namespace Orleans.Hosting;
 
@@ -26,6 +29,15 @@ public static class SiloLeaseSiloBuilderExtensions
         builder.Services.Configure(configure ?? (static _ => { }));
         if (builder.Services.Any(service => service.ServiceType == typeof(SiloLeaseKeeper)))
             return builder;
+        builder.Services.Declare(static services =>
+            [
+                Feature.Of(
+                    FeatureKinds.Lease,
+                    "",
+                    (nameof(SiloLeaseOptions.Drift), services.GetRequiredService<IOptions<SiloLeaseOptions>>().Value.Drift)
+                ),
+            ]
+        );
         builder.Services.AddSingleton<SiloLeaseKeeper>();
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => services.GetRequiredService<SiloLeaseKeeper>());
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, PauseWatch>();

@@ -1,4 +1,6 @@
 using Actors;
+using Actors.Protocol.Declarations;
+using Actors.Server.Declarations;
 using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -34,6 +36,15 @@ public static class ClusterSingletonServiceCollectionExtensions
             .Configure(configure ?? (static _ => { }))
             .Validate(options => options.Problem() is null, $"The options of cluster singleton '{name}' are out of range.")
             .ValidateOnStart();
+        services.Declare(all =>
+            [
+                Feature.Of(
+                    FeatureKinds.Singleton,
+                    name,
+                    (nameof(ClusterSingletonOptions.Lease), all.GetOptionsByName<ClusterSingletonOptions>(name).Lease)
+                ),
+            ]
+        );
         LeaderElection.Add(services);
         services.TryAddSingleton<JobHost>();
         return services.AddSingleton<IHostedService>(provider =>
