@@ -31,10 +31,17 @@ public sealed record StateQuery
     /// <summary>Whether <see cref="Prefix"/> is the whole id of a grain.</summary>
     internal bool IsExact { get; init; }
 
-    /// <summary>Selects the states of a grain type, such as <c>cart</c> for the class <c>CartGrain</c>. A text with a slash is a
+    /// <summary>Selects the states of a grain type, such as <c>cart</c> for the class <c>CartGrain</c>. <c>box`1</c> selects those
+    /// of <c>BoxGrain&lt;T&gt;</c> with any type argument, and so does <c>box</c> if no other type has that name. A text with a slash is a
     /// <see cref="Prefix"/>.</summary>
     public static implicit operator StateQuery(string grainType) =>
-        new() { Prefix = grainType.Length == 0 || grainType.Contains('/') ? grainType : $"{grainType}/" };
+        new()
+        {
+            Prefix =
+                grainType.Length == 0 || grainType.Contains('/') ? grainType
+                : grainType.Contains('`') && char.IsAsciiDigit(grainType[^1]) ? $"{grainType}["
+                : $"{grainType}/",
+        };
 
     /// <summary>Selects one state.</summary>
     internal static StateQuery Of(GrainStateId id) =>

@@ -14,7 +14,7 @@ namespace Actors.Server.Data;
 [Alias("actors.data")]
 internal interface IDataGrain : IGrainWithStringKey
 {
-    /// <inheritdoc cref="StateEditor.ChangeAsync"/>
+    /// <summary>What <see cref="IDataService.ChangeAsync"/> does, between this release and 0.5.</summary>
     [Alias("change")]
     Task<StateChangeResult> ChangeAsync(StateChange change);
 

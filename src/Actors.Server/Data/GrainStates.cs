@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using Actors.Infrastructure;
 using Actors.Log.GrainStorage.Listing;
 using Actors.Server.Hosting;
@@ -23,27 +24,33 @@ internal sealed partial class GrainStates(
     )
     {
         var nameless = 0L;
-        await foreach (var page in PagesAsync(Narrow<T>(query), withBytes: true, cancellationToken))
+        var resolved = await data.ResolveAsync(query, cancellationToken);
+        var isGeneric = resolved.Prefix.Contains('`') && !resolved.Prefix.Contains('/');
+        await foreach (var page in PagesAsync(Narrow<T>(resolved), withBytes: true, cancellationToken))
         {
             nameless += page.Nameless;
-            foreach (var state in page.States)
+            foreach (var state in page.States.Select(Identified).Where(state => !isGeneric || !IsOfOtherClass<T>(state.Id, query)))
                 yield return As<T>(state);
         }
         if (nameless > 0)
             LogNameless(query.Prefix, nameless);
     }
 
-    public Task<StatePage> ListPageAsync(
+    public async Task<StatePage> ListPageAsync(
         StateQuery query,
         string? after = null,
         int limit = 100,
         CancellationToken cancellationToken = default
-    ) => states.ReadAsync(query, after, limit, withBytes: true, cancellationToken);
+    )
+    {
+        var page = await data.ListStatesAsync(query, after, limit, withBytes: true, cancellationToken);
+        return page with { States = [.. page.States.Select(Identified)] };
+    }
 
     public async Task<StateCount> CountAsync(StateQuery query, CancellationToken cancellationToken = default)
     {
         var count = new StateCount(0, 0, 0);
-        await foreach (var page in PagesAsync(query, withBytes: false, cancellationToken))
+        await foreach (var page in PagesAsync(await data.ResolveAsync(query, cancellationToken), withBytes: false, cancellationToken))
             count = new(
                 count.States + page.States.Count,
                 count.Bytes + page.States.Sum(state => (long)state.Size),
@@ -103,12 +110,10 @@ internal sealed partial class GrainStates(
     /// <summary>Selects the state that a class is for. Another state of the same grains would read as an empty object of it.</summary>
     private StateQuery Narrow<T>(StateQuery query)
     {
-        if (query.State is not null || query.Prefix.Split('/') is not [{ Length: > 0 } type, _, ..])
+        if (query.State is not null || !GrainId.TryParse(query.Prefix, out var start))
             return query;
-        List<DeclaredState> declared =
-        [
-            .. classes.Of(GrainType.Create(type)).Where(each => (query.Storage ?? each.Storage) == each.Storage),
-        ];
+        var type = classes.Identify(start).Type;
+        List<DeclaredState> declared = [.. classes.Of(type).Where(each => (query.Storage ?? each.Storage) == each.Storage)];
         var fitting = declared.Count > 1 ? declared.FindAll(each => each.Class == typeof(T)) : declared;
         if (fitting is [var one])
             return query with { State = one.State, Storage = one.Storage };
@@ -120,6 +125,17 @@ internal sealed partial class GrainStates(
                 nameof(query)
             );
     }
+
+    /// <summary>Whether a class does not mean a state of a generic grain: it has other type arguments, or is another one.</summary>
+    private bool IsOfOtherClass<T>(GrainStateId id, StateQuery query) =>
+        classes.Of(id) is { } declared
+        && declared != typeof(T)
+        && (
+            (query.State is null && classes.Of(id.Grain.Type).Count > 1)
+            || (classes.IsGeneric(id) && typeof(T) != typeof(object) && typeof(T).Assembly != typeof(JsonElement).Assembly)
+        );
+
+    private StoredState Identified(StoredState state) => state with { Id = state.Id with { Grain = classes.Identify(state.Id.Grain) } };
 
     private StoredState<T> As<T>(StoredState state) => new(state, () => Read<T>(state));
 

@@ -12,8 +12,14 @@ internal sealed class StateClasses(GrainClassMap grains)
 
     private readonly ConcurrentDictionary<Type, DeclaredState[]> _states = new();
 
-    /// <summary>Whether this silo has the class of a grain type.</summary>
-    public bool Has(GrainType type) => ClassOf(type) is not null;
+    /// <summary>Whether this silo has the class of a grain.</summary>
+    public bool Has(GrainId grain) => ClassOf(Identify(grain).Type) is not null;
+
+    /// <summary>The id of a grain as Orleans has it. One that was parsed has only the first part of a type with a slash.</summary>
+    public GrainId Identify(GrainId grain) =>
+        grain.Key.AsSpan().Contains((byte)'/')
+            ? GrainTypes.ReadingsOf(grain.ToString()).LastOrDefault(id => ClassOf(id.Type) is not null, grain)
+            : grain;
 
     /// <summary>The states of a grain type; none if this silo lacks its class.</summary>
     public IReadOnlyList<DeclaredState> Of(GrainType type) => ClassOf(type) is { } grain ? _states.GetOrAdd(grain, Declared) : [];
@@ -21,6 +27,13 @@ internal sealed class StateClasses(GrainClassMap grains)
     /// <summary>The class of a state; null if its grain does not declare it.</summary>
     public Type? Of(GrainStateId id) =>
         Of(id.Grain.Type).FirstOrDefault(each => each.State == id.State && each.Storage == id.Storage)?.Class;
+
+    /// <summary>Whether the class of a state depends on the type arguments of its grain.</summary>
+    public bool IsGeneric(GrainStateId id) =>
+        ClassOf(id.Grain.Type) is { IsGenericType: true } grain
+        && Array.Exists(_states.GetOrAdd(grain.GetGenericTypeDefinition(), Declared), each =>
+            each.State == id.State && each.Class.ContainsGenericParameters
+        );
 
     private Type? ClassOf(GrainType type)
     {

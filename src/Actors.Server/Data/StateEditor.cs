@@ -1,107 +1,91 @@
 using System.Reflection;
 using Actors.Log.GrainStorage;
 using Actors.Log.Moves;
+using Actors.Server.GrainState;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
-using Orleans.Core.Internal;
 using Orleans.Storage;
 
 namespace Actors.Server.Data;
 
 /// <summary>Makes a <see cref="StateChange"/> with the classes and storages of this silo.</summary>
-internal sealed partial class StateEditor(
-    IServiceProvider services,
-    StateClasses classes,
-    IGrainFactory grains,
-    TimeProvider time,
-    ILogger<StateEditor> logger
-)
+internal sealed class StateEditor(IServiceProvider services, StateClasses classes, ActiveGrains active)
 {
-    /// <summary>The grain may be busy, or be the caller itself.</summary>
-    private static readonly TimeSpan DeactivationMax = TimeSpan.FromSeconds(2);
+    private static readonly MethodInfo ChangeAs = Generic(nameof(ChangeAsAsync)),
+        ReadAs = Generic(nameof(ReadAsAsync));
 
-    private static readonly MethodInfo ChangeAs = typeof(StateEditor).GetMethod(
-        nameof(ChangeAsAsync),
-        BindingFlags.Instance | BindingFlags.NonPublic
-    )!;
+    /// <summary>Whether this silo has a storage in the registers.</summary>
+    public bool Has(string storage) => services.GetKeyedService<OwnStorage>(storage) is not null;
 
     /// <inheritdoc cref="Operations.ILiveData.ChangeStateAsync"/>
     public async Task<StateChangeResult> ChangeAsync(StateChange change)
     {
-        var id = change.Id;
-        var given = services.GetKeyedService<IGrainStorage>(id.Storage);
-        var move = given as MovingGrainStorage;
-        if ((move?.Here ?? given) is not WriteOnceGrainStorage storage)
+        var id = change.Id with { Grain = classes.Identify(change.Id.Grain) };
+        if (services.GetKeyedService<OwnStorage>(id.Storage)?.Storage is not { } own)
             return Refuse(
                 change,
-                $"The silo has no grain storage '{id.Storage}' in the registers. Check the name, and that the application runs."
+                $"The application has no grain storage '{id.Storage}' in the registers. Check the name, and that a silo with it runs."
             );
+        var move = own as MovingGrainStorage;
+        var storage = move?.Here ?? (WriteOnceGrainStorage)own;
         if (change.Bytes?.Length > storage.BytesMax)
             return Refuse(
                 change,
                 $"It has {change.Bytes.Length} bytes, and the storage takes at most {storage.BytesMax}: see StateBytesMax."
             );
-        var type = classes.Of(id) ?? storage.ClassOf(id);
+        var declared = classes.Of(id);
+        var wrapper = services.GetKeyedService<IGrainStorage>(id.Storage) is { } given && given != own ? given : null;
+        // A wrapper may store another class than the grain's, such as an encrypted envelope. A read through it shows which.
+        if (wrapper is not null && declared is not null && storage.ClassOf(id) is null)
+            await Task.Run(() => (Task)ReadAs.MakeGenericMethod(declared).Invoke(null, [wrapper, id])!)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        var type = (wrapper is null ? declared : null) ?? storage.ClassOf(id);
         if (type is null && move is not null)
             return Refuse(
                 change,
                 "Its storage has MoveFrom, and no silo knows the class that the other storage needs. Call the grain first."
             );
+        if (type is null && wrapper is not null && change.Bytes is not null)
+            return Refuse(
+                change,
+                $"The application has put {wrapper.GetType()} in the place of the storage, and no silo knows what that stores in the "
+                    + "registers. Call the grain first."
+            );
+        // Otherwise the grain's own class would pass for an envelope with further members.
+        change = change with { Id = id, MayHaveMore = change.MayHaveMore && (wrapper is null || type == declared) };
         var result = await (
             type is null
                 ? storage.ChangeAsync(change)
-                : (Task<StateChangeResult>)ChangeAs.MakeGenericMethod(type).Invoke(this, [change, storage, move])!
+                : (Task<StateChangeResult>)ChangeAs.MakeGenericMethod(type).Invoke(null, [change, storage, move])!
         );
+        if (result.Outcome is StateChangeOutcome.Refused && wrapper is not null && type != declared)
+            return result with { Refusal = $"{result.Refusal} This is the class that the application's {wrapper.GetType()} stores." };
         // A change that is repeated after an unknown outcome finds its own version.
         return change.IsDryRun || result.Refusal is not null || result.ETag == change.ETag
             ? result
             : result with
             {
-                WasActive = await DeactivateAsync(id.Grain),
+                WasActive = await active.DeactivateAsync(id.Grain),
             };
     }
 
-    private async Task<StateChangeResult> ChangeAsAsync<T>(StateChange change, WriteOnceGrainStorage storage, MovingGrainStorage? move)
+    /// <summary>The answer to a change that is not made.</summary>
+    public static StateChangeResult Refuse(StateChange change, string reason) =>
+        new(StateChangeOutcome.Refused, null, $"The {change.Id} was not changed. {reason}");
+
+    private static MethodInfo Generic(string name) => typeof(StateEditor).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!;
+
+    private static Task ReadAsAsync<T>(IGrainStorage storage, GrainStateId id) =>
+        storage.ReadStateAsync(id.State, id.Grain, new GrainState<T>());
+
+    private static async Task<StateChangeResult> ChangeAsAsync<T>(
+        StateChange change,
+        WriteOnceGrainStorage storage,
+        MovingGrainStorage? move
+    )
     {
         if (change.Bytes is { } bytes && storage.ProblemOf<T>(bytes, change.MayHaveMore) is { } problem)
             return Refuse(change, $"The class {typeof(T)} cannot read it. {problem}");
         var result = await (move is null ? storage.ChangeAsync(change) : move.ChangeAsync<T>(change));
         return result with { CheckedAs = typeof(T).ToString() };
     }
-
-    private static StateChangeResult Refuse(StateChange change, string reason) =>
-        new(StateChangeOutcome.Refused, null, $"The {change.Id} was not changed. {reason}");
-
-    /// <summary>Asks a grain to deactivate if it is active. Returns whether it may have been.</summary>
-    private async Task<bool> DeactivateAsync(GrainId id)
-    {
-        if (!classes.Has(id.Type))
-            return false;
-        try
-        {
-            return await AskAsync().WaitAsync(DeactivationMax, time);
-        }
-        catch (Exception exception)
-        {
-            // The change is made, and the grain's next write is refused all the same.
-            LogNotDeactivated(id, exception.Message);
-            return true;
-        }
-
-        async Task<bool> AskAsync()
-        {
-            var (grain, cluster) = (grains.GetGrain(id), grains.GetGrain<IManagementGrain>(0));
-            // The address may come from a cache, and the call below would activate a grain that has long been idle.
-            if (await cluster.GetActivationAddress(grain) is null || await cluster.GetGrainActivationCount((GrainReference)grain) == 0)
-                return false;
-            await grain.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
-            return true;
-        }
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The state of grain {Grain} was changed. It has not deactivated, and may answer with the old state: {Reason}"
-    )]
-    private partial void LogNotDeactivated(GrainId grain, string reason);
 }

@@ -4,6 +4,7 @@ using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Orleans.Storage;
 
 namespace Actors.Server.GrainState;
 
@@ -27,3 +28,6 @@ internal static class GrainLogServices
 
 /// <summary>Each grain storage in the registers has such a service.</summary>
 internal sealed record StorageName(string Name);
+
+/// <summary>A grain storage in the registers, under its name as the key. Grains may get a wrapper of the application instead.</summary>
+internal sealed record OwnStorage(IGrainStorage Storage);

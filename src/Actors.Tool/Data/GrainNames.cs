@@ -34,7 +34,7 @@ internal static class GrainNames
 
     public static string PrefixOf(string grains) => ((StateQuery)grains).Prefix;
 
-    public static string TypeOf(string grain) => grain[..grain.IndexOf('/')];
+    public static string TypeOf(string grain) => grain.Split('/')[0].TrimEnd('[');
 
     /// <summary>What else a person may mean by an id or a prefix.</summary>
     public static IEnumerable<string> Spellings(string typed) =>

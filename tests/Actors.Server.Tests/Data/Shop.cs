@@ -6,9 +6,12 @@ using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
 
-/// <summary>Three nodes and a guest. Only the guest has <see cref="InvoiceGrain"/>, and the storage that it moves in.</summary>
+/// <summary>Three nodes and a guest. Only the guest has <see cref="InvoiceGrain"/>, the storage that it moves in, and the wrapped storage
+/// <c>sealed</c>. Node n2 lacks some more classes.</summary>
 public sealed class Shop : IAsyncLifetime
 {
+    private static readonly Type[] NotOnSecond = [typeof(InvoiceGrain), typeof(KeeperGrain<>), typeof(CopiedGrain), typeof(SlashedGrain)];
+
     internal NodeSet Nodes { get; } = new();
 
     internal LogLines Log { get; } = new();
@@ -24,14 +27,16 @@ public sealed class Shop : IAsyncLifetime
                 builder.UseOrleans(silo =>
                 {
                     Configure(silo.UseWriteOnce(o => Nodes.Fill(o, node)));
-                    silo.Services.PostConfigure<GrainTypeOptions>(o => o.Classes.Remove(typeof(InvoiceGrain)));
+                    silo.Services.PostConfigure<GrainTypeOptions>(o =>
+                        o.Classes.ExceptWith(node == "n2" ? NotOnSecond : [typeof(InvoiceGrain)])
+                    );
                     // No vote is late, so no list has a reason to write.
                     silo.Configure<Hosting.WriteOnceOptions>(o => o.MessageTimeout = TimeSpan.FromSeconds(10));
                 });
             })
         );
         await Nodes.StartGuestAsync("guest", silo =>
-            Configure(silo).AddMemoryGrainStorage("old").AddWriteOnceGrainStorage("invoices", o => o.MoveFrom = "old")
+            SealingStorage.Add(Configure(silo).AddMemoryGrainStorage("old").AddWriteOnceGrainStorage("invoices", o => o.MoveFrom = "old"))
         );
         await Eventually.IsAsync("the silos know each other", () =>
             Task.FromResult(Nodes.Nodes.Keys.Append("guest").All(silo => Get<IClusterManifestProvider>(silo).Current.Silos.Count == 4))

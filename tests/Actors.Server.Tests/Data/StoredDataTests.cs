@@ -13,7 +13,7 @@ using Orleans.Storage;
 namespace Actors.Server.Tests;
 
 /// <summary>An application and its operator list and correct what the grains have stored.</summary>
-public sealed class StoredDataTests(Shop shop) : IClassFixture<Shop>
+public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
 {
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
