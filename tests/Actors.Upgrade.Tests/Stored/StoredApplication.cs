@@ -93,6 +93,8 @@ internal sealed class StoredApplication : IAsyncDisposable
                 StoredStreams.Configure(silo);
                 StoredSchedule.Configure(silo);
             }
+            if (release.Has("0.5"))
+                silo.AddWriteOnceGrainStorage(StoredThing.Expiring, options => options.ExpireAfter = TimeSpan.FromDays(36_500));
         });
     }
 

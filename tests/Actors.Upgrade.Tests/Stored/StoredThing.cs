@@ -25,6 +25,9 @@ internal sealed record StoredThing(
     /// <summary>The name of a grain storage with Orleans' binary serializer.</summary>
     public const string Binary = "binary";
 
+    /// <summary>The name of a grain storage whose states expire, later than any test runs.</summary>
+    public const string Expiring = "expiring";
+
     /// <summary>The name of a grain directory.</summary>
     public const string Directory = "places";
 
@@ -98,6 +101,10 @@ internal sealed record StoredThing(
         ),
         State("grain state in parts", "Default", "large", new Cart { Items = { [new string('x', 100_000)] = 3 } }),
         State("grain state of another serializer", Binary, "cart", new Cart { Payment = new Voucher { Code = "X-2" } }),
+        State("grain state that expires", Expiring, "cart", new Cart { Items = { ["milk"] = 1 } }) with
+        {
+            Since = "0.5",
+        },
         new(
             "grain state that was cleared",
             "False",
