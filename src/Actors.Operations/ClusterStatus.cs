@@ -11,6 +11,9 @@ public sealed record ClusterStatus
     /// <summary>Null from a node of a release that has no such list.</summary>
     private readonly IReadOnlyList<ClusterProblem>? _problems;
 
+    /// <summary>Null from a node before 0.6.</summary>
+    private readonly IReadOnlyList<string>? _earlierClients;
+
     /// <summary>What needs attention on any node or guest: of each name the 10 oldest problems, notices last. It may be some seconds old.
     /// A silo that could not be asked is a problem itself.</summary>
     public IReadOnlyList<ClusterProblem> Problems
@@ -88,32 +91,76 @@ public sealed record ClusterStatus
         init;
     }
 
+    /// <summary>The connected Orleans clients that run an earlier release. The next format waits until they have stopped. Each is an IP
+    /// address, after the name in its certificate; or <c>via n1</c> for clients that reach that node only through a gateway.</summary>
+    public IReadOnlyList<string> EarlierClients
+    {
+        get => _earlierClients ?? [];
+        init => _earlierClients = value;
+    }
+
+    /// <summary>Whether an operator holds the next format back.</summary>
+    public bool FormatHeld { get; init; }
+
+    /// <summary>Whether an operator lets the next format begin without waiting for <see cref="EarlierClients"/>.</summary>
+    public bool DespiteClients { get; init; }
+
+    /// <summary>Whether the cluster was set up with the release that it runs, so that there is none to go back to.</summary>
+    public bool BeganWithThisRelease { get; init; }
+
     /// <summary>Whether nodes can go back to the release before this one: it reads the format that they work in.</summary>
     public bool CanGoBack => Format <= FormatRange.LastRelease.Format;
 
-    /// <summary>For people: <see cref="CanGoBack"/>.</summary>
+    /// <summary>For people: <see cref="CanGoBack"/>. Empty if the cluster never ran an earlier release, or is not upgraded yet.</summary>
     [JsonIgnore]
     public string WayBack =>
-        $"The way back to {FormatRange.LastRelease.Name} is {(CanGoBack ? "open" : $"closed: it does not read format {Format}")}.";
+        BeganWithThisRelease || LatestFormat <= FormatRange.LastRelease.Format
+            ? ""
+            : $"The way back to {FormatRange.LastRelease.Name} is {(CanGoBack ? "open" : $"closed: it does not read format {Format}")}.";
 
     /// <summary>The same as <see cref="Decides"/>, under its earlier name.</summary>
     public bool Ready => Decides;
 
-    /// <summary>For people: the next format, with the nodes and guests that it waits for; null if no node reads a later one.</summary>
+    /// <summary>For people: the next format, with all that it waits for; null if no node reads a later one, and none is held
+    /// back.</summary>
     [JsonIgnore]
     public string? Next
     {
         get
         {
-            if (Nodes.Max(node => node.LatestFormat) is not { } latest || latest <= Format)
-                return null;
-            var missing = Nodes.Where(node => !node.Votes || node.LatestFormat != latest).Select(node => node.Name).ToList();
-            missing.AddRange(EarlierGuests.Select(guest => $"guest {guest}"));
-            return missing.Count == 0
-                ? $"format {latest} begins now"
-                : $"format {latest} begins when all nodes vote and read it. It waits for {string.Join(", ", missing)}.";
+            if (!(LatestFormat > Format))
+                return FormatHeld ? "The next format is held back until 'actors format begin'." : null;
+            var missing = string.Join(", ", FormatWaitsFor);
+            var next =
+                FormatHeld ? $"is held back until 'actors format begin'.{(missing is "" ? "" : $" It also waits for {missing}.")}"
+                : missing is "" ? "begins within seconds."
+                : $"begins when all nodes vote and read it. It waits for {missing}.";
+            var clients =
+                EarlierClients.Count == 0 ? ""
+                : DespiteClients ? $" It does not wait for client {string.Join(", client ", EarlierClients)}."
+                : " Upgrade or stop those clients, or leave them behind with 'actors format begin --despite-clients'.";
+            return $"format {LatestFormat} {next}{clients}";
         }
     }
+
+    /// <summary>The nodes, guests and clients that the next format waits for.</summary>
+    internal IReadOnlyList<string> FormatWaitsFor =>
+        LatestFormat is { } latest && latest > Format
+            ?
+            [
+                .. Nodes.Where(node => !node.Votes || node.LatestFormat != latest).Select(node => node.Name),
+                .. EarlierGuests.Select(guest => $"guest {guest}"),
+                .. EarlierClients.Where(_ => !DespiteClients).Select(client => $"client {client}"),
+            ]
+            : [];
+
+    /// <summary>Whether the next format is about to begin.</summary>
+    internal bool IsFormatDue => LatestFormat > Format && !FormatHeld && FormatWaitsFor.Count == 0;
+
+    /// <summary>Whether the node that was asked knows nothing of clients and holds, and another one does.</summary>
+    internal bool IsFromEarlierNode => _earlierClients is null && LatestFormat >= FormatRange.Declarations;
+
+    private int? LatestFormat => Nodes.Max(node => node.LatestFormat);
 
     /// <summary>The same with these problems; null changes nothing.</summary>
     internal ClusterStatus With(ProblemList? list) =>

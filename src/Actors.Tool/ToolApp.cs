@@ -61,6 +61,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         )
         {
             OperatorCommands(runner, program),
+            FormatCommands.Create(runner, program),
             StateCommand(data),
             UsageCommands.Usage(data),
             CompactCommand.Create(runner, program),

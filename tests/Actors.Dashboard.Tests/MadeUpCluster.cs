@@ -52,7 +52,7 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
                     },
                 ],
                 Epoch = 7,
-                Format = 4,
+                Format = 11,
                 Decides = true,
                 Survives = new() { Zones = ["zone-n3"] },
                 Nodes =

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using Actors.Log.Locks;
-using Actors.Protocol.Log;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Node;
 using Actors.Upgrade.Tests.Stored;
@@ -37,10 +36,11 @@ public sealed class FormatFourTests
         );
         Assert.Equal(4, node.Configuration.Format);
 
+        application.ExpectNoClients();
         node.Formats = FormatRange.Present;
 
         await Eventually.IsAsync("the latest rules are followed", async () =>
-            await MachineRules.FindAsync(application.Services, VersionStepKind.Take) == MachineRules.Latest
+            await MachineRules.FindAsync(application.Services) == MachineRules.Latest
         );
         await application.FindAsync();
         foreach (var held in new[] { first, second })

@@ -1,31 +1,32 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
 using Actors.Operations;
-using Actors.Protocol.Log;
 using Actors.Protocol.Node.Identity;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>The latest format, beside real processes of 0.4.</summary>
+/// <summary>The latest format, beside real processes of the last release.</summary>
 public sealed class FormatTests
 {
-    private const string Guest = UpgradeCluster.Guest;
+    private const string Guest = UpgradeCluster.Guest,
+        Waiter = "client 127.0.0.1";
 
     private static readonly int Latest = FormatRange.Present.Max;
 
     private static readonly string Refusal =
-        $"The cluster works in format {Latest}, and this version reads formats 3 to 3. Install a later version here.";
+        $"The cluster works in format {Latest}, and this version reads formats 3 to {FormatRange.LastRelease.Format}. "
+        + "Install a later version here.";
 
     private static readonly LockCounts AllHeld = new(Waiting: 0, Held: 3, Lost: 0, Refused: 0);
 
     [Fact(Explicit = true)]
-    public async Task It_waits_for_the_last_node_and_guest_of_the_release_and_then_keeps_them_out_also_of_a_restored_cluster()
+    public async Task It_waits_for_the_nodes_guests_and_clients_of_the_release_and_then_keeps_them_out_also_of_a_restored_cluster()
     {
         using TempDirectory program = new(),
             data = new();
-        var (release, backup) = (Build.Unpack(new Release("0.4"), program.Path), Path.Combine(data.Path, "backup"));
+        var (release, backup) = (Build.Unpack(Release.Last, program.Path), Path.Combine(data.Path, "backup"));
         Heard lost;
         await using (var nodes = await UpgradeCluster.StartAsync(release))
         {
@@ -39,32 +40,29 @@ public sealed class FormatTests
             var waiter = nodes.Own("waiter", Process.Start(Client(nodes, release, "n1-0"))!);
             Assert.Equal("held", await waiter.StandardOutput.ReadLineAsync());
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
+            await nodes.AskAsync("n2", HttpMethod.Post, "/format/hold");
             await nodes.StopAsync("n3");
-            await WaitsForAsync(nodes, $"n3, guest {Guest}");
+            await WaitsForAsync(nodes, isHeld: true, "n3", $"guest {Guest}", Waiter);
             await nodes.StartAsync("n3", Build.Present);
-            await WaitsForAsync(nodes, $"guest {Guest}");
-            Assert.Equal("decided", await RunClientAsync(nodes, release));
+            await WaitsForAsync(nodes, isHeld: true, $"guest {Guest}", Waiter);
             Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/mine"));
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, Guest));
-            using var client = await UpgradeClient.ConnectAsync(nodes.Addresses);
-            Assert.Equal((1, 2, 2), await MachineRules.FindAsync(client.Services, VersionStepKind.Ask));
-            var registers = client.Services.GetRequiredService<IRegisters>();
-            await Assert.ThrowsAsync<NotSupportedException>(() => registers.ListPageAsync("of-guest"));
-
             await nodes.ChangeAsync(Build.Present, Guest);
+            await nodes.AskAsync(Guest, HttpMethod.Post, "/format/begin?despiteClients=false");
+            await WaitsForAsync(nodes, isHeld: false, Waiter);
+            Assert.Equal("decided", await RunClientAsync(nodes, release));
+
+            await nodes.AskAsync("n3", HttpMethod.Post, "/format/begin?despiteClients=true");
 
             await Eventually.IsAsync("the way back is closed", async () =>
                 await StatusAsync(nodes) is { CanGoBack: false } status && status.Format == Latest
             );
-            Assert.Equal("of-guest", Assert.Single((await registers.ListPageAsync("of-guest")).Registers).Key.Value);
+            Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/other"));
             await load.EndAsync();
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
             Assert.Equal(Refusal, await RunClientAsync(nodes, release));
             await RefusesAsync(nodes.ChangeAsync(release, Guest));
             await RefusesAsync(nodes.ChangeAsync(release, "n2"));
-            await Eventually.IsAsync("the rules of format 5 are followed", async () =>
-                await MachineRules.FindAsync(client.Services, VersionStepKind.Take) == MachineRules.Latest
-            );
             Assert.Equal(Refusal, await waiter.StandardOutput.ReadToEndAsync());
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, "n1"));
         }
@@ -96,10 +94,11 @@ public sealed class FormatTests
     private static async Task<ClusterStatus> StatusAsync(UpgradeCluster nodes) =>
         (await nodes.Clients["n1"].GetFromJsonAsync<ClusterStatus>("/status"))!;
 
-    private static Task WaitsForAsync(UpgradeCluster nodes, string names) =>
-        Eventually.IsAsync($"the format waits for {names}", async () =>
-            await StatusAsync(nodes) is { CanGoBack: true, Next: { } next }
-            && next.EndsWith($"It waits for {names}.", StringComparison.Ordinal)
+    private static Task WaitsForAsync(UpgradeCluster nodes, bool isHeld, params string[] names) =>
+        Eventually.IsAsync($"the format waits for {string.Join(", ", names)}", async () =>
+            await StatusAsync(nodes) is { CanGoBack: true, BeganWithThisRelease: false, Next: { } next } status
+            && status.FormatHeld == isHeld
+            && next.Contains($" waits for {string.Join(", ", names)}.", StringComparison.Ordinal)
         );
 
     /// <summary>On a busy machine, a client may run out of time, and end without an answer.</summary>

@@ -24,27 +24,31 @@ internal sealed class HungJob : IScheduledJob
         app.MapPost("/hung/end", () => End.TrySetResult());
     }
 
-    /// <summary>Cancels occurrences at n1, while n3 runs 0.4. The node that is asked for an occurrence makes its first attempt.</summary>
+    /// <summary>Has each release cancel an occurrence of the other, while n3 runs the earlier one. The node that is asked for an
+    /// occurrence makes its first attempt.</summary>
     public static async Task CancelBesideAsync(UpgradeCluster nodes)
     {
-        await PostAsync("n3", "run");
-        await UntilAsync("n1", "it runs on 0.4", seen => seen.Occurrences is [{ State: OccurrenceState.Running, Node: "n3" }]);
-        await PostAsync("n1", "cancel");
-        await PostAsync("n1", "run");
-        await UntilAsync("n1", "0.4 holds up the next one", seen =>
-            seen is { Abandoned: [{ Node: "n3", HoldsLock: true }], Occurrences: [{ WaitsFor: not null }, { Cancelled: true }] }
-        );
-        await PostAsync("n1", "cancel");
-        await PostAsync("n1", "run");
+        await AbandonAsync(runner: "n3", canceller: "n1");
         await PostAsync("n3", "end");
-        await UntilAsync("n1", "the third runs", seen => seen.Occurrences[0] is { State: OccurrenceState.Running, Node: "n1" });
-        await PostAsync("n1", "cancel");
+        await AbandonAsync(runner: "n1", canceller: "n3");
         await PostAsync("n3", "run");
-        await UntilAsync("n3", "0.4 goes on, and has the same results", seen =>
-            seen.Occurrences.Select(each => each.State).ToList()
-                is [OccurrenceState.Done, OccurrenceState.Failed, OccurrenceState.Failed, OccurrenceState.Failed]
-        );
-        await UntilAsync("n2", "the third still runs", seen => seen.Abandoned is [{ Node: "n1", HoldsLock: false }]);
+        foreach (var node in UpgradeCluster.Names)
+            await UntilAsync(node, $"{node} has the same results", seen =>
+                seen.Occurrences.Select(each => each.State).ToList()
+                    is [OccurrenceState.Done, OccurrenceState.Failed, OccurrenceState.Failed]
+            );
+
+        async Task AbandonAsync(string runner, string canceller)
+        {
+            await PostAsync(runner, "run");
+            await UntilAsync(canceller, $"it runs on {runner}", seen =>
+                seen.Occurrences is [{ State: OccurrenceState.Running } latest, ..] && latest.Node == runner
+            );
+            await PostAsync(canceller, "cancel");
+            await UntilAsync(canceller, $"{runner} gives up its lock", seen =>
+                seen.Abandoned is [{ HoldsLock: false } job] && job.Node == runner
+            );
+        }
 
         async Task PostAsync(string node, string action) =>
             Assert.Equal("true", await nodes.AskAsync(node, HttpMethod.Post, $"/hung/{action}"));

@@ -21,6 +21,7 @@ public sealed class LaterFormatTests
         await nodes.ChangeAsync(Build.Present, "n1");
         Assert.Equal($"{Later - 1}", await FormatOfAsync(nodes, "n2"));
 
+        await nodes.AskAsync("n2", HttpMethod.Post, "/format/begin?despiteClients=true");
         await nodes.ChangeAsync(next, "n1", "n3");
 
         foreach (var name in UpgradeCluster.Names)

@@ -11,8 +11,8 @@ internal static class MachineRules
     /// <summary>Those of format 5.</summary>
     public static (int Locks, int Reminders, int Directory) Latest => (2, 3, 3);
 
-    /// <summary>The latest versions of their rules that the logs have asked about, or taken.</summary>
-    public static async Task<(int Locks, int Reminders, int Directory)> FindAsync(IServiceProvider client, VersionStepKind kind)
+    /// <summary>The latest versions of their rules that the logs have taken.</summary>
+    public static async Task<(int Locks, int Reminders, int Directory)> FindAsync(IServiceProvider client)
     {
         var directory = await Task.WhenAll(
             Enumerable.Range(0, 4).Select(part => OfAsync($"directory/default/{StoredThing.Directory}/{part}"))
@@ -28,7 +28,7 @@ internal static class MachineRules
                 slot = new(log, slot.Slot + 1)
             )
                 foreach (var entry in SlotBatch.Decode(winner.Value).Entries)
-                    if (VersionStep.Decode(entry.Payload.Span) is { } step && step.Kind == kind)
+                    if (VersionStep.Decode(entry.Payload.Span) is { Kind: VersionStepKind.Take } step)
                         version = Math.Max(version, step.Version);
             return version;
         }

@@ -20,6 +20,7 @@ public sealed class StoresTests
         using var data = new TempDirectory();
         await ZipFile.ExtractToDirectoryAsync(release.Stores, data.Path);
         await using var application = await StoredApplication.StartAsync(release, data.Path);
+        application.ExpectNoClients();
         var node = application.Services.GetRequiredService<RegisterHost>();
         var tombstone = new SlotKey("grains/Default/cleared/cart%2Fada", 1).Key;
         await application.FindAsync();

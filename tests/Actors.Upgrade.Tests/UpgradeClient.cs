@@ -45,7 +45,7 @@ internal static class UpgradeClient
                 Console.WriteLine(await found is null ? "free" : "held");
             return found.IsCompletedSuccessfully;
         });
-        // 0.4 goes on waiting for a lock when the nodes refuse it. Only a register tells why.
+        // A release may go on waiting for a lock when the nodes refuse it. A register tells why.
         var taken = locks.AcquireAsync(name);
         await Eventually.IsAsync("the nodes refuse this client", async () =>
         {

@@ -4,6 +4,7 @@ using System.Text;
 using Actors.Log.Machines;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Actors.Upgrade.Tests.Stored;
 using Microsoft.AspNetCore.Builder;
@@ -39,6 +40,8 @@ internal static class UpgradeNode
         app.MapPost("/counter/{id:guid}", CountAsync);
         app.MapGet("/counter", async (ReplicatedStateMachine<long, long, long> counter) => (await counter.QueryAsync()).State);
         app.MapGet("/format", (HttpContext context) => FormatOf(context.RequestServices));
+        app.MapPost("/format/hold", (HttpRequest request) => HoldAsync(request.HttpContext.RequestServices));
+        app.MapPost("/format/begin", (HttpContext context, bool despiteClients) => BeginAsync(context.RequestServices, despiteClients));
         app.MapPut("/stored", (HttpContext context) => StoredThing.WriteAllAsync(release, context.RequestServices));
         app.MapGet("/stored", (HttpContext context) => StoredThing.FindAllAsync(release, context.RequestServices));
         if (release.Has("0.4"))
@@ -70,6 +73,14 @@ internal static class UpgradeNode
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static int FormatOf(IServiceProvider services) => services.GetRequiredService<MembershipHost>().Configuration.Format;
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static async Task HoldAsync(IServiceProvider services) =>
+        Assert.Null(await services.GetRequiredService<IClusterOperator>().HoldFormatAsync());
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static async Task BeginAsync(IServiceProvider services, bool despiteClients) =>
+        Assert.Null(await services.GetRequiredService<IClusterOperator>().BeginFormatAsync(despiteClients));
 
     /// <summary>Makes this build one that reads later formats as well. Only tests can.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]

@@ -28,10 +28,11 @@ public sealed class UpgradeTests
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await WorksAsync(nodes, client, "n1");
             await HungJob.CancelBesideAsync(nodes);
-            await Eventually.IsAsync("the list says whose problems it lacks", async () =>
-                (await nodes.Clients["n1"].GetFromJsonAsync<ClusterStatus>("/status"))!.Problems.Any(problem =>
-                    problem is { Name: "earlier-release", Subject: "n3" }
-                )
+            await Eventually.IsAsync("both releases have the problems of all silos, and wait only for n3", async () =>
+                await StatusAsync(nodes, "n1") is { Next: { } next } present
+                && next.EndsWith("It waits for n3.", StringComparison.Ordinal)
+                && await StatusAsync(nodes, "n3") is var earlier
+                && !present.Problems.Concat(earlier.Problems).Any(problem => problem.Name == "problems-unknown")
             );
             counted = load.Counted;
             await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
@@ -41,6 +42,7 @@ public sealed class UpgradeTests
             await WorksAsync(nodes, client, "n1");
 
             await nodes.ChangeAsync(Build.Present, UpgradeCluster.Names);
+            await Eventually.IsAsync("the new format begins", async () => !(await StatusAsync(nodes, "n3")).CanGoBack);
             await WorksAsync(nodes, client, "n3");
             await load.EndAsync();
         }
@@ -69,6 +71,9 @@ public sealed class UpgradeTests
         }
         await load.EndAsync();
     }
+
+    private static async Task<ClusterStatus> StatusAsync(UpgradeCluster nodes, string name) =>
+        (await nodes.Clients[name].GetFromJsonAsync<ClusterStatus>("/status"))!;
 
     /// <summary>Demands that the client decides and learns what a node decides, and that the node finds all that was stored.</summary>
     private static async Task WorksAsync(UpgradeCluster nodes, IHost client, string name)

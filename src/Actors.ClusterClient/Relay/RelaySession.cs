@@ -1,3 +1,4 @@
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.ClusterClient.Relay;
@@ -88,7 +89,9 @@ internal sealed class RelaySession(Func<RelayRequest, Task<RelayAnswer>> ask, Ti
     private RelayRequest? Take(bool evenEmpty)
     {
         lock (_lock)
-            return evenEmpty || _added.Count > 0 ? new RelayRequest(_id, _number++, Take(_added), Take(_dropped)) : null;
+            return evenEmpty || _added.Count > 0
+                ? new RelayRequest(_id, _number++, Take(_added), Take(_dropped), FormatRange.Present.Max)
+                : null;
     }
 
     private static string[] Take(HashSet<RegisterKey> from)

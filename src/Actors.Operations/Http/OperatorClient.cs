@@ -199,6 +199,15 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
             "The node runs an earlier release, which has no zones. Upgrade all nodes first."
         );
 
+    /// <summary>Asks the cluster to stay in its format.</summary>
+    /// <inheritdoc cref="ReplaceAsync"/>
+    public Task<string?> HoldFormatAsync(CancellationToken cancellationToken) => OrderFormatAsync("hold", cancellationToken);
+
+    /// <summary>Lets the next format begin.</summary>
+    /// <inheritdoc cref="ReplaceAsync"/>
+    public Task<string?> BeginFormatAsync(bool despiteClients, CancellationToken cancellationToken) =>
+        OrderFormatAsync($"begin?despiteClients={(despiteClients ? "true" : "false")}", cancellationToken);
+
     public void Dispose() => http.Dispose();
 
     private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken cancellationToken)
@@ -250,6 +259,13 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
             throw UnreachableException.At(http.BaseAddress, exception);
         }
     }
+
+    private Task<string?> OrderFormatAsync(string order, CancellationToken cancellationToken) =>
+        PostAsync(
+            $"cluster/format/{order}",
+            cancellationToken,
+            "No node that answers runs 0.6 or later. Upgrade one node, and ask again: no format begins before all are upgraded."
+        );
 
     private Task<string?> ChangeAsync(string change, bool othersMayBeDown, CancellationToken cancellationToken) =>
         PostAsync($"cluster/{change}othersMayBeDown={(othersMayBeDown ? "true" : "false")}", cancellationToken);

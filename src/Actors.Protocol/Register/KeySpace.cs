@@ -21,7 +21,7 @@ public sealed class KeySpace
     /// <summary>The configurations of the cluster.</summary>
     public const string Config = "config/";
 
-    /// <summary>Which formats a guest reads.</summary>
+    /// <summary>Whether the next format may begin.</summary>
     public const string Format = "format/";
 
     /// <summary>Reserved for later versions.</summary>

@@ -91,7 +91,7 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
                         + (
                             earlier() is { Count: > 0 } silos
                                 ? $"Install this release on {string.Join(", ", silos)}, and run the same command again."
-                                : "Run the same command again once all nodes vote."
+                                : "Run the same command again once all nodes vote. 'actors status' shows what the format waits for."
                         )
                 );
             await Task.Delay(FormatPause, time, cancellationToken);

@@ -7,12 +7,13 @@ namespace Actors.Server.Changes;
 /// <summary>
 /// Takes the steps from one configuration to the next for which no operator asks. Acceptors leave their registers once the others have
 /// inherited. A move to other zones goes on node by node, and a new cluster begins one. And the cluster goes on to the latest format that
-/// all its nodes and guests read: until then every node can go back to the version that it had.
+/// all its nodes, guests and clients read, unless an operator holds that back: until then every node can go back to its earlier version.
 /// </summary>
 /// <param name="reconfiguration">The configuration that this node is in.</param>
 /// <param name="registers">The registers of the clustering.</param>
+/// <param name="hold">What operators have ordered for the next format.</param>
 /// <param name="ask">Asks all nodes how they are, this one included.</param>
-/// <param name="guests">Finds the guests, and the latest format of each: see <see cref="GuestFormats"/>.</param>
+/// <param name="guests">Finds the guests, and the latest format that each declares; null while this node cannot ask it.</param>
 /// <param name="all">How many nodes there are at present.</param>
 /// <param name="zone">The zone in this node's settings; null if they name none.</param>
 /// <param name="members">The present nodes; null while this node does not know the acceptors of all stores.</param>
@@ -20,8 +21,9 @@ namespace Actors.Server.Changes;
 internal sealed class AutomaticChanges(
     Reconfiguration reconfiguration,
     RetryingRegisters registers,
+    FormatHold hold,
     Func<CancellationToken, Task<IReadOnlyList<NodeDescription>>> ask,
-    Func<CancellationToken, Task<(string Name, int Format)[]>> guests,
+    Func<CancellationToken, Task<(string Name, int? Format)[]>> guests,
     Func<int> all,
     string? zone,
     Func<ClusterMembers?> members,
@@ -36,8 +38,12 @@ internal sealed class AutomaticChanges(
     public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken)
     {
         var nodes = await ask(cancellationToken);
-        var format = nodes.Count == all() ? nodes.Min(node => node.Formats?.Max ?? FormatRange.First) : FormatRange.First;
-        return ClusterConfiguration.First.In(format) with { AwaitsZones = nodes.Any(node => node.Zone is not null) };
+        var format = nodes.Min(node => node.Formats?.Max ?? FormatRange.First);
+        return ClusterConfiguration.First.In(nodes.Count == all() ? format : FormatRange.First) with
+        {
+            AwaitsZones = nodes.Any(node => node.Zone is not null),
+            SetUpWith = format == reconfiguration.Formats.Max ? format : 0,
+        };
     }
 
     /// <summary>Takes them until it is cancelled.</summary>
@@ -60,24 +66,53 @@ internal sealed class AutomaticChanges(
             await Task.Delay(pause, time, cancellationToken);
             try
             {
-                // The guests last: one that joins after this look meets the new format before it is a member.
-                var (nodes, others) = (await ask(cancellationToken), await guests(cancellationToken));
-                reconfiguration.Earlier =
-                [
-                    .. from silo in nodes.Select(node => (Name: node.Node, Format: node.Formats?.Max ?? 0)).Concat(others)
-                    where silo.Format < reconfiguration.Formats.Max
-                    select silo.Name,
-                ];
-                if (Next(reconfiguration.Present, nodes, all(), others.Select(guest => guest.Format), members()) is not { } next)
-                    continue;
-                var decided = await registers.ProposeAsync(NodeKeys.Configuration(next.Epoch), next.Proposal, cancellationToken);
-                reconfiguration.OnConfiguration(ClusterConfiguration.Decode(decided.Value));
+                await StepAsync(cancellationToken);
             }
             catch (Exception) when (!cancellationToken.IsCancellationRequested)
             {
                 // Decided or not: the next look tells.
             }
         }
+    }
+
+    /// <summary>Looks at the cluster once, and takes a step if one is due.</summary>
+    internal async Task StepAsync(CancellationToken cancellationToken)
+    {
+        // The guests last: one that joins after this look meets the new format before it is a member.
+        var (nodes, others) = (await ask(cancellationToken), await guests(cancellationToken));
+        var (present, latest) = (reconfiguration.Present, reconfiguration.Formats.Max);
+        reconfiguration.Earlier =
+        [
+            .. from silo in nodes.Select(node => (Name: node.Node, Format: (int?)(node.Formats?.Max ?? 0))).Concat(others)
+            where silo.Format < latest
+            select silo.Name,
+        ];
+        var order = present.Format < latest ? await hold.ReadAsync(present.Format, cancellationToken) : new FormatOrder();
+        // Nodes that wait for a backup cannot ask a guest, and the restore needs the format.
+        var limits = others
+            .Where(_ => !nodes.All(node => node.IsPaused))
+            .Select(guest => guest.Format ?? 0)
+            .Append(Allowed(order, nodes, isNew: present.SetUpWith >= latest));
+        if (Next(present, nodes, all(), limits, members()) is not { } next)
+            return;
+        if (next.Format > present.Format && !await hold.TryLeaveAsync(present, order, cancellationToken))
+            return;
+        var decided = await registers.ProposeAsync(NodeKeys.Configuration(next.Epoch), next.Proposal, cancellationToken);
+        reconfiguration.OnConfiguration(ClusterConfiguration.Decode(decided.Value));
+    }
+
+    /// <summary>The latest format that operators and clients allow.</summary>
+    /// <param name="order">What operators have ordered.</param>
+    /// <param name="nodes">Each with the clients that it sees.</param>
+    /// <param name="isNew">Whether this release has set up the cluster. Then no earlier client is expected back after a start.</param>
+    internal static int Allowed(FormatOrder order, IReadOnlyList<NodeDescription> nodes, bool isNew)
+    {
+        var reports = nodes.Select(node => node.Details?.Clients).OfType<ClientReport>().ToList();
+        // A cluster that waits for its backup has served no client.
+        return order.IsHeld ? 0
+            : order.DespiteClients || nodes.All(node => node.IsPaused) ? int.MaxValue
+            : !isNew && reports.Exists(report => !report.IsComplete) ? 0
+            : reports.SelectMany(report => report.Earlier).Select(client => client.Format).Append(int.MaxValue).Min();
     }
 
     /// <summary>The next configuration; null if there is nothing to do, or not yet. A node that is down may come back with an earlier
@@ -87,7 +122,7 @@ internal sealed class AutomaticChanges(
         ClusterConfiguration present,
         IReadOnlyList<NodeDescription> nodes,
         int all,
-        IEnumerable<int> guests,
+        IEnumerable<int> limits,
         ClusterMembers? members = null
     )
     {
@@ -104,7 +139,7 @@ internal sealed class AutomaticChanges(
             return present.With(narrowing, remaining);
         if (present.Members?.PlannedZones is not null)
             return present.NextZone();
-        if (nodes.Select(node => node.Formats!.Max).Concat(guests).Min() is var latest && latest > present.Format)
+        if (nodes.Select(node => node.Formats!.Max).Concat(limits).Min() is var latest && latest > present.Format)
             return present.In(latest);
         var zones = NodeDescription.ZonesOf(nodes);
         return present is { AwaitsZones: true, Format: >= ZoneRules.Format } && members is not null && members.ProblemOf(zones) is null

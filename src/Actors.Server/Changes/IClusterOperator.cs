@@ -145,6 +145,29 @@ public interface IClusterOperator
     Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
         throw TooOld();
 
+    /// <summary>
+    /// Keeps the cluster in its present format until <see cref="BeginFormatAsync"/>, so that the way back to the earlier release stays
+    /// open after an upgrade. The hold is durable, and <see cref="ClusterStatus.FormatHeld"/> shows it. It may be set before an upgrade or
+    /// in the middle of one, as soon as one node runs 0.6 or later. A repeated call changes nothing.
+    /// </summary>
+    /// <param name="cancellationToken">Ends the call; what it has proposed may be decided all the same.</param>
+    /// <returns>Why the format is not held; null if it is.</returns>
+    /// <exception cref="ClusteringException">No quorum answers.</exception>
+    /// <exception cref="InvalidOperationException">This silo's node is not running.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task<string?> HoldFormatAsync(CancellationToken cancellationToken = default) => throw TooOld();
+
+    /// <summary>
+    /// Lifts the hold of <see cref="HoldFormatAsync"/>. The next format then begins by itself once all nodes, guests and connected Orleans
+    /// clients read it: <see cref="ClusterStatus.Next"/> names those that it waits for.
+    /// </summary>
+    /// <param name="despiteClients">Whether the format begins although <see cref="ClusterStatus.EarlierClients"/> are connected. These
+    /// can then only call grains. It is ignored while the node reads no later format.</param>
+    /// <param name="cancellationToken">Ends the call; what it has proposed may be decided all the same.</param>
+    /// <returns>Why the cluster refuses; null if it does not.</returns>
+    /// <inheritdoc cref="HoldFormatAsync" path="/exception"/>
+    Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) => throw TooOld();
+
     private static NotSupportedException TooOld() =>
         new("This implementation of IClusterOperator has been written for an earlier version.");
 }

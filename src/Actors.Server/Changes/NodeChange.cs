@@ -173,7 +173,7 @@ internal sealed class NodeChange(
                 + (
                     reconfiguration.Earlier is { Count: > 0 } earlier
                         ? $"Install this release on {string.Join(", ", earlier)} first."
-                        : "It begins some seconds after all nodes and guests run this release; then ask again."
+                        : $"{statusCommand} shows what the next format waits for; ask again once it has begun."
                 );
 
     private string Unknown(string node) => $"There is no node '{node}'. The nodes are {string.Join(", ", members.Nodes.Keys)}.";

@@ -143,7 +143,7 @@ internal sealed class SiloStart(ISiloMembership? membership, IServiceProvider si
         await silo.GetRequiredService<MembershipWait>().WaitAsync(StartMembershipAsync(cancellationToken), cancellationToken);
         var address = silo.GetRequiredService<ILocalSiloDetails>().SiloAddress;
         if (membership is MembershipGuest guest)
-            await guest.IntroduceAsync(address, cancellationToken);
+            guest.RequireLatest(address);
         else if (Node is { } node && node.Versions.Known.LatestGeneration(address.Endpoint) is { } latest && latest >= address.Generation)
         {
             // Orleans would end this silo, and again at each start, because the table has a later one at its address.

@@ -149,7 +149,18 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
             Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
             Compact = asked => services.GetRequiredService<CompactionJobs>().Answer(asked),
+            FindFormatAsync = (silo, token) => FindFormatAsync(services, silo, token),
         };
+
+    private static async Task<int?> FindFormatAsync(IServiceProvider services, SiloAddress silo, CancellationToken cancellationToken)
+    {
+        if (!services.GetRequiredService<ClusterProblems>().IsMember)
+            return null;
+        if (!services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot.Members.TryGetValue(silo, out var member))
+            return 0;
+        var patience = services.GetRequiredService<ProblemPatience>().OfSource;
+        return (await services.GetRequiredService<DeclaredSilos>().FindAsync(member, patience, cancellationToken)).Declaration?.Format ?? 0;
+    }
 
     private static void CheckPaths(WriteOnceClusteringOptions options, SettingWarnings warnings, IOptions<WriteOnceNodeOptions> node)
     {

@@ -66,6 +66,17 @@ internal sealed class ClusterHandlers(Func<HttpContext, IClusterOperator> find)
                 cluster.SetZonesAsync(zones, aborted)
             );
 
+    public Task HoldFormatAsync(HttpContext context) =>
+        ChangeAsync(context, "The format is not held", ProblemTypes.NotChangeable, (cluster, aborted) => cluster.HoldFormatAsync(aborted));
+
+    public Task BeginFormatAsync(HttpContext context)
+    {
+        var despiteClients = context.Request.ReadQuery<bool>("despiteClients", "true or false") ?? false;
+        return ChangeAsync(context, "The format does not begin", ProblemTypes.NotChangeable, (cluster, aborted) =>
+            cluster.BeginFormatAsync(despiteClients, aborted)
+        );
+    }
+
     /// <param name="context">The request.</param>
     /// <param name="title">What is not done if the cluster refuses.</param>
     /// <param name="type">The type of that problem.</param>

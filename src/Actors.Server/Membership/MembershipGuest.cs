@@ -105,18 +105,15 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     public int SiloGenerationAt(IPEndPoint endpoint) =>
         Math.Max(SiloGeneration.Of(_time.GetUtcNow()), checked((Versions.Known.LatestGeneration(endpoint) ?? 0) + 1));
 
-    /// <summary>Checks the silo's address, which was made before the table was known, and tells the nodes which formats the silo reads.
-    /// Call it before the silo joins.</summary>
-    /// <exception cref="ClusteringException">The table has a later silo at this address, or no quorum answers.</exception>
-    public async Task IntroduceAsync(SiloAddress silo, CancellationToken cancellationToken)
+    /// <summary>Checks the silo's address, which was made before the table was known. Call it before the silo joins.</summary>
+    /// <exception cref="ClusteringException">The table has a later silo at this address.</exception>
+    public void RequireLatest(SiloAddress silo)
     {
         if (Versions.Known.LatestGeneration(silo.Endpoint) is { } latest && latest >= silo.Generation)
             throw new ClusteringException(
                 $"The table has a later silo at {silo.Endpoint} than {silo}: it started within the same second, or a clock was "
                     + "ahead. Start the process again; if this remains, give it another port."
             );
-        if (_proposers.Format < FormatRange.Present.Max)
-            await new GuestFormats(_registers).TellAsync(silo, FormatRange.Present.Max, cancellationToken);
     }
 
     /// <inheritdoc/>

@@ -1,5 +1,6 @@
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Transport;
@@ -28,7 +29,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
     {
         _nodes = [.. options.Value.Nodes.Select(NodeAddress.Parse)];
         _timeout = options.Value.Timeout;
-        _path = $"{Wire.FindGateways}?cluster={Uri.EscapeDataString(cluster.Value.ClusterId)}";
+        _path = $"{Wire.FindGateways}?cluster={Uri.EscapeDataString(cluster.Value.ClusterId)}&format={FormatRange.Present.Max}";
         _client = new NodeClient(_timeout, certificates);
         MaxStaleness = gateways.Value.GatewayListRefreshPeriod;
     }

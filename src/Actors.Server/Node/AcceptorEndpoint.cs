@@ -50,7 +50,11 @@ internal sealed partial class AcceptorEndpoint(
     }
 
     /// <inheritdoc cref="IClientEndpointGrain.ProcessAsync"/>
-    public async Task<BatchAnswer> ProcessAsync(string fingerprint, string node, ReadOnlyMemory<byte> batch)
+    /// <param name="fingerprint">See <see cref="Handshake.Fingerprint"/>.</param>
+    /// <param name="node">The name of the node whose acceptors are asked.</param>
+    /// <param name="batch">The encoded request.</param>
+    /// <param name="direct">The other side of the direct connection; null for a grain call.</param>
+    public async Task<BatchAnswer> ProcessAsync(string fingerprint, string node, ReadOnlyMemory<byte> batch, Origin? direct = null)
     {
         if (observer?.IsCut(Name, node) == true)
             throw new TimeoutException($"Between '{Name}' and '{node}' the way is cut off.");
@@ -58,6 +62,8 @@ internal sealed partial class AcceptorEndpoint(
             return default;
         var request = DecodeOfClient(batch, layout);
         RequireNoIdentity(request);
+        if (membership?.Clients.IsNeeded == true)
+            NoteClient(ClientName.FormatOf(request.From), direct);
         if (node == Name)
             return new BatchAnswer(await AnswerAsync(Node, request).ConfigureAwait(false), Forwarded: false);
         nodes.Require(node);
@@ -66,10 +72,13 @@ internal sealed partial class AcceptorEndpoint(
     }
 
     /// <inheritdoc cref="IClientEndpointGrain.RelayAsync"/>
-    public async Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request) =>
-        await LayoutOfAsync(fingerprint).ConfigureAwait(false) is null ? RelayAnswer.Foreign
-        : host.Relay is { } relay ? await relay.AskAsync(request).ConfigureAwait(false)
-        : RelayAnswer.Ended;
+    public async Task<RelayAnswer> RelayAsync(string fingerprint, RelayRequest request)
+    {
+        if (await LayoutOfAsync(fingerprint).ConfigureAwait(false) is null)
+            return RelayAnswer.Foreign;
+        NoteClient(request.LatestFormat, direct: null);
+        return host.Relay is { } relay ? await relay.AskAsync(request).ConfigureAwait(false) : RelayAnswer.Ended;
+    }
 
     /// <inheritdoc cref="IAcceptorBatchGrain.ReadRangeAsync"/>
     public async Task<(byte[] Page, bool Inherits)> ReadRangeAsync(byte[] request, long epoch, long layout)
@@ -83,6 +92,9 @@ internal sealed partial class AcceptorEndpoint(
         PageCodec.Encode(
             await ((ILogRegisters)host).ReadRangeAsync(RangeCodec.Decode(request), CancellationToken.None).ConfigureAwait(false)
         );
+
+    private void NoteClient(int format, Origin? direct) =>
+        membership?.Clients.Note(direct ?? new($"via {Name}", default), format, direct is null ? ClientSign.Gateway : ClientSign.Direct);
 
     /// <summary>The layout that a client's fingerprint names; null if the client is of another cluster or epoch.</summary>
     private async ValueTask<ClusterLayout?> LayoutOfAsync(string fingerprint)
@@ -112,7 +124,7 @@ internal sealed partial class AcceptorEndpoint(
     }
 
     /// <inheritdoc cref="DirectPort.Welcome"/>
-    public DirectService Welcome(Greeting greeting, CertifiedName? caller)
+    public DirectService Welcome(Greeting greeting, CertifiedName? caller, Origin? origin = null)
     {
         if (greeting.Node != Name)
             throw new InvalidDataException($"This is node '{Name}', not '{greeting.Node}'.");
@@ -120,7 +132,7 @@ internal sealed partial class AcceptorEndpoint(
         if (caller?.ProblemAs(ClusterRole.OrleansClient) is { } problem)
             throw new InvalidDataException($"The caller's certificate opens no direct connection: {problem}");
         if (greeting.From.Length == 0)
-            return new DirectService(batch => ProcessAsync(greeting.Fingerprint, Name, batch));
+            return new DirectService(batch => ProcessAsync(greeting.Fingerprint, Name, batch, origin));
         if (greeting.Fingerprint != membership!.Identity.Fingerprint)
             throw new InvalidDataException($"'{greeting.From}' belongs to another cluster.");
         if (caller is not null && caller != new CertifiedName(ClusterRole.Node, greeting.From))

@@ -25,7 +25,7 @@ internal static class ClusterPort
             settings.Time
         );
         var direct = new DirectPort(
-            (greeting, caller) => (acceptors() ?? throw settings.NotRunning()).Welcome(greeting, caller),
+            (greeting, caller, origin) => (acceptors() ?? throw settings.NotRunning()).Welcome(greeting, caller, origin),
             connectionsMax / 2,
             settings.Time
         );

@@ -32,7 +32,9 @@ internal sealed class MembershipHost : ISiloMembership
         Paxos = new MembershipPaxos(settings, Cluster, Voting);
         Barrier = new ShutdownBarrier(settings, Cluster, Store, Voting, Paxos);
         Heartbeats = new Heartbeats(time);
-        Reporter = new NodeReporter(settings, Cluster, Store, Voting, Paxos, Barrier, Heartbeats);
+        Clients = new ClientWatch(Cluster.Reconfiguration, time);
+        Hold = new FormatHold(Cluster.Reconfiguration, () => Paxos.Identity);
+        Reporter = new NodeReporter(settings, Cluster, Store, Voting, Paxos, Barrier, Heartbeats, Clients);
         Changes = new MemberChanges(options, Cluster, Store, Paxos, Reporter);
 
         var (peers, reconfiguration) = (Cluster.Peers, Cluster.Reconfiguration);
@@ -64,6 +66,10 @@ internal sealed class MembershipHost : ISiloMembership
     public ShutdownBarrier Barrier { get; }
 
     public Heartbeats Heartbeats { get; }
+
+    public ClientWatch Clients { get; }
+
+    public FormatHold Hold { get; }
 
     public NodeReporter Reporter { get; }
 
@@ -157,6 +163,7 @@ internal sealed class MembershipHost : ISiloMembership
         new(
             Cluster.Reconfiguration,
             Paxos.Identity,
+            Hold,
             Reporter.DescribeAllAsync,
             FindGuestsAsync,
             () => Cluster.Nodes.Count,
@@ -175,10 +182,12 @@ internal sealed class MembershipHost : ISiloMembership
     }
 
     /// <exception cref="ClusteringException">No quorum answers.</exception>
-    private async Task<(string Name, int Format)[]> FindGuestsAsync(CancellationToken cancellationToken) =>
-        await new GuestFormats(Paxos.Identity).ReadAsync(
-            await Versions.AskAsync(cancellationToken) ?? throw Settings.NotRunning(),
-            Cluster.Nodes,
-            cancellationToken
+    private async Task<(string Name, int? Format)[]> FindGuestsAsync(CancellationToken cancellationToken)
+    {
+        var table = await Versions.AskAsync(cancellationToken) ?? throw Settings.NotRunning();
+        var guests = table.Rows.Where(row => row.Status != SiloStatus.Dead && !Cluster.Nodes.Contains(row.Name));
+        return await Task.WhenAll(
+            guests.Select(async guest => (guest.Name, await Settings.FindFormatAsync(guest.Silo, cancellationToken)))
         );
+    }
 }

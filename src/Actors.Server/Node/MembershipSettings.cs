@@ -46,6 +46,10 @@ internal sealed record MembershipSettings(
     /// <summary>Answers <see cref="Transport.Wire.Compact"/> while the application's registers run; null if the node does not.</summary>
     public Func<byte[], byte[]>? Compact { get; init; }
 
+    /// <summary>Finds the latest format that a guest declares: 0 if it declares none or does not answer, and null while this node's silo
+    /// cannot ask.</summary>
+    public Func<SiloAddress, CancellationToken, Task<int?>> FindFormatAsync { get; init; } = (_, _) => Task.FromResult<int?>(0);
+
     /// <summary>The error for a call before the start or after the stop.</summary>
     public InvalidOperationException NotRunning() => new($"Node '{Node}' is not running: it has not started yet, or is stopping.");
 }

@@ -203,6 +203,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
 
     private async Task AnswerGatewaysAsync(HttpContext context)
     {
+        _ = int.TryParse(context.Request.Query["format"], NumberStyles.None, CultureInfo.InvariantCulture, out var format);
+        node.Clients.Note(Origin.Of(context.Features, context.Connection.RemoteIpAddress), format, ClientSign.Lookup);
         var gateways = await node.Paxos.Gateways.FindAsync(context.RequestAborted);
         await WriteAsync(context, JsonSerializer.SerializeToUtf8Bytes(gateways, WireJson.Default.StringArray), "application/json");
     }

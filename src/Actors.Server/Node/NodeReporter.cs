@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Changes;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
 
@@ -13,7 +14,8 @@ internal sealed class NodeReporter(
     VotingState voting,
     MembershipPaxos paxos,
     ShutdownBarrier barrier,
-    Heartbeats heartbeats
+    Heartbeats heartbeats,
+    ClientWatch clients
 )
 {
     private readonly ConcurrentDictionary<string, DateTimeOffset> _lastAlive = new();
@@ -80,7 +82,11 @@ internal sealed class NodeReporter(
             cluster.Reconfiguration.Earlier,
             FindRefusesSince(),
             cluster.Reconfiguration.PresentSince,
-            paxos.Running?.Layout.Quorums.Acceptors
+            paxos.Running?.Layout.Quorums.Acceptors,
+            // Without registers, a client has nothing to lose.
+            store.Others.Count > 0
+                ? clients.Report(voting.VotesSince)
+                : null
         );
     }
 

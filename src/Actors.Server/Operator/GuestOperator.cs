@@ -63,6 +63,12 @@ internal sealed class GuestOperator(
     public Task<string?> SetAcceptorsAsync(int acceptors, bool othersMayBeDown = false, CancellationToken cancellationToken = default) =>
         AskAsync(found => found.SetAcceptorsAsync(acceptors, othersMayBeDown, cancellationToken), cancellationToken);
 
+    public Task<string?> HoldFormatAsync(CancellationToken cancellationToken = default) =>
+        AskAsync(found => found.HoldFormatAsync(cancellationToken), cancellationToken);
+
+    public Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) =>
+        AskAsync(found => found.BeginFormatAsync(despiteClients, cancellationToken), cancellationToken);
+
     public Task<BackupSummary> BackUpAsync(
         Stream backup,
         IProgress<BackupProgress>? progress = null,
@@ -112,16 +118,22 @@ internal sealed class GuestOperator(
         }
     }
 
-    /// <summary>Finds a node before anything is asked of it: half a backup must not go on at another one.</summary>
+    /// <summary>Finds a node before anything is asked of it: half a backup must not go on at another one. In the middle of an upgrade,
+    /// it prefers an upgraded node.</summary>
     private async Task<(OperatorClient Node, ClusterStatus Status)> FindAsync(CancellationToken cancellationToken)
     {
         var problems = new List<string>();
+        (OperatorClient, ClusterStatus)? earlier = null;
         foreach (var address in guest.Addresses.Values)
         {
             var node = OperatorClient.At(address.ToString(), _way, certificates is not null, guest.Name);
             try
             {
-                return (node, await node.GetStatusAsync(cancellationToken));
+                var status = await node.GetStatusAsync(cancellationToken);
+                if (!status.IsFromEarlierNode)
+                    return (node, status);
+                // It has no connection of its own, so it needs no disposal.
+                earlier ??= (node, status);
             }
             catch (Exception exception) when (exception is UnreachableException or RefusedException)
             {
@@ -129,6 +141,6 @@ internal sealed class GuestOperator(
                 problems.Add(exception.Message);
             }
         }
-        throw new ClusteringException($"No node answers guest '{guest.Name}'. {string.Join(" ", problems)}");
+        return earlier ?? throw new ClusteringException($"No node answers guest '{guest.Name}'. {string.Join(" ", problems)}");
     }
 }

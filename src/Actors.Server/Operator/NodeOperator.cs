@@ -10,6 +10,7 @@ using Actors.Server.Hosting;
 using Actors.Server.Http;
 using Actors.Server.Node;
 using Actors.Server.Problems;
+using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -72,6 +73,11 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
 
     public Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
         node.Changes.SetZonesAsync(zones, cancellationToken);
+
+    public Task<string?> HoldFormatAsync(CancellationToken cancellationToken = default) => node.Hold.HoldAsync(cancellationToken);
+
+    public Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) =>
+        node.Hold.BeginAsync(despiteClients, cancellationToken);
 
     public Task<BackupSummary> BackUpAsync(
         Stream backup,
@@ -152,7 +158,25 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
     private async Task<ClusterStatus> AskNodesAsync(CancellationToken cancellationToken)
     {
         var (asked, views) = (node.Reporter.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
-        return StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, Silo?.GetService<IClusterFigures>()?.Guests ?? []);
+        var guests = Silo?.GetService<IClusterFigures>()?.Guests ?? [];
+        var status = StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, guests);
+        var order = status.Decides ? await ReadOrderAsync(status.Format, cancellationToken) : node.Hold.Known;
+        return status with { FormatHeld = order.IsHeld, DespiteClients = order.DespiteClients };
+    }
+
+    /// <summary>A status answers also without a quorum, and then has the last order that this node has read.</summary>
+    private async Task<FormatOrder> ReadOrderAsync(int format, CancellationToken cancellationToken)
+    {
+        using var late = new CancellationTokenSource(node.Settings.Options.MessageTimeout, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
+        try
+        {
+            return node.NotVotingReason is null ? await node.Hold.ReadAsync(format, either.Token) : node.Hold.Known;
+        }
+        catch (Exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            return node.Hold.Known;
+        }
     }
 
     /// <summary>What the acceptors of the application's registers answer, over the path of decisions.</summary>

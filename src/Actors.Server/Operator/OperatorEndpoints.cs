@@ -82,6 +82,8 @@ internal sealed partial class OperatorEndpoints(
                 force
             ),
             ("POST", ["cluster", "zones"]) => _cluster.SetZonesAsync(context),
+            ("POST", ["cluster", "format", "hold"]) => _cluster.HoldFormatAsync(context),
+            ("POST", ["cluster", "format", "begin"]) => _cluster.BeginFormatAsync(context),
             ("POST", ["cluster", "compact"]) => CompactionEndpoint.AnswerAsync(node.Compaction, context),
             ("POST", ["cluster", "backups"]) => _backups.BeginAsync(context),
             ("GET", ["cluster", "backups", var id]) when Guid.TryParse(id, out var backup) => _backups.ReadAsync(context, backup),

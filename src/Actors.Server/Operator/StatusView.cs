@@ -46,6 +46,8 @@ internal static class StatusView
             .ToList();
         string[] down = [.. survey.Layout.Nodes.Except(from node in nodes where node.Votes select node.Name)];
         var survival = survey.SurvivalWithout(down);
+        string[] earlier = [.. shown.Values.SelectMany(node => node.Details?.Earlier ?? []).Distinct().Order(StringComparer.Ordinal)];
+        string[] earlierGuests = [.. earlier.Except(layout.Nodes)];
         return new()
         {
             Problems = NodeProblems.Of(nodes, down, survey),
@@ -70,10 +72,10 @@ internal static class StatusView
             },
             Nodes = nodes,
             Guests = guests,
-            EarlierGuests =
-            [
-                .. shown.Values.SelectMany(node => node.Details?.Earlier ?? []).Except(layout.Nodes).Order(StringComparer.Ordinal),
-            ],
+            EarlierGuests = earlierGuests,
+            EarlierClients = ClientReport.NamesOf(shown.Values.Select(node => node.Details?.Clients), earlierGuests.Length > 0),
+            BeganWithThisRelease =
+                earlier is [] && shown.Values.Any(node => node.Configuration?.SetUpWith > FormatRange.LastRelease.Format),
         };
     }
 

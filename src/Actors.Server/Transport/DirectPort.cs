@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.IO.Pipelines;
+using System.Net;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Microsoft.AspNetCore.Connections;
@@ -27,7 +28,8 @@ internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax,
     /// <inheritdoc cref="DirectPort(Welcome, int, TimeProvider)" path="/param[@name='welcome']"/>
     /// <param name="greeting">What the other side says first.</param>
     /// <param name="caller">Whom its certificate names; null without TLS.</param>
-    public delegate DirectService Welcome(Greeting greeting, CertifiedName? caller);
+    /// <param name="origin">Where it connects from.</param>
+    public delegate DirectService Welcome(Greeting greeting, CertifiedName? caller, Origin origin);
 
     /// <summary>Connection middleware.</summary>
     public ConnectionDelegate Beside(ConnectionDelegate next) =>
@@ -88,7 +90,8 @@ internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax,
             {
                 if (service is null)
                 {
-                    service = welcome(Greeting.Decode(frame.Body.Span), connection.Features.Get<CertifiedName>());
+                    var origin = Origin.Of(connection.Features, (connection.RemoteEndPoint as IPEndPoint)?.Address);
+                    service = welcome(Greeting.Decode(frame.Body.Span), connection.Features.Get<CertifiedName>(), origin);
                     await output.WriteAsync(Greeting.Mark.ToArray()).ConfigureAwait(false);
                     continue;
                 }

@@ -58,6 +58,7 @@ internal sealed record NodeDescription(
     public bool IsWhole =>
         Cluster is { ClusterId: not null, Nodes: { } nodes }
         && nodes.All(node => node is not null)
+        && (Details?.Clients is not { } clients || clients.Earlier?.All(client => client?.Name is not null) == true)
         && Stop?.Values.Contains(null!) != true
         && Configuration is null or { Epoch: 0 } or { IsWhole: true };
 
@@ -111,6 +112,7 @@ internal sealed record NodeDescription(
 /// <param name="RefusesSince">Since when it does not vote; null if it does, and from earlier versions.</param>
 /// <param name="EpochSince">Since when its process is in the present epoch; null from earlier versions.</param>
 /// <param name="MembershipAcceptors">How many nodes keep each version of the membership; null if that is not known.</param>
+/// <param name="Clients">Null if no later format is to come, from a node without registers, and from earlier versions.</param>
 internal sealed record NodeDetails(
     string? Version,
     DateTimeOffset? VotesSince,
@@ -120,7 +122,8 @@ internal sealed record NodeDetails(
     IReadOnlyList<string>? Earlier = null,
     DateTimeOffset? RefusesSince = null,
     DateTimeOffset? EpochSince = null,
-    int? MembershipAcceptors = null
+    int? MembershipAcceptors = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClientReport? Clients = null
 )
 {
     /// <summary>The version of this process.</summary>

@@ -15,6 +15,7 @@ namespace Actors.Server.Transport;
 [JsonSerializable(typeof(HoldRequest))]
 [JsonSerializable(typeof(FrozenPageRequest))]
 [JsonSerializable(typeof(RestoreRecord))]
+[JsonSerializable(typeof(FormatOrder))]
 [JsonSerializable(typeof(Guid))]
 [JsonSerializable(typeof(string[]))]
 [JsonSerializable(typeof(GuestGreeting))]
@@ -48,6 +49,12 @@ internal sealed record HoldRequest(Guid Backup, long Epoch, int Milliseconds);
 /// <param name="Backup">The id of the backup.</param>
 /// <param name="After">The key after which the page begins; null for the first.</param>
 internal sealed record FrozenPageRequest(Guid Backup, string? After);
+
+/// <summary>Whether the cluster may leave a format, as a register of the clustering has it.</summary>
+/// <param name="IsHeld">Whether an operator holds the next format back.</param>
+/// <param name="DespiteClients">Whether an operator lets it begin although clients do not read it.</param>
+/// <param name="LeavesEpoch">The epoch after which a node is about to propose it; null if no node is.</param>
+internal sealed record FormatOrder(bool IsHeld = false, bool DespiteClients = false, long? LeavesEpoch = null);
 
 /// <summary>A node's answer to a silo that is not a node.</summary>
 /// <param name="Handshake">What the silo must know to propose for the registers of the clustering.</param>

@@ -98,7 +98,7 @@ internal static class StatusCommand
 
     private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken)
     {
-        var status = await cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken);
+        var (_, status) = await LatestNode.FindAsync(cluster, cancellationToken);
         if (!status.HasProblemsElsewhere)
             return status;
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

@@ -41,7 +41,8 @@ internal static class StatusTable
         );
         if (status.Guests.Count > 0)
             lines.Add(Line($"guests: {status.Guests.Count}"));
-        lines.Add(Line(status.WayBack));
+        if (status.WayBack.Length > 0)
+            lines.Add(Line(status.WayBack));
         if (status.Next is { } next)
             lines.Add(Line(next));
         return new Rows(lines);

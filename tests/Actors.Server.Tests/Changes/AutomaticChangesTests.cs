@@ -154,12 +154,12 @@ public sealed class AutomaticChangesTests
         Assert.Null(Next(ready, ready));
         Assert.Null(Next(ready, ready, ready with { NotVotingReason = "It inherits." }));
         Assert.NotNull(Next(ready, ready, ready with { NotVotingReason = "It waits for a backup.", IsPaused = true }));
-        Assert.Null(AutomaticChanges.Next(ClusterConfiguration.First, [ready, ready, ready], all: 3, guests: [Later, 0]));
+        Assert.Null(AutomaticChanges.Next(ClusterConfiguration.First, [ready, ready, ready], all: 3, limits: [Later, 0]));
         Assert.Null(Next(ready, ready, ready with { HasInherited = false }));
         Assert.Null(Next(ready, ready, ready with { Configuration = ClusterConfiguration.First.Replacing("n2") }));
 
         static ClusterConfiguration? Next(params NodeDescription[] nodes) =>
-            AutomaticChanges.Next(ClusterConfiguration.First, nodes, all: 3, guests: [Later]);
+            AutomaticChanges.Next(ClusterConfiguration.First, nodes, all: 3, limits: [Later]);
 
         static NodeDescription Node(string name, FormatRange? formats) =>
             new(name, ClusterIdentity.New("c", ["n1", "n2", "n3"]), default, 1, null, true, false, false, false, 1, null, null, null)

@@ -82,6 +82,7 @@ public sealed class ListHistoryTests
             )
         );
         host.Services.GetRequiredService<MembershipHost>().Formats = new(FormatRange.First, format ?? FormatRange.Present.Max);
+        host.Services.GetRequiredService<MembershipHost>().Clients.Patience = TimeSpan.Zero;
         return host;
     }
 

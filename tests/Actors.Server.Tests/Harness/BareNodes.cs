@@ -170,6 +170,14 @@ internal static class MembershipHostExtensions
                 is not null
         );
 
+    /// <summary>Has the node look for an automatic change now, and demands that none is decided.</summary>
+    public static async Task TakesNoStepAsync(this MembershipHost node)
+    {
+        var next = NodeKeys.Configuration(node.Configuration.Epoch + 1);
+        await node.CreateAutomaticChanges().StepAsync(CancellationToken.None);
+        Assert.Null(await node.Paxos.Identity.ReadAsync(next, CancellationToken.None));
+    }
+
     /// <summary>The configuration of a new cluster, which has taken one step more if a node came late.</summary>
     public static async Task<ClusterConfiguration> InLatestFormatAsync(this MembershipHost node)
     {

@@ -161,9 +161,8 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         var cluster = nodes.Services("n1").GetRequiredService<IClusterOperator>();
         Assert.True((await cluster.GetStatusAsync(Token)).CanGoBack);
 
-        nodes.Services("n3").GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
+        await nodes.UpgradeAsync();
 
-        await nodes.Services("n1").GetRequiredService<MembershipHost>().InLatestFormatAsync();
         await DecideAsync(registers, "after");
         Assert.False((await cluster.GetStatusAsync(Token)).CanGoBack);
 

@@ -37,7 +37,7 @@ public sealed class DirectTests : IAsyncLifetime
             context => context.Response.WriteAsync("HTTP/2"),
             new ConnectionLimit("n1", 100, "", NullLogger.Instance, TimeProvider.System),
             direct: new DirectPort(
-                (greeting, _) => greeting.Node == "n1" ? new DirectService(AnswerAsync) : throw new InvalidDataException(greeting.Node),
+                (greeting, _, _) => greeting.Node == "n1" ? new DirectService(AnswerAsync) : throw new InvalidDataException(greeting.Node),
                 ConnectionsMax,
                 TimeProvider.System
             )

@@ -48,7 +48,7 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
             context => context.Response.WriteAsync(""),
             new ConnectionLimit("n1", 100, "", NullLogger.Instance, TimeProvider.System),
             direct: new DirectPort(
-                (_, _) => new DirectService(_ => throw new InvalidDataException(), _append),
+                (_, _, _) => new DirectService(_ => throw new InvalidDataException(), _append),
                 connectionsMax: 4,
                 TimeProvider.System
             )

@@ -98,6 +98,13 @@ internal sealed class StoredApplication : IAsyncDisposable
         });
     }
 
+    /// <summary>Spares a new format its wait for clients that may come back.</summary>
+    public void ExpectNoClients()
+    {
+        foreach (var silo in _silos)
+            silo.Services.GetRequiredService<Server.Node.MembershipHost>().Clients.Patience = TimeSpan.Zero;
+    }
+
     public Task WriteAsync() => StoredThing.WriteAllAsync(_release, _silos[0].Services);
 
     /// <summary>Demands that all is there.</summary>

@@ -10,7 +10,7 @@ public sealed class UpgradeStatusTests
     [InlineData("Voting", 4, "Voting", 3, "format 4 begins when all nodes vote and read it. It waits for n2.")]
     [InlineData("Voting", 4, "Refusing", 4, "format 4 begins when all nodes vote and read it. It waits for n2.")]
     [InlineData("Voting", 4, "Silent", null, "format 4 begins when all nodes vote and read it. It waits for n2.")]
-    [InlineData("Voting", 4, "Voting", 4, "format 4 begins now")]
+    [InlineData("Voting", 4, "Voting", 4, "format 4 begins within seconds.")]
     public void A_format_that_some_nodes_read_is_shown_with_the_nodes_that_it_waits_for(
         string state1,
         int? latest1,
@@ -36,12 +36,40 @@ public sealed class UpgradeStatusTests
     {
         var status = new ClusterStatus
         {
-            Format = 3,
-            Nodes = [new() { Name = "n1", LatestFormat = 4 }],
+            Format = 10,
+            Nodes = [new() { Name = "n1", LatestFormat = 11 }],
             EarlierGuests = ["web"],
         };
         Assert.Equal("The way back to 0.5 is open.", status.WayBack);
         Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
         Assert.Equal("The way back to 0.5 is closed: it does not read format 11.", (status with { Format = 11 }).WayBack);
+        Assert.Empty((status with { BeganWithThisRelease = true }).WayBack);
+        Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 10 }] }).WayBack);
+    }
+
+    [Theory]
+    [InlineData(10, false, false, "It waits for client a, client b. Upgrade or stop those clients")]
+    [InlineData(10, true, false, "format 11 is held back until 'actors format begin'. It also waits for client a, client b.")]
+    [InlineData(10, false, true, "format 11 begins within seconds. It does not wait for client a, client b.")]
+    [InlineData(11, true, false, "The next format is held back")]
+    public void Clients_and_a_hold_are_shown(int format, bool isHeld, bool despiteClients, string next)
+    {
+        var status = new ClusterStatus
+        {
+            Format = format,
+            Nodes =
+            [
+                new()
+                {
+                    Name = "n1",
+                    State = NodeState.Voting,
+                    LatestFormat = 11,
+                },
+            ],
+            EarlierClients = ["a", "b"],
+            FormatHeld = isHeld,
+            DespiteClients = despiteClients,
+        };
+        Assert.Contains(next, status.Next, StringComparison.Ordinal);
     }
 }

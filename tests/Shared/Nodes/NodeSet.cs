@@ -63,6 +63,8 @@ internal sealed class NodeSet : SiloHosts
     /// <summary>Lets the latest format begin, and waits until the registers of all nodes are in it.</summary>
     public Task UpgradeAsync()
     {
+        foreach (var node in Nodes.Keys)
+            Services(node).GetRequiredService<MembershipHost>().Clients.Patience = TimeSpan.Zero;
         Services(Nodes.Keys.Last()).GetRequiredService<MembershipHost>().Formats = FormatRange.Present;
         return Eventually.IsAsync("the latest format begins", () =>
             Task.FromResult(Nodes.Keys.All(node => Services(node).GetRequiredService<RegisterHost>().Format == FormatRange.Present.Max))

@@ -17,13 +17,16 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Before">The nodes of the previous epoch; null if they are unchanged.</param>
 /// <param name="AwaitsZones">Whether a node with a zone has set up the cluster, which has not finished its first move to zones yet. That
 /// move needs no command.</param>
+/// <param name="SetUpWith">The latest format of the release that has set up the cluster; 0 before 0.6, and if a node of an earlier release
+/// was seen then.</param>
 internal sealed record ClusterConfiguration(
     long Epoch,
     IReadOnlyDictionary<string, long> Generations,
     int Format = FormatRange.First,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Members = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Before = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AwaitsZones = false
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AwaitsZones = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int SetUpWith = 0
 )
 {
     private const string ContentType = "application/vnd.actors.configuration+json";
