@@ -1,6 +1,8 @@
+using System.Globalization;
+
 namespace Actors.Protocol.Declarations;
 
-/// <summary>What a silo is, as far as it concerns other silos and the data that they share. It does not change while the silo runs.</summary>
+/// <summary>What a silo is, as far as it concerns other silos and their shared data. It does not change while the silo runs.</summary>
 /// <param name="Release">The version of its packages.</param>
 /// <param name="Format">The latest format that it reads.</param>
 /// <param name="ServiceId">Orleans' <c>ClusterOptions.ServiceId</c>.</param>
@@ -16,6 +18,19 @@ internal sealed record SiloDeclaration(
 {
     /// <summary>Null if the silo lacks it.</summary>
     public Feature? Find(string kind, string name = "") => Features.FirstOrDefault(feature => feature.Kind == kind && feature.Name == name);
+
+    /// <summary>Its storages that keep states in the registers.</summary>
+    public IEnumerable<Feature> Storages() => Features.Where(feature => feature.Kind == FeatureKinds.Storage && feature.IsOurs());
+
+    /// <summary>One of its <see cref="Storages"/>; null if it lacks it.</summary>
+    public Feature? FindStorage(string name) => Storages().FirstOrDefault(storage => storage.Name == name);
+
+    /// <summary>Whether its registers allow purges, and the names of its storages that have <c>MoveFrom</c>.</summary>
+    public (bool Allows, string[] Moving) PurgeTerms() =>
+        (
+            Find(FeatureKinds.Registers)?.ValueOf(SettingNames.AllowsPurges) != bool.FalseString,
+            [.. Storages().Where(storage => StateRule.Of(storage).Moves).Select(storage => storage.Name)]
+        );
 
     /// <summary>Whether it has the class of a grain type, which may have type arguments.</summary>
     public bool HasClass(string type) => Classes.ContainsKey(ClassOf(type));
@@ -49,6 +64,13 @@ internal sealed record Feature(string Kind, string Name, IReadOnlyDictionary<str
     /// <summary>Null if it is not set.</summary>
     public string? ValueOf(string setting) => Settings.GetValueOrDefault(setting) is { } value and not None ? value : null;
 
+    /// <summary>Null if it is not set, or is no time.</summary>
+    public TimeSpan? TimeOf(string setting) =>
+        TimeSpan.TryParse(ValueOf(setting), CultureInfo.InvariantCulture, out var time) ? time : null;
+
+    /// <summary>Whether it keeps its data in the registers.</summary>
+    public bool IsOurs() => ValueOf(SettingNames.Provider) is null or SettingNames.OurProvider;
+
     /// <summary>For people, as in <c>storage 'Default'</c>.</summary>
     public override string ToString() => Name.Length == 0 ? Kind : $"{Kind} '{Name}'";
 }
@@ -69,4 +91,17 @@ internal static class FeatureKinds
         Journals = "journals",
         Lease = "lease",
         Directory = "directory";
+}
+
+/// <summary>The settings that rules read. They are stored, so they never change.</summary>
+internal static class SettingNames
+{
+    public const string Provider = "Provider",
+        ExpireAfter = "ExpireAfter",
+        MoveFrom = "MoveFrom",
+        DeploymentTime = "DeploymentTime",
+        AllowsPurges = "AllowsPurges";
+
+    /// <summary>The <see cref="Provider"/> of a feature that keeps its data in the registers.</summary>
+    public const string OurProvider = "WriteOnce";
 }

@@ -6,7 +6,7 @@ namespace Actors.Protocol.Log;
 /// Prepares the registers of a backup for a new cluster, page by page in the order of the keys. It leaves out slots that
 /// their log has forgotten. It fills the gaps in each log of entries, and adds a <see cref="RestoreMark"/> behind them. All
 /// later entries follow that mark. Logs that the backup does not have begin with <see cref="RestoreMark.Key"/>. For the queues of streams,
-/// it adds to the <see cref="RestoreHistory"/>.
+/// it adds to the <see cref="RestoreHistory"/>. The backup's roster takes over: see <see cref="RosterLogs"/>.
 /// </summary>
 /// <param name="floorOf">The slot below which the new cluster has forgotten the log of a given slot.</param>
 /// <param name="least">See <see cref="RestoreMark.At"/>.</param>
@@ -15,7 +15,11 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
     // The id of all proposals that no caller has made.
     private static readonly ProposalId Id = new(new Guid("2f0c9a54-1d0e-4c38-9a2b-5b6f1f7c8e02"));
 
+    private static readonly RegisterKey DrawnRoster = new SlotKey(RosterLogs.Drawn, 0).Key,
+        RestoredRoster = new SlotKey(RosterLogs.Restored, 0).Key;
+
     private readonly LogRuns _runs = new(floorOf);
+    private AcceptorState? _roster;
     private IReadOnlyList<long> _earlier = [];
 
     private long Number => RestoreHistory.Next(_earlier, least);
@@ -37,12 +41,17 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
             // Those of an earlier restore.
             if (register.Key == RestoreMark.Key || register.Key == RestoreHistory.Key)
                 continue;
-            if (!SlotKey.TryParse(register.Key, out var slot) || IsKept(slot, register.Value, registers))
+            // The name that counted in the old cluster is the later of the two.
+            if (register.Key == DrawnRoster || register.Key == RestoredRoster)
+                _roster = register.Value;
+            else if (!SlotKey.TryParse(register.Key, out var slot) || IsKept(slot, register.Value, registers))
                 registers.Add(register);
         }
         if (isLast)
         {
             EndRuns(null, registers);
+            if (_roster is not null)
+                registers.Add(new(RestoredRoster, _roster));
             registers.Add(Of(RestoreMark.Key, RestoreMark.At(0, least)));
             registers.Add(Of(RestoreHistory.Key, RestoreHistory.Encode([.. _earlier, Number])));
         }
