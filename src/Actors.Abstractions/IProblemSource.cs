@@ -17,7 +17,11 @@ internal interface IProblemSource
 /// <param name="Detail">What is wrong, in a sentence. No text has the value of a setting or the content of a state.</param>
 /// <param name="Remedy">What to do, with the command if there is one.</param>
 /// <param name="Since">When it began; null if the source does not know, and the first sight counts.</param>
-internal sealed record Finding(string Kind, string Subject, string Detail, string Remedy, DateTimeOffset? Since = null);
+internal sealed record Finding(string Kind, string Subject, string Detail, string Remedy, DateTimeOffset? Since = null)
+{
+    /// <summary>The silos that have it; null for the one that has found it.</summary>
+    public IReadOnlyList<string>? Silos { get; init; }
+}
 
 /// <summary>The names of problems. Alerts and scripts use them, so they never change. <c>docs/recovery.md</c> has a row for each.</summary>
 internal static class ProblemNames
@@ -46,6 +50,9 @@ internal static class ProblemNames
         ZonesUnused = "zones-unused",
         ZonesWaiting = "zones-waiting",
         SingleNode = "single-node",
+        SilosDiffer = "silos-differ",
+        SilosKeepDiffering = "silos-keep-differing",
+        SiloRefused = "silo-refused",
         PurgeWaiting = "purge-waiting",
         ProblemsUnknown = "problems-unknown",
         EarlierRelease = "earlier-release";
@@ -55,5 +62,5 @@ internal static class ProblemNames
     [.. typeof(ProblemNames).GetFields().Select(name => (string)name.GetRawConstantValue()!)];
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
-    public static bool IsNotice(string name) => name is LayoutFragile or ZonesUneven or SingleNode or EarlierRelease;
+    public static bool IsNotice(string name) => name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or EarlierRelease;
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Log.GrainStorage;
+using Actors.Protocol.Declarations;
 using Actors.Protocol.Log;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -14,8 +15,15 @@ namespace Actors.Server.Backups;
 /// <param name="requests">Asks the nodes.</param>
 /// <param name="own">This node's own part in backups.</param>
 /// <param name="earlier">The nodes and guests that do not read the latest format.</param>
+/// <param name="silo">What this node's silo is.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Func<IReadOnlyList<string>> earlier, TimeProvider time)
+internal sealed class ClusterRestores(
+    NodeRequests requests,
+    BackupNode own,
+    Func<IReadOnlyList<string>> earlier,
+    Func<Applicant?> silo,
+    TimeProvider time
+)
 {
     private static readonly DateTimeOffset Epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
@@ -60,6 +68,7 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
     public async Task RestoreAsync(Guid attempt, StorePage page, CancellationToken cancellationToken)
     {
         var logs = Require(attempt).Logs ?? throw new ClusteringException("All nodes have the whole backup.");
+        RequireServiceId(Require(attempt).ServiceLogs, page);
         // The floors come first in a backup. All nodes must know them before they get the slots.
         if (page.Registers.Where(register => SlotKey.IsFloor(register.Key)).ToList() is { Count: > 0 } floors)
             await StoreAsync(floors);
@@ -78,6 +87,21 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
         if (Require(attempt).Logs is not null)
             await requests.AskAllAsync(Wire.EndRestore, id, cancellationToken);
         await requests.AskAllAsync(Wire.OpenRestored, id, cancellationToken);
+    }
+
+    /// <summary>The silo would be refused after the restore, or run on without the backup's reminders and events.</summary>
+    private void RequireServiceId(HashSet<string> logs, StorePage page)
+    {
+        if (silo() is not { } applicant)
+            return;
+        var scopes = ServiceScope.Of(applicant.Declaration);
+        foreach (var (key, _) in page.Registers)
+            if (SlotKey.TryParse(key, out var slot) && scopes.Exists(scope => slot.Log.StartsWith(scope.Prefix, StringComparison.Ordinal)))
+                logs.Add(slot.Log);
+        if (page.Upto is null && applicant.ServiceIdRefusal(Roster.Empty, logs) is { } refusal)
+            throw new ClusteringException(
+                $"Node {applicant.Id.Name} does not fit the backup. {refusal} Then restart the nodes, and run the same command again."
+            );
     }
 
     /// <summary>A cluster whose last node has just started takes the format within seconds.</summary>
@@ -127,4 +151,8 @@ internal sealed class ClusterRestores(NodeRequests requests, BackupNode own, Fun
 /// <param name="Id">Its id.</param>
 /// <param name="Logs">Prepares the parts; null if an earlier attempt has given all parts to all nodes, so that they only have to
 /// open.</param>
-internal sealed record RestoreAttempt(Guid Id, RestoredLogs? Logs);
+internal sealed record RestoreAttempt(Guid Id, RestoredLogs? Logs)
+{
+    /// <summary>The logs so far whose names have a ServiceId.</summary>
+    public HashSet<string> ServiceLogs { get; } = [];
+}

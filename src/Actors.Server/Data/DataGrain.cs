@@ -1,11 +1,9 @@
-using Actors.Infrastructure;
-using Actors.Log.Moves;
+using Actors.Server.Declarations;
 using Actors.Server.Grains;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Concurrency;
 using Orleans.GrainDirectory;
 using Orleans.Placement;
-using Orleans.Storage;
 using Orleans.Timers;
 
 namespace Actors.Server.Data;
@@ -22,7 +20,7 @@ internal interface IDataGrain : IGrainWithStringKey
     [Alias("remove-reminder")]
     Task<bool> RemoveReminderAsync(GrainId grain, string name);
 
-    /// <summary>Whether its registers allow purges, and the names of its grain storages that have <c>MoveFrom</c>.</summary>
+    /// <summary><see cref="Protocol.Declarations.SiloDeclaration.PurgeTerms"/>, between this release and 0.5.</summary>
     [Alias("purge-terms")]
     Task<(bool Allows, string[] Moving)> GetPurgeTermsAsync();
 }
@@ -35,12 +33,8 @@ internal sealed class DataGrain : Grain, IDataGrain
 
     public Task<StateChangeResult> ChangeAsync(StateChange change) => ServiceProvider.GetRequiredService<StateEditor>().ChangeAsync(change);
 
-    public Task<(bool Allows, string[] Moving)> GetPurgeTermsAsync()
-    {
-        var moves = ServiceProvider.GetKeyedServices<IGrainStorage>(KeyedService.AnyKey).OfType<MovingGrainStorage>();
-        var allows = ServiceProvider.GetService<IRegisters>() is not ILogRegisters { AllowsPurges: false };
-        return Task.FromResult((allows, moves.Select(move => move.Here.Name).ToArray()));
-    }
+    public Task<(bool Allows, string[] Moving)> GetPurgeTermsAsync() =>
+        Task.FromResult(ServiceProvider.GetRequiredService<OwnDeclaration>().Value.PurgeTerms());
 
     /// <summary>Orleans' registry also stops the timer, which a change of the table would leave for minutes. Only a grain may call
     /// it.</summary>

@@ -1,10 +1,6 @@
-using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Log.GrainStorage.Listing;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
-using Actors.Protocol.Node.Listing;
-using Actors.Protocol.Register;
 using Actors.Server.Declarations;
 using Actors.Server.Node;
 using Actors.Server.Reminders;
@@ -28,12 +24,6 @@ internal sealed class StoredData(
     ILocalSiloDetails local
 ) : ISiloData
 {
-    /// <summary>A list of logs goes on after this slot of each. Further on, it would skip logs such as <c>queue/0</c> after
-    /// <c>queue</c>.</summary>
-    private const long LastLikelySlot = 999_999_999_999;
-
-    private static readonly string[] OfGrains = [GrainLogNames.States, .. UsageKey.Families];
-
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     /// <summary>Adds this service, and <see cref="IGrainStates"/>.</summary>
@@ -82,34 +72,8 @@ internal sealed class StoredData(
         silo.Registers.ListPageAsync(prefix, after, limit, cancellationToken);
 
     /// <inheritdoc/>
-    public async Task<LogPage> ListLogsAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
-    {
-        Paging.Require(limit);
-        var (names, range) = (new List<string>(), new RegisterKey(KeySpace.Log + prefix).Value);
-        var position = new RegisterKey(Paging.PositionOf(after, KeySpace.Log));
-        while (true)
-        {
-            var page = await silo.Registers.ReadRangeAsync(new(RangeKind.Rows, range, position, RowsMax: 16), cancellationToken);
-            foreach (var (key, _) in page.Registers)
-            {
-                if (key.CompareTo(position) <= 0 || !SlotKey.TryParse(key, out var slot))
-                    continue;
-                if (Array.Find(OfGrains, family => slot.Log.StartsWith(family, StringComparison.Ordinal)) is { } family)
-                    position = RangeRequest.Past(KeySpace.Log + family);
-                else if (names.Count == limit)
-                    return new(names, Paging.TokenOf(position.Value));
-                else
-                {
-                    position = new SlotKey(slot.Log, slot.Slot > LastLikelySlot ? SlotKey.SlotMax : LastLikelySlot).Key;
-                    if (slot.Log.StartsWith(prefix, StringComparison.Ordinal))
-                        names.Add(slot.Log);
-                }
-            }
-            if (page.Upto is not { } upto)
-                return new(names, null);
-            position = upto.CompareTo(position) > 0 ? upto : position;
-        }
-    }
+    public Task<LogPage> ListLogsAsync(string prefix, string? after, int limit, CancellationToken cancellationToken) =>
+        LogListing.ReadAsync(request => silo.Registers.ReadRangeAsync(request, cancellationToken), prefix, after, limit);
 
     /// <inheritdoc/>
     public async Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)

@@ -1,13 +1,14 @@
 using System.Text.Json;
 using Actors.Protocol.Declarations;
 using Microsoft.Extensions.Logging;
+using Orleans.Metadata;
 using Orleans.Services;
 
 namespace Actors.Server.Declarations;
 
 /// <summary>Tells what one silo is. It answers before the silo has joined.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
-[Alias("actors.declaration")]
+[Alias(DeclarationService.Name), GrainInterfaceType(DeclarationService.Name)]
 internal interface IDeclarationService : IGrainService
 {
     /// <summary>A <see cref="SiloDeclaration"/> as JSON.</summary>
@@ -20,6 +21,24 @@ internal sealed class DeclarationService(GrainId id, Silo silo, ILoggerFactory l
     : GrainService(id, silo, loggers),
         IDeclarationService
 {
+    public const string Name = "actors.declaration";
+
+    public static GrainInterfaceType Interface { get; } = GrainInterfaceType.Create(Name);
+
     public Task<byte[]> TellAsync() =>
         Task.FromResult(JsonSerializer.SerializeToUtf8Bytes(own.Value, DeclarationJson.Default.SiloDeclaration));
+
+    /// <summary>Says in the manifest of a silo that it has the service. A silo that only references this library has the interface too,
+    /// and would log an error for each call.</summary>
+    internal sealed class Mark : IGrainInterfacePropertiesProvider
+    {
+        public static bool IsIn(GrainManifest manifest) =>
+            manifest.Interfaces.GetValueOrDefault(Interface)?.Properties.ContainsKey(Name) == true;
+
+        public void Populate(Type interfaceType, GrainInterfaceType grainInterfaceType, Dictionary<string, string> properties)
+        {
+            if (grainInterfaceType == Interface)
+                properties[Name] = "";
+        }
+    }
 }

@@ -1,5 +1,6 @@
 using Actors.Protocol.Declarations;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Metadata;
 
 namespace Actors.Server.Declarations;
 
@@ -12,6 +13,7 @@ internal static class DeclarationServices
             return;
         services.AddSingleton<OwnDeclaration>();
         services.AddGrainService<DeclarationService>();
+        services.AddSingleton<IGrainInterfacePropertiesProvider, DeclarationService.Mark>();
         services.AddSingleton<DeclaredSilos>();
     }
 

@@ -13,7 +13,18 @@ namespace Actors.Server.Declarations;
 /// <param name="Declaration">Null if it has not answered, or declares nothing: it runs 0.5, or has no part of this library.</param>
 internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManifest? Manifest, SiloDeclaration? Declaration)
 {
+    /// <summary>A grain that every silo has since 0.5.</summary>
+    private static readonly GrainType OfLibrary = GrainType.Create("actors.data");
+
+    public SiloId Id => new(Name, Address.ToParsableString());
+
     public bool HasAnswered => Manifest is not null;
+
+    /// <summary>Whether it runs 0.5, which has settings but declares none.</summary>
+    public bool IsEarlier { get; } = IsOfEarlier(Manifest);
+
+    private static bool IsOfEarlier(GrainManifest? manifest) =>
+        manifest is not null && manifest.Grains.ContainsKey(OfLibrary) && !manifest.Interfaces.ContainsKey(DeclarationService.Interface);
 }
 
 /// <summary>Finds out what the active silos are. Each is asked once, and no answer needs a quorum.</summary>
@@ -23,13 +34,11 @@ internal sealed class DeclaredSilos(
     ILocalSiloDetails local,
     IClusterMembershipService members,
     IClusterManifestProvider manifests,
-    GrainInterfaceTypeResolver interfaces,
     TimeProvider time
 ) : GrainServiceClient<IDeclarationService>(services)
 {
     private static readonly TimeSpan ManifestPause = TimeSpan.FromMilliseconds(20);
 
-    private readonly GrainInterfaceType _service = interfaces.GetGrainInterfaceType(typeof(IDeclarationService));
     private readonly ConcurrentDictionary<SiloAddress, RunningSilo> _known = new();
 
     /// <summary>The declaration of this silo.</summary>
@@ -63,10 +72,7 @@ internal sealed class DeclaredSilos(
         try
         {
             var manifest = await ManifestOfAsync(address, either.Token);
-            // An earlier release would log an error for each call.
-            var told = manifest.Interfaces.ContainsKey(_service)
-                ? await GetGrainService(address).TellAsync().WaitAsync(either.Token)
-                : null;
+            var told = DeclarationService.Mark.IsIn(manifest) ? await GetGrainService(address).TellAsync().WaitAsync(either.Token) : null;
             var declaration = told is null ? null : JsonSerializer.Deserialize(told, DeclarationJson.Default.SiloDeclaration);
             return _known[address] = new(member.Name, address, manifest, declaration);
         }

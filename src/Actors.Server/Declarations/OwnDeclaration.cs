@@ -19,6 +19,9 @@ internal sealed class OwnDeclaration(IServiceProvider services)
 
     public SiloDeclaration Value => field ??= Gather();
 
+    /// <summary>Ends when the cluster has decided on it: with the reason why the silo is refused, or with null.</summary>
+    public TaskCompletionSource<string?> Verdict { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <summary>The classes of Orleans and of this library differ between nodes and guests, and no setting of a storage is meant for
     /// them.</summary>
     private static bool IsOfRuntime(Type grain) =>

@@ -90,11 +90,7 @@ public static class GrainStorageSiloBuilderExtensions
             IsMoving = options.MoveFrom is not null,
         };
         return options.MoveFrom is { } other
-            ? ActivatorUtilities.CreateInstance<MovingGrainStorage>(
-                services,
-                storage,
-                services.GetRequiredKeyedService<IGrainStorage>(other)
-            )
+            ? ActivatorUtilities.CreateInstance<MovingGrainStorage>(services, storage, MoveSource.Of(services, other))
             : storage;
     }
 

@@ -46,6 +46,7 @@ internal sealed class NodeConfiguration(IOptions<WriteOnceNodeOptions> node)
     {
         (options.Votes, options.Acceptors, options.StartTimeout) = (node.Value.Votes, node.Value.Acceptors, node.Value.StartTimeout);
         options.CompactWithin = node.Value.CompactWithin;
+        (options.DeploymentTime, options.FormerServiceId) = (node.Value.DeploymentTime, node.Value.FormerServiceId);
         foreach (var name in node.Value.Nodes.Keys)
             options.Nodes.Add(name);
     }

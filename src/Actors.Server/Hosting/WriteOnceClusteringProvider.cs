@@ -28,6 +28,8 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.Restore),
         nameof(WriteOnceNodeOptions.StartTimeout),
         nameof(WriteOnceNodeOptions.CompactWithin),
+        nameof(WriteOnceNodeOptions.DeploymentTime),
+        nameof(WriteOnceNodeOptions.FormerServiceId),
         nameof(WriteOnceNodeOptions.Insecure),
         nameof(WriteOnceClientOptions.OperationTimeout),
         $"Tls:{nameof(ClusterTlsOptions.CaFile)}",
@@ -61,6 +63,8 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Restore = section.Flag(nameof(options.Restore)) ?? options.Restore;
                 options.StartTimeout = section.Time(nameof(options.StartTimeout)) ?? options.StartTimeout;
                 options.CompactWithin = section.LongTime(nameof(options.CompactWithin)) ?? options.CompactWithin;
+                options.DeploymentTime = section.LongTime(nameof(options.DeploymentTime)) ?? options.DeploymentTime;
+                options.FormerServiceId = section[nameof(options.FormerServiceId)] ?? options.FormerServiceId;
                 options.Tls = Tls(section) ?? options.Tls;
                 options.Insecure = section.Flag(nameof(options.Insecure)) ?? options.Insecure;
             }

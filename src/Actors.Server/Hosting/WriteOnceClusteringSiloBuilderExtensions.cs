@@ -1,7 +1,9 @@
 using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
+using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Census;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Compaction;
@@ -76,6 +78,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.AddDeclarations();
         builder.Services.Declare(static _ => [Feature.Of(FeatureKinds.Clustering)]);
         builder.Services.AddProblems();
+        builder.Services.AddSingleton<IProblemSource, DifferenceProblems>();
         builder.Services.AddSingleton<NodeOperator>();
         ApplicationMap.Add(builder.Services);
         builder.Services.AddSingleton<ApplicationEndpoints>();
@@ -148,6 +151,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
             BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
             Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
+            Applicant = () => services.GetService<Admission>()?.Applicant,
             Compact = asked => services.GetRequiredService<CompactionJobs>().Answer(asked),
             FindFormatAsync = (silo, token) => FindFormatAsync(services, silo, token),
         };

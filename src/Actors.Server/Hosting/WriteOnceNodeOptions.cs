@@ -62,6 +62,16 @@ public sealed class WriteOnceNodeOptions
     /// <remarks>The node rewrites the affected files up to twice in that time.</remarks>
     public TimeSpan CompactWithin { get; set; } = TimeSpan.FromDays(1);
 
+    /// <summary>How long a deployment takes at most, 1 s to 30 days. Silos that differ for longer are a problem, and the settings of a
+    /// guest that has left still count for so long. Default: 15 minutes.</summary>
+    /// <remarks>The longest value of all silos counts.</remarks>
+    public TimeSpan DeploymentTime { get; set; } = TimeSpan.FromMinutes(15);
+
+    /// <summary>The ServiceId whose reminders, events, schedules and journals this silo may leave behind. Default: null, and a silo with
+    /// another ServiceId than theirs does not start.</summary>
+    /// <remarks>Nothing is deleted. Afterwards, silos with the former ServiceId are refused.</remarks>
+    public string? FormerServiceId { get; set; }
+
     /// <summary>The address that all ports listen on, for example <see cref="IPAddress.Any"/> in a container. Default: null, which is the
     /// node's own in <see cref="Nodes"/>.</summary>
     public IPAddress? ListenAddress { get; set; }

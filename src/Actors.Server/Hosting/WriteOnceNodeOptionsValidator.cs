@@ -68,6 +68,7 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
         ?? WriteOnceClusteringOptionsValidator.ConnectionsProblem(options.ConnectionsMax)
         ?? WriteOnceOptionsValidator.StartTimeoutProblem(options.StartTimeout)
         ?? WriteOnceOptionsValidator.CompactWithinProblem(options.CompactWithin)
+        ?? WriteOnceOptionsValidator.DeploymentTimeProblem(options.DeploymentTime)
         ?? WriteOnceClusteringOptionsValidator.ZoneProblem(options.Zone)
         ?? (NodePorts.Problem(options.Nodes) is { } problem ? $"{nameof(options.Nodes)}: {problem}" : null);
 }

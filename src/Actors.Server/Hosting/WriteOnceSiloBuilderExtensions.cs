@@ -1,10 +1,10 @@
 using Actors;
 using Actors.ClusterClient;
 using Actors.Infrastructure;
-using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Backups;
+using Actors.Server.Census;
 using Actors.Server.Compaction;
 using Actors.Server.Data;
 using Actors.Server.Declarations;
@@ -82,7 +82,8 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<ServingWait>();
         builder.Services.AddSiloStart();
         builder.Services.AddDeclarations();
-        builder.Services.Declare(static _ => [Feature.Of(FeatureKinds.Registers)]);
+        builder.Services.AddCensus();
+        StorageDeclarations.Add(builder.Services);
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, NodeGrains>();
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, StreamGrains>();
         builder.Services.AddSingleton(services => Votes(services) ? NodeRegisters(services) : GuestRegisters(services));

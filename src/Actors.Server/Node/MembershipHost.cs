@@ -41,7 +41,7 @@ internal sealed class MembershipHost : ISiloMembership
         OwnBackups = new BackupNode(() => reconfiguration.Stores.Require(StoreIds.Registers), time);
         var requests = new NodeRequests(node, peers.PostAsync, OwnBackups, time);
         Backups = new ClusterBackups(requests, OwnBackups, time);
-        Restores = new ClusterRestores(requests, OwnBackups, () => reconfiguration.Earlier, time);
+        Restores = new ClusterRestores(requests, OwnBackups, () => reconfiguration.Earlier, settings.Applicant, time);
         _exchange = new HeartbeatExchange(
             () => peers.Others,
             (other, beats, token) => peers.PostAsync(other, Wire.Alive, beats, token),

@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Tls;
+using Actors.Protocol.Declarations;
 using Actors.Protocol.Node;
 using Actors.Runtime;
 using Actors.Server.Clustering.Hosting;
@@ -49,6 +50,9 @@ internal sealed record MembershipSettings(
     /// <summary>Finds the latest format that a guest declares: 0 if it declares none or does not answer, and null while this node's silo
     /// cannot ask.</summary>
     public Func<SiloAddress, CancellationToken, Task<int?>> FindFormatAsync { get; init; } = (_, _) => Task.FromResult<int?>(0);
+
+    /// <summary>What the silo is, once it has begun to start; null if it has no registers.</summary>
+    public Func<Applicant?> Applicant { get; init; } = () => null;
 
     /// <summary>The error for a call before the start or after the stop.</summary>
     public InvalidOperationException NotRunning() => new($"Node '{Node}' is not running: it has not started yet, or is stopping.");

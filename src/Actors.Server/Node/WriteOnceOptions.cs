@@ -46,6 +46,12 @@ public sealed class WriteOnceOptions
     /// <inheritdoc cref="WriteOnceNodeOptions.CompactWithin"/>
     public TimeSpan CompactWithin { get; set; } = TimeSpan.FromDays(1);
 
+    /// <inheritdoc cref="WriteOnceNodeOptions.DeploymentTime"/>
+    public TimeSpan DeploymentTime { get; set; } = TimeSpan.FromMinutes(15);
+
+    /// <inheritdoc cref="WriteOnceNodeOptions.FormerServiceId"/>
+    public string? FormerServiceId { get; set; }
+
     /// <summary>The batching, timeouts and failure detection of the proposer.</summary>
     public ProposerOptions Proposer { get; } = new();
 }

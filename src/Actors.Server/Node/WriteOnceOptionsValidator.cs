@@ -27,6 +27,8 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
             return $"{nameof(options.SweepInterval)} must be between 100 ms and 1 day; it is {options.SweepInterval}.";
         if ((StartTimeoutProblem(options.StartTimeout) ?? CompactWithinProblem(options.CompactWithin)) is { } time)
             return time;
+        if (DeploymentTimeProblem(options.DeploymentTime) is { } deployment)
+            return deployment;
         if (options.Votes && SizeProblem(options.Nodes, options.Acceptors) is { } size)
             return size;
         try
@@ -54,6 +56,11 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
     internal static string? CompactWithinProblem(TimeSpan within) =>
         within < TimeSpan.FromSeconds(10) || within > TimeSpan.FromDays(365)
             ? $"{nameof(WriteOnceOptions.CompactWithin)} must be between 10 s and 365 days; it is {within}."
+            : null;
+
+    internal static string? DeploymentTimeProblem(TimeSpan time) =>
+        time < TimeSpan.FromSeconds(1) || time > TimeSpan.FromDays(30)
+            ? $"{nameof(WriteOnceOptions.DeploymentTime)} must be between 1 s and 30 days; it is {time}."
             : null;
 
     internal static string? StartTimeoutProblem(TimeSpan timeout) =>

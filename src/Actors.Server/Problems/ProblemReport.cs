@@ -52,7 +52,7 @@ internal sealed record ProblemReport(IReadOnlyList<ClusterProblem> Listed, IRead
             Name = finding.Kind,
             Subject = LineOf(finding.Subject),
             Since = DateTimeOffset.FromUnixTimeSeconds((finding.Since ?? since).ToUnixTimeSeconds()),
-            Silos = [.. silos],
+            Silos = [.. finding.Silos ?? silos],
             Detail = LineOf(finding.Detail),
             Remedy = LineOf(finding.Remedy),
             IsNotice = ProblemNames.IsNotice(finding.Kind),

@@ -11,10 +11,15 @@ namespace Actors.Server.Sweeps;
 internal interface IExpiryGrain : IGrainWithStringKey
 {
     /// <summary>The silo's time, and the number of nodes in the cluster; 0 if the silo is none of them.</summary>
-    [Alias("clock")]
+    [Alias("time")]
     Task<(DateTimeOffset Now, int Nodes)> ReadClockAsync();
 
-    /// <summary>Whether the silo has a grain storage of this name whose states expire.</summary>
+    /// <summary>What a silo of 0.5 asks instead. It would clear the states of all silos by its own setting, so it is told of so many nodes
+    /// that it never hears a majority.</summary>
+    [Alias("clock")]
+    Task<(DateTimeOffset Now, int Nodes)> ReadClockForEarlierAsync();
+
+    /// <summary>A silo of 0.5 leaves a storage to one with an earlier name that says yes, so all do.</summary>
     [Alias("expires")]
     Task<bool> ExpiresAsync(string storage);
 }
@@ -24,10 +29,12 @@ internal delegate DateTimeOffset TimeOfDay();
 
 /// <inheritdoc cref="IExpiryGrain"/>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType("actors.expiry")]
-internal sealed class ExpiryGrain(RegisterHost node, StateExpiry expiry, TimeOfDay now) : PinnedGrain(node), IExpiryGrain
+internal sealed class ExpiryGrain(RegisterHost node, TimeOfDay now) : PinnedGrain(node), IExpiryGrain
 {
     public Task<(DateTimeOffset Now, int Nodes)> ReadClockAsync() =>
         Task.FromResult((now(), RegisterHost.Nodes is var nodes && nodes.Contains(RegisterHost.Name) ? nodes.Count : 0));
 
-    public Task<bool> ExpiresAsync(string storage) => Task.FromResult(expiry.Storages.ContainsKey(storage));
+    public Task<(DateTimeOffset Now, int Nodes)> ReadClockForEarlierAsync() => Task.FromResult((now(), int.MaxValue));
+
+    public Task<bool> ExpiresAsync(string storage) => Task.FromResult(true);
 }

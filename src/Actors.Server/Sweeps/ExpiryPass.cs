@@ -4,20 +4,21 @@ using Actors.Log;
 using Actors.Log.GrainStorage;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Server.Census;
 using Actors.Server.Data;
 
 namespace Actors.Server.Sweeps;
 
 /// <summary>One pass over the states of a storage. It gives each new version an <see cref="ExpiryNote"/>, and clears the versions whose
-/// notes are old enough.</summary>
+/// notes are older than the rule of their type: see <see cref="Protocol.Declarations.Roster.RuleOf"/>.</summary>
 internal sealed class ExpiryPass(
     string storage,
-    TimeSpan expireAfter,
     Pass pass,
     ILogRegisters registers,
     GrainLogs logs,
     NodeClocks clocks,
-    StateEditor editor,
+    SiloCensus census,
+    ActiveGrains grains,
     SweepHealth health
 )
 {
@@ -25,7 +26,6 @@ internal sealed class ExpiryPass(
     /// <exception cref="NotSupportedException">The cluster has not reached the format of lists.</exception>
     public async Task RunAsync()
     {
-        var now = await pass.AskAsync(clocks.ReadAsync);
         string[] sections = [$"{GrainLogNames.States}{GrainLogNames.Escape(storage)}/", GrainLogNames.HashedStates];
         foreach (var section in sections.Distinct().Where(section => section.Length <= GrainLogNames.LengthMax))
         {
@@ -35,12 +35,11 @@ internal sealed class ExpiryPass(
                 var request = new RangeRequest(RangeKind.Heads, KeySpace.Log + section, after, int.MaxValue);
                 var page = await pass.AskAsync(() => registers.ReadRangeAsync(request, pass.Token));
                 await pass.PayAsync(page);
-                // Another silo may have made a note since.
-                if (page.Registers.Any(head => ExpiryNote.Of(head.Value.Held)?.SeenAt > now.Latest))
-                    now = await pass.AskAsync(clocks.ReadAsync);
+                // After the page: a silo that has come since the last one may want a longer time, or have made a note.
+                var terms = await pass.AskAsync(ReadTermsAsync);
                 var unnoted = new ConcurrentQueue<StateVersion>();
-                await pass.ForEachAsync(page.Registers.Where(head => NeedsWork(head.Value.Chosen, now)), head =>
-                    WorkAsync(head.Key, head.Value.Chosen, now, unnoted)
+                await pass.ForEachAsync(page.Registers.Where(head => NeedsWork(head.Key, head.Value.Chosen, terms)), head =>
+                    WorkAsync(head.Key, head.Value.Chosen, terms, unnoted)
                 );
                 await NoteAsync(unnoted);
                 after = page.Upto;
@@ -52,36 +51,48 @@ internal sealed class ExpiryPass(
     private static ExpiryNote? NoteOf(Proposal? last, AgreedTime now) =>
         ExpiryNote.Of(last) is { } note && note.SeenAt <= now.Latest ? note : null;
 
-    private bool IsDue(ExpiryNote note, AgreedTime now) => now.Earliest - note.SeenAt >= expireAfter;
+    private async Task<ExpiryTerms> ReadTermsAsync()
+    {
+        var silos = await census.TakeAsync(pass.Token);
+        return new(storage, silos, await clocks.ReadAsync(silos));
+    }
 
-    private bool NeedsWork(Proposal? last, AgreedTime now) =>
-        last is null || (StateRecord.IsState(last) && (NoteOf(last, now) is not { } note || IsDue(note, now)));
+    /// <summary>Without a read. The name of a hashed log needs one, so any rule of the storage may be its own.</summary>
+    private static bool NeedsWork(RegisterKey head, Proposal? last, ExpiryTerms terms) =>
+        SlotKey.TryParse(head, out var slot)
+        && (GrainLogNames.Parse(slot.Log) is { } id ? terms.RuleOf(id.Grain) : terms.Shortest) is { } rule
+        && (last is null || (StateRecord.IsState(last) && (NoteOf(last, terms.Now) is not { } note || terms.IsDue(note, rule))));
 
     /// <summary>Clears a state that is due, or adds one to those that need a note.</summary>
-    private async Task WorkAsync(RegisterKey head, Proposal? last, AgreedTime now, ConcurrentQueue<StateVersion> unnoted)
+    private async Task WorkAsync(RegisterKey head, Proposal? last, ExpiryTerms terms, ConcurrentQueue<StateVersion> unnoted)
     {
         if (!SlotKey.TryParse(head, out var slot) || (GrainLogNames.Parse(slot.Log) ?? await logs.FindNameAsync(slot.Log)) is not { } id)
             return;
         // A subscription of a stream is written only once, however long it is in use.
-        if (id.Storage != storage || id.State == SubscriptionLists.StateName)
+        if (id.Storage != storage || id.State == SubscriptionLists.StateName || terms.RuleOf(id.Grain) is not { } rule)
             return;
-        if (NoteOf(last ?? await logs.Of(slot.Log).ReadAsync(slot.Slot), now) is { } note)
+        if (NoteOf(last ?? await logs.Of(slot.Log).ReadAsync(slot.Slot), terms.Now) is { } note)
         {
-            if (IsDue(note, now))
-                await ClearAsync(id, note);
+            if (terms.IsDue(note, rule))
+                await ClearAsync(id, note, terms);
         }
         // A log that has grown since the page has a note by now, or is in use.
         else if (await logs.StateOf(slot.Log).FindAsync(0) is { ETag: not null } latest && latest.End <= slot.Slot + 1)
             unnoted.Enqueue(latest);
     }
 
-    private async Task ClearAsync(GrainStateId id, ExpiryNote note)
+    private async Task ClearAsync(GrainStateId id, ExpiryNote note, ExpiryTerms terms)
     {
-        var result = await editor.ChangeAsync(new StateChange(id, Bytes: null, note.ETag));
-        if (result.Outcome is StateChangeOutcome.Cleared)
-            health.Count("expired", 1);
-        else if (result.Outcome is StateChangeOutcome.Refused)
-            pass.Fail(result.Refusal!);
+        if (terms.Hindrance(id.Grain) is { } hindrance)
+        {
+            pass.Fail(hindrance);
+            return;
+        }
+        var result = await StateReplacement.MakeAsync(logs.StateOf(id), new StateChange(id, Bytes: null, note.ETag));
+        if (result.Outcome is not StateChangeOutcome.Cleared)
+            return;
+        health.Count("expired", 1);
+        await grains.DeactivateAsync(id.Grain);
     }
 
     private async Task NoteAsync(IReadOnlyCollection<StateVersion> versions)
@@ -89,7 +100,7 @@ internal sealed class ExpiryPass(
         if (versions.Count == 0)
             return;
         // After the versions were read: an earlier time could be before a write, which would then expire early.
-        var seenAt = (await pass.AskAsync(clocks.ReadAsync)).Latest;
+        var seenAt = (await pass.AskAsync(ReadTermsAsync)).Now.Latest;
         await pass.ForEachAsync(versions, async latest =>
         {
             var note = new ExpiryNote(latest.ETag!, seenAt).ToRecord(latest.Slot);

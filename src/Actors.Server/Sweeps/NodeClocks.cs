@@ -1,22 +1,18 @@
+using Actors.Server.Census;
 using Actors.Server.Hosting;
-using Actors.Server.Transport;
+using Actors.Server.Node;
 using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Sweeps;
 
 /// <summary>Asks the nodes for the time. The clocks of guests do not count.</summary>
-internal sealed class NodeClocks(
-    IGrainFactory grains,
-    LiveNodes silos,
-    IClusterManifestProvider manifests,
-    IOptions<WriteOnceOptions> options,
-    TimeProvider time
-)
+internal sealed class NodeClocks(IGrainFactory grains, RegisterHost host, IOptions<WriteOnceOptions> options, TimeProvider time)
 {
     /// <exception cref="NoQuorumException">No majority of the nodes answers.</exception>
-    public async Task<AgreedTime> ReadAsync()
+    public async Task<AgreedTime> ReadAsync(Count silos)
     {
-        var answers = await Task.WhenAll(silos.Names.Except(silos.GuestsIn(manifests.Current)).Select(AskAsync));
+        var nodes = silos.Running.Where(silo => silo.Declaration is not null).Select(silo => silo.Name).Intersect(host.Nodes);
+        var answers = await Task.WhenAll(nodes.Select(AskAsync));
         var clocks = Array.FindAll(answers, answer => answer.Nodes > 0);
         return AgreedTime.Of(clocks.Select(clock => clock.Now), clocks.Select(clock => clock.Nodes).DefaultIfEmpty().Max())
             ?? throw new NoQuorumException(

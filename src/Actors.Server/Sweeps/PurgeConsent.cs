@@ -1,33 +1,36 @@
 using Actors.Infrastructure;
 using Actors.Log.GrainStorage;
+using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
+using Actors.Server.Census;
 using Actors.Server.Data;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Sweeps;
 
-/// <summary>Finds the cleared logs that all running silos can do without. A moving storage marks its own tombstones, but others are older,
-/// or were written by a silo that knows of no move. Guests may be of several kinds, so only a silo with the grain's class counts.</summary>
+/// <summary>Finds the cleared logs that all silos can do without. A moving storage marks its own tombstones, but others are older, or were
+/// written by a silo that knows of no move.</summary>
 /// <param name="host">The node that runs the sweep.</param>
-/// <param name="silos">The nodes and guests that run.</param>
-/// <param name="manifests">Their grain classes.</param>
-/// <param name="grains">Asks them.</param>
-internal sealed class PurgeConsent(RegisterHost host, LiveNodes silos, IClusterManifestProvider manifests, IGrainFactory grains)
+/// <param name="members">The rows of the membership.</param>
+/// <param name="census">The silos that count.</param>
+/// <param name="store">Their roster.</param>
+/// <param name="grains">Asks silos of 0.5.</param>
+internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCensus census, RosterStore store, IGrainFactory grains)
 {
     /// <summary>How many names that were too long for a key are read at a time.</summary>
     private const int ReadsMax = 64;
 
-    public static PurgeWaitsException WaitForClass(GrainType type) =>
+    public static PurgeWaitsException WaitForClass(string type) =>
         new(
             $"a silo with the grain class '{type}'",
             "Start such a silo: no other knows whether the storage has MoveFrom. "
                 + $"If the class is gone, add an empty one: [GrainType(\"{type}\")] class Gone : Grain, IGrain;"
         );
 
-    /// <returns>The logs that may be purged, and the grain types for which no running silo can answer.</returns>
-    /// <exception cref="PurgeWaitsException">A silo allows no purges.</exception>
-    public async Task<(List<string> Allowed, List<GrainType> Classless)> AskAsync(
+    /// <returns>The logs that may be purged, and the grain types for which no silo has ever answered.</returns>
+    /// <exception cref="PurgeWaitsException">A silo allows no purges, or has not said so.</exception>
+    public async Task<(List<string> Allowed, List<string> Classless)> AskAsync(
         GrainLogs logs,
         List<string> names,
         CancellationToken cancellationToken
@@ -35,19 +38,26 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes silos, IClusterM
     {
         if (names.Count == 0)
             return (names, []);
-        string[] asked = [.. silos.Names];
-        var moving = await MovingAsync(asked).WaitAsync(cancellationToken);
+        var silos = await census.TakeAsync(cancellationToken);
+        var moving = await AskRunningAsync(silos).WaitAsync(cancellationToken);
         var mayHaveGuests = await MayHaveGuestsAsync(logs);
-        if (moving.Count == 0 && !mayHaveGuests)
+        if (moving.Count == 0 && silos.Roster.Moves.Count == 0 && !mayHaveGuests)
             return (names, []);
-        var (allowed, classless) = (new List<string>(), new List<GrainType>());
-        var states = await IdentifyAsync(logs, names, cancellationToken);
-        foreach (var type in states.Where(state => !moving.Contains(state.Id.Storage)).GroupBy(state => state.Id.Grain.Type))
-            if (!mayHaveGuests || silos.With(type.Key, manifests.Current).Exists(silo => asked.Contains(silo.Name)))
-                allowed.AddRange(type.Select(state => state.Log));
-            else
-                classless.Add(type.Key);
-        return (allowed, classless);
+        var states = (await IdentifyAsync(logs, names, cancellationToken))
+            .Where(state => !moving.Contains(state.Id.Storage))
+            .Select(state => (state.Log, state.Id, Types: silos.TypesOf(state.Id.Grain)))
+            .ToLookup(state => state.Types.Count > 0 || !mayHaveGuests);
+        var byType = states[true]
+            .SelectMany(state => state.Types.DefaultIfEmpty(Roster.Unknown).Select(type => (state.Id.Storage, Type: type, state.Log)))
+            .ToLookup(state => (state.Storage, state.Type), state => state.Log);
+        var types = byType.Select(type => type.Key).ToList();
+        // In one step with the look at the moves: a silo with MoveFrom is on this roster, or will be refused.
+        var roster = await store.ChangeAsync(roster => Task.FromResult(roster.Purging(types)), cancellationToken);
+        var needed = types.Where(type => roster.IsMoving(type.Storage, type.Type)).SelectMany(type => byType[type]);
+        return (
+            [.. states[true].Select(state => state.Log).Except(needed)],
+            [.. states[false].Select(state => SiloDeclaration.ClassOf($"{state.Id.Grain.Type}")).Distinct()]
+        );
     }
 
     private static async Task<List<(string Log, GrainStateId Id)>> IdentifyAsync(
@@ -68,13 +78,22 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes silos, IClusterM
         return states;
     }
 
-    /// <summary>The storages that have <c>MoveFrom</c> on any of these silos.</summary>
-    private async Task<HashSet<string>> MovingAsync(string[] asked)
+    /// <summary>The storages that have <c>MoveFrom</c> on a running silo.</summary>
+    private async Task<HashSet<string>> AskRunningAsync(Count silos)
     {
-        var terms = await Task.WhenAll(asked.Select(silo => grains.GetGrain<IDataGrain>(silo).GetPurgeTermsAsync()));
+        if (silos.Unknown is [_, ..] unknown)
+            throw PurgeWaitsException.For([.. unknown]);
+        var asked = silos.Running.Where(silo => silo.IsEarlier || silo.Declaration is not null).ToList();
+        var terms = await Task.WhenAll(
+            asked.Select(silo =>
+                silo.Declaration is { } declared
+                    ? Task.FromResult(declared.PurgeTerms())
+                    : grains.GetGrain<IDataGrain>(silo.Name).GetPurgeTermsAsync()
+            )
+        );
         if (Array.FindIndex(terms, silo => !silo.Allows) is >= 0 and var wrapped)
             throw new PurgeWaitsException(
-                $"the application's wrapper of {nameof(IRegisters)} on {asked[wrapped]}",
+                $"the application's wrapper of {nameof(IRegisters)} on {asked[wrapped].Name}",
                 $"Implement {nameof(ILogRegisters)}.{nameof(ILogRegisters.AllowsPurges)} in the wrapper."
             );
         return [.. terms.SelectMany(silo => silo.Moving)];
@@ -82,5 +101,5 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes silos, IClusterM
 
     /// <summary>The table of a restored cluster lacks the guests of the old one.</summary>
     private async Task<bool> MayHaveGuestsAsync(GrainLogs logs) =>
-        silos.Listed.Except(host.Nodes).Any() || await logs.Of(PurgeList.Log).ReadRestoreMarkAsync() is not null;
+        members.Listed.Except(host.Nodes).Any() || await logs.Of(PurgeList.Log).ReadRestoreMarkAsync() is not null;
 }

@@ -24,10 +24,11 @@ internal sealed class Purger(
     /// <summary>Nodes are down for some minutes in each deployment.</summary>
     public static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(15);
 
-    private readonly HashSet<GrainType> _classlessOfPass = [];
-    private volatile Dictionary<GrainType, Wait> _classless = [];
-    private volatile Wait? _wait;
-    private string? _hindrance;
+    private const string All = "purges";
+
+    // By subject: what the pass under way waits for, and what the last whole one has.
+    private Dictionary<string, PurgeWaitsException> _ofPass = [];
+    private volatile Dictionary<string, Wait> _waits = [];
 
     /// <summary>Past any wrapper of the application.</summary>
     private GrainLogs Logs => field ??= new(() => host, options.Value.OperationTimeout, time);
@@ -35,10 +36,13 @@ internal sealed class Purger(
     private PurgeCollector Collector => field ??= new(Logs, token => host.Node.Inquiries.GenerationsAsync(token), time);
 
     /// <summary>Another node runs the passes, and reports what they wait for.</summary>
-    public void Forget() => (_wait, _classless) = (null, []);
+    public void Forget() => _waits = [];
 
-    /// <summary>Why names have stayed since the last call; null if none has, or only those that are meant to.</summary>
-    public string? TakeHindrance() => Interlocked.Exchange(ref _hindrance, null);
+    /// <summary>Why names have stayed in the latest pass; null if none has, or only those that are meant to.</summary>
+    public string? Hindrance { get; private set; }
+
+    /// <summary>A pass begins. The one before may have ended early.</summary>
+    public void Begin() => (_ofPass, Hindrance) = ([], null);
 
     /// <inheritdoc/>
     public async Task TakeAsync(IReadOnlyList<ClearedLog> cleared, bool isLast, CancellationToken cancellationToken)
@@ -47,7 +51,7 @@ internal sealed class Purger(
         if (host.Format < PurgeList.Format)
         {
             if (names.Count > 0)
-                _hindrance = $"The ids of cleared states stay until format {PurgeList.Format} begins: see 'actors status'.";
+                Hindrance = $"The ids of cleared states stay until format {PurgeList.Format} begins: see 'actors status'.";
             return;
         }
         var (purged, givenUp) = (Collector.Purged, Collector.GivenUp);
@@ -57,59 +61,46 @@ internal sealed class Purger(
             if (await MissingAsync(cancellationToken) is [_, ..] missing)
                 throw PurgeWaitsException.For(missing);
             var (allowed, classless) = await consent.AskAsync(Logs, names, cancellationToken);
-            OnClassless(classless, isLast);
+            foreach (var type in classless)
+                _ofPass[type] = PurgeConsent.WaitForClass(type);
+            if (_ofPass.Count > 0)
+                Hindrance = string.Join(' ', _ofPass.Values.Select(wait => wait.Message));
             await Collector.TakeAsync(allowed, isLast, cancellationToken);
-            _wait = null;
             if (Collector.GivenUp > givenUp)
-                _hindrance = "The ids of some cleared states stay, because others were written again meanwhile. Try again.";
+                Hindrance = "The ids of some cleared states stay, because others were written again meanwhile. Try again.";
         }
         catch (PurgeWaitsException waits)
         {
-            _hindrance = waits.Message;
+            Hindrance = waits.Message;
             if (names.Count > 0)
-                _wait = new(_wait?.Since ?? time.GetTimestamp(), waits);
+                _ofPass[All] = waits;
         }
         finally
         {
             health.Count("purged", Collector.Purged - purged);
         }
+        if (isLast)
+            _waits = _ofPass.ToDictionary(
+                wait => wait.Key,
+                wait => new Wait(_waits.GetValueOrDefault(wait.Key)?.Since ?? time.GetTimestamp(), wait.Value)
+            );
     }
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
     {
         var problems =
-            from each in _classless
-                .Select(type => (Subject: $"{type.Key}", Wait: (Wait?)type.Value))
-                .Prepend((Subject: "purges", Wait: _wait))
-            where each.Wait is not null
-            let age = time.GetElapsedTime(each.Wait.Since)
+            from wait in _waits
+            let age = time.GetElapsedTime(wait.Value.Since)
             where age >= WaitMax
             select new Finding(
                 ProblemNames.PurgeWaiting,
-                each.Subject,
-                each.Wait.Reason.Message,
-                each.Wait.Reason.Remedy,
+                wait.Key,
+                wait.Value.Reason.Message,
+                wait.Value.Reason.Remedy,
                 time.GetUtcNow() - age
             );
         return Task.FromResult<IReadOnlyList<Finding>>([.. problems]);
-    }
-
-    /// <summary>A grain type waits until a whole pass has found no cleared state of it that lacks a class.</summary>
-    private void OnClassless(IReadOnlyCollection<GrainType> types, bool isLast)
-    {
-        _classlessOfPass.UnionWith(types);
-        if (!isLast)
-            return;
-        var before = _classless;
-        var waits = _classlessOfPass.ToDictionary(
-            type => type,
-            type => before.GetValueOrDefault(type) ?? new(time.GetTimestamp(), PurgeConsent.WaitForClass(type))
-        );
-        _classless = waits;
-        _classlessOfPass.Clear();
-        if (waits.Count > 0)
-            _hindrance = string.Join(' ', waits.Values.Select(wait => wait.Reason.Message));
     }
 
     private async Task<List<string>> MissingAsync(CancellationToken cancellationToken) =>

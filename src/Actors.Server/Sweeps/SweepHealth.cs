@@ -103,7 +103,7 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, TimeProvid
     }
 
     /// <summary>The health checks tell of a cluster that does not answer for a moment.</summary>
-    private void OnFailed(string subject, string reason)
+    public void OnFailed(string subject, string reason)
     {
         var since = _failing.TryGetValue(subject, out var before) ? before.Since : time.GetTimestamp();
         _failing[subject] = (since, reason);

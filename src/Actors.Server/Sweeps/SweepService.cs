@@ -7,7 +7,7 @@ using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Sweeps;
 
-/// <summary>Removes in the background what is no longer needed: old slots on a node, and expired states on any silo.</summary>
+/// <summary>Removes in the background what is no longer needed: old slots and expired states. Only nodes do.</summary>
 internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnceOptions> options, JobHost host) : ServingWork(host)
 {
     public static void Add(IServiceCollection services)
@@ -18,6 +18,7 @@ internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnce
         services.AddSingleton<PurgeConsent>();
         services.AddSingleton<Purger>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Purger>());
+        services.AddSingleton<SweepTurn>();
         services.AddSingleton<Sweeper>();
         services.TryAddSingleton<TimeOfDay>(static services => services.GetRequiredService<TimeProvider>().GetUtcNow);
         services.AddSingleton<NodeClocks>();
@@ -26,8 +27,10 @@ internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnce
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(
-            options.Value.Votes ? services.GetRequiredService<Sweeper>().RepeatAsync(stoppingToken) : Task.CompletedTask,
-            services.GetRequiredService<StateExpiry>().RepeatAsync(stoppingToken)
-        );
+        options.Value.Votes
+            ? Task.WhenAll(
+                services.GetRequiredService<Sweeper>().RepeatAsync(stoppingToken),
+                services.GetRequiredService<StateExpiry>().RepeatAsync(stoppingToken)
+            )
+            : Task.CompletedTask;
 }

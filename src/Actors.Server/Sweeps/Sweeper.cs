@@ -7,11 +7,11 @@ using static Actors.Server.Sweeps.Pauses;
 
 namespace Actors.Server.Sweeps;
 
-/// <summary>Runs the passes that trim the stores of all nodes. In the background, the first node that votes runs them. If two nodes
-/// do, they only waste work.</summary>
+/// <summary>Runs the passes that trim the stores of all nodes.</summary>
 internal sealed class Sweeper(
     RegisterHost host,
     LiveNodes nodes,
+    SweepTurn turn,
     SweepHealth health,
     IOptions<WriteOnceOptions> options,
     TimeProvider time,
@@ -23,7 +23,7 @@ internal sealed class Sweeper(
     /// <summary>The pause is so many times as long as it takes to read the states that exist.</summary>
     private const int PauseFactor = 10;
 
-    private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _one = new(1);
     private volatile CancellationTokenSource? _background;
 
     /// <summary>Runs a whole pass on this node, at the full rate of lists. It begins after the call, and ends one in the
@@ -34,16 +34,16 @@ internal sealed class Sweeper(
     /// <exception cref="NotSupportedException">The cluster has not reached the format of lists.</exception>
     public async Task<SweepResult> RunAsync(Action<long>? onLogs, CancellationToken cancellationToken)
     {
-        var turn = _turn.WaitAsync(cancellationToken);
+        var alone = _one.WaitAsync(cancellationToken);
         await (_background?.CancelAsync() ?? Task.CompletedTask);
-        await turn;
+        await alone;
         try
         {
             return (await PassAsync(new(options.Value, isUrgent: true, time, cancellationToken), onLogs)).Result;
         }
         finally
         {
-            _turn.Release();
+            _one.Release();
         }
     }
 
@@ -68,14 +68,13 @@ internal sealed class Sweeper(
     {
         // Never disposed, because a caller may be about to cancel it.
         var displaced = _background = new CancellationTokenSource();
-        if (!await _turn.WaitAsync(0, stopping))
+        if (!await _one.WaitAsync(0, stopping))
             return null;
         try
         {
             using var either = CancellationTokenSource.CreateLinkedTokenSource(displaced.Token, stopping);
-            if (!await HasTurnAsync().WaitAsync(either.Token))
+            if (!await turn.IsOursAsync(Subject, either.Token))
             {
-                health.Forget(Subject);
                 purger.Forget();
                 return TimeSpan.Zero;
             }
@@ -87,32 +86,21 @@ internal sealed class Sweeper(
         }
         catch (Exception)
         {
-            // The pass has reported it.
+            // The turn or the pass has reported it.
             return null;
         }
         finally
         {
-            _turn.Release();
+            _one.Release();
         }
-    }
-
-    private async Task<bool> HasTurnAsync()
-    {
-        var node = host.Node;
-        if (node.NotVotingReason is not null)
-            return false;
-        foreach (var earlier in node.Layout.Nodes.TakeWhile(name => name != node.Name))
-            if (nodes.Find(earlier) is not null && await node.VotesAsync(earlier))
-                return false;
-        return true;
     }
 
     private async Task<(SweepResult Result, long LiveBytes)> PassAsync(Pass pass, Action<long>? onLogs)
     {
         var timeout = options.Value.OperationTimeout;
         var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger, pass, grace: timeout, onLogs);
-        purger.TakeHindrance();
-        var result = await health.WatchAsync(Subject, pass, trims.RunAsync) with { NamesStayBecause = purger.TakeHindrance() };
+        purger.Begin();
+        var result = await health.WatchAsync(Subject, pass, trims.RunAsync) with { NamesStayBecause = purger.Hindrance };
         health.Count("trimmed", result.Trimmed);
         return (result, trims.LiveBytes);
     }

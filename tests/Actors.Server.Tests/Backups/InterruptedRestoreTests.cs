@@ -116,7 +116,7 @@ public sealed class InterruptedRestoreTests : IDisposable
     {
         _requests = 0;
         var asked = new NodeRequests("", AskAsync, _cluster!.Parts["n1"], _time);
-        var restores = new ClusterRestores(asked, _cluster!.Parts["n1"], () => ["n3"], _time);
+        var restores = new ClusterRestores(asked, _cluster!.Parts["n1"], () => ["n3"], () => null, _time);
         try
         {
             var attempt = await restores.BeginAsync(Backup, format, Token);

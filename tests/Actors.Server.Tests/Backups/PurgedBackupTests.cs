@@ -63,7 +63,13 @@ public sealed class PurgedBackupTests
         );
         Assert.All(pages, page => Assert.Equal(0, page.Generation));
 
-        var restores = new ClusterRestores(RequestsTo(restored, (_, _) => true), restored.Parts["n2"], () => [], TimeProvider.System);
+        var restores = new ClusterRestores(
+            RequestsTo(restored, (_, _) => true),
+            restored.Parts["n2"],
+            () => [],
+            () => null,
+            TimeProvider.System
+        );
         var attempt = await restores.BeginAsync(backup.Id, PurgeList.Format, Token);
         foreach (var page in pages)
             await restores.RestoreAsync(attempt.Id, page, Token);

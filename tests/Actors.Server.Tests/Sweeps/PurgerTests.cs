@@ -76,6 +76,7 @@ public sealed class PurgerTests : IAsyncDisposable
         await SweepUntilGoneAsync((await ClearedAsync("other", "ada")).Log);
         await StaysAsync();
         var purger = await WaitsForAsync("'swept'", logs[0]);
+        purger.Begin();
         await purger.TakeAsync([], isLast: true, End);
         Assert.Empty(await purger.FindProblemsAsync(End));
 

@@ -1,9 +1,8 @@
 using System.Buffers.Binary;
 using System.Text;
-using Actors.Log.GrainStorage;
 using Actors.Protocol.Register;
 
-namespace Actors.Server.Sweeps;
+namespace Actors.Log.GrainStorage;
 
 /// <summary>
 /// Says when a version of a state was first seen. It follows that version in the state's own log, as a part that no version lists. So
@@ -25,6 +24,15 @@ internal sealed record ExpiryNote(string ETag, DateTimeOffset SeenAt)
             ? new(Encoding.UTF8.GetString(rest[sizeof(long)..]), new(ticks, TimeSpan.Zero))
             : null;
     }
+
+    /// <summary>A note that the next pass makes anew, because its time is in the future; null if the record is no note.</summary>
+    public static Proposal? Voided(Proposal? record) =>
+        Of(record) is { } note && StateRecord.IsPart(record!, out var version)
+            ? record! with
+            {
+                Value = (note with { SeenAt = DateTimeOffset.MaxValue }).ToRecord(version),
+            }
+            : null;
 
     /// <param name="version">The slot of the version.</param>
     public RegisterValue ToRecord(long version)

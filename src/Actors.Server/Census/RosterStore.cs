@@ -1,0 +1,57 @@
+using System.Text;
+using System.Text.Json;
+using Actors.Log.GrainStorage;
+using Actors.Protocol.Declarations;
+using Actors.Protocol.Register;
+using Actors.Server.Hosting;
+using Actors.Server.Node;
+using Microsoft.Extensions.Options;
+using Orleans.Storage;
+
+namespace Actors.Server.Census;
+
+/// <summary>Keeps the <see cref="Roster"/> as a grain's state is kept: each version is a slot of a log, and replaces only the one that its
+/// writer has read. No process follows the log.</summary>
+/// <remarks>All calls throw <see cref="RegisterException"/> if there is no answer.</remarks>
+internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions> options, TimeProvider time)
+{
+    /// <summary>Past any wrapper of the application.</summary>
+    private readonly GrainLogs _logs = new(() => silo.Host ?? silo.Registers, options.Value.OperationTimeout, time);
+
+    /// <summary>Linearizable.</summary>
+    /// <param name="change">Returns its argument if there is nothing to write. It is called again if another writer was first.</param>
+    /// <param name="cancellationToken">Ends the repetitions.</param>
+    public async Task<Roster> ChangeAsync(Func<Roster, Task<Roster>> change, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var log = _logs.StateOf(await FindNameAsync());
+            var (version, bytes) = await log.LoadAsync(await log.FindAsync(0));
+            var before = bytes is { } json ? JsonSerializer.Deserialize(json.Span, DeclarationJson.Default.Roster)! : Roster.Empty;
+            var after = await change(before);
+            if (ReferenceEquals(after, before))
+                return before;
+            try
+            {
+                await log.WriteAsync(
+                    log.PositionAt(version, version.ETag),
+                    JsonSerializer.SerializeToUtf8Bytes(after, DeclarationJson.Default.Roster)
+                );
+                return after;
+            }
+            catch (InconsistentStateException)
+            {
+                // Silos start together.
+            }
+        }
+    }
+
+    private async Task<string> FindNameAsync()
+    {
+        var name = await _logs.Of(RosterLogs.Restored).ReadAsync(0) ?? await _logs.Of(RosterLogs.Drawn).DecideAsync(0, Draw());
+        return RosterLogs.Prefix + Encoding.UTF8.GetString(name.Value.Bytes.Span);
+
+        static Proposal Draw() => new(ProposalId.New(), new(Encoding.UTF8.GetBytes($"of-{Guid.NewGuid():N}"), "text/plain"));
+    }
+}

@@ -1,0 +1,99 @@
+using Actors.Protocol.Declarations;
+using Actors.Server.Data;
+using Actors.Server.Declarations;
+using Actors.Server.Hosting;
+using Actors.Server.Node;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Census;
+
+/// <summary>The silos that count, at one moment.</summary>
+/// <param name="Roster">It has all running silos that declare anything.</param>
+/// <param name="Running">The active silos.</param>
+/// <param name="Unknown">The silos whose settings and classes are unknown: they are active and do not answer, or are nodes that are down
+/// and have never declared.</param>
+internal sealed record Count(Roster Roster, IReadOnlyList<RunningSilo> Running, IReadOnlyList<string> Unknown)
+{
+    /// <inheritdoc cref="Roster.Expiring"/>
+    public IReadOnlyDictionary<string, TimeSpan> Expiring => field ??= Roster.Expiring();
+
+    /// <summary>The running silos of 0.5.</summary>
+    public IEnumerable<RunningSilo> Earlier => Running.Where(silo => silo.IsEarlier);
+
+    /// <summary>The types that a stored grain may have, of those whose class a silo has or has declared. Mostly there is one.</summary>
+    public List<string> TypesOf(GrainId grain) => [.. GrainTypes.ClassesOf(grain.ToString()).Where(Types.Contains)];
+
+    private HashSet<string> Types =>
+        field ??= [.. Roster.Types(), .. Running.SelectMany(silo => silo.Manifest?.Grains.Keys ?? []).Select(type => $"{type}")];
+}
+
+/// <summary>Finds out on a node which silos count, and keeps the roster in step with them.</summary>
+internal sealed class SiloCensus(
+    RosterStore store,
+    Admission admission,
+    DeclaredSilos declared,
+    RegisterHost host,
+    IOptions<WriteOnceOptions> options,
+    TimeProvider time
+)
+{
+    private readonly Lock _lock = new();
+
+    // Since when this node has missed each silo. After its restart they count for longer, never for a shorter time.
+    private Dictionary<SiloId, long> _missed = [];
+    private volatile Count? _latest;
+
+    /// <summary>The result of the latest <see cref="TakeAsync"/>; null before the first.</summary>
+    public Count? Latest => _latest;
+
+    /// <summary>Whether a silo has been missed for so long that the next count drops it.</summary>
+    public bool IsDue => Latest is { } count && Overdue(count.Roster).Count > 0;
+
+    /// <summary>The longest <see cref="WriteOnceOptions.DeploymentTime"/> of some silos; null if none has one.</summary>
+    public static TimeSpan? DeploymentTimeOf(IEnumerable<SiloDeclaration> silos) =>
+        silos.Max(silo => silo.Find(FeatureKinds.Registers)?.TimeOf(SettingNames.DeploymentTime));
+
+    /// <summary>Counts. A silo that was admitted before the call is in the result.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<Count> TakeAsync(CancellationToken cancellationToken)
+    {
+        var running = await declared.AllAsync(3 * options.Value.MessageTimeout, cancellationToken);
+        var stored = await store
+            .ChangeAsync(roster => Task.FromResult(Tidied(roster, running)), cancellationToken)
+            .WaitAsync(cancellationToken);
+        // A restore has replaced the roster.
+        if (!stored.Has(admission.Applicant.Id))
+            await admission.AskAsync(cancellationToken);
+        var all = With(stored, running);
+        return _latest = new(all, running, UnknownOf(all, running));
+    }
+
+    private static Roster With(Roster roster, IEnumerable<RunningSilo> silos) =>
+        silos.Where(silo => silo.Declaration is not null).Aggregate(roster, (some, silo) => some.With(silo.Id, silo.Declaration!));
+
+    /// <summary>A node is only entered by itself, and counts as running only then: an earlier start of it may still be listed as
+    /// active.</summary>
+    private Roster Tidied(Roster stored, RunningSilo[] running)
+    {
+        var (nodes, active) = (host.Node.Layout.Nodes, running.Select(silo => silo.Id).ToHashSet());
+        var roster = With(stored, running.Where(silo => !nodes.Contains(silo.Name)));
+        var missed = roster.Silos().Select(silo => silo.Id).Where(silo => !nodes.Contains(silo.Name)).Except(active);
+        lock (_lock)
+            _missed = missed.ToDictionary(silo => silo, silo => _missed.GetValueOrDefault(silo, time.GetTimestamp()));
+        return roster.Tidied(Overdue(roster), active);
+    }
+
+    private HashSet<SiloId> Overdue(Roster roster)
+    {
+        var patience = DeploymentTimeOf(roster.Entries.Select(entry => entry.Declaration)) ?? options.Value.DeploymentTime;
+        lock (_lock)
+            return [.. _missed.Where(silo => time.GetElapsedTime(silo.Value) >= patience).Select(silo => silo.Key)];
+    }
+
+    private List<string> UnknownOf(Roster roster, RunningSilo[] running)
+    {
+        var known = roster.Silos().Select(silo => silo.Id).ToList();
+        var silent = running.Where(silo => !silo.HasAnswered && !known.Contains(silo.Id)).Select(silo => silo.Name);
+        return [.. silent.Union(host.Nodes.Except(known.Select(silo => silo.Name)).Except(running.Select(silo => silo.Name)))];
+    }
+}
