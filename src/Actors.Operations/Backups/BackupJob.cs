@@ -1,4 +1,6 @@
+using Actors.Log.GrainStorage;
 using Actors.Protocol.Node;
+using Actors.Protocol.Register;
 
 namespace Actors.Operations;
 
@@ -16,6 +18,10 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
 
     /// <summary>How much to read in a second at most.</summary>
     public long BytesPerSecond { get; init; } = 8_000_000;
+
+    /// <summary>Whether restored states keep their age. By default they get their full <c>ExpireAfter</c> again: they may have been in use
+    /// until the loss, however old the backup is.</summary>
+    public bool KeepsAges { get; init; }
 
     /// <summary>Backs the cluster up.</summary>
     /// <param name="backup">Gets the backup.</param>
@@ -55,17 +61,27 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
         }
         var read = new Written(await BackupFile.OpenAsync(backup, cancellationToken));
         var attempt = await node.BeginRestoreAsync(read.File.Header.Id, read.File.Header.Format, cancellationToken);
+        var expiring = 0L;
         while (!read.IsWhole)
         {
             var page = await read.File.ReadAsync(cancellationToken);
+            expiring += page.Registers.Count(register => NoteIn(register) is not null);
+            if (!KeepsAges)
+                page = page with { Registers = [.. page.Registers.Select(WithoutAge)] };
             if (!attempt.IsWhole)
                 await node.RestoreAsync(attempt.Id, PageCodec.Encode(page), cancellationToken);
             read = read.And(page);
             Tell(read, total);
         }
         await node.EndRestoreAsync(attempt.Id, cancellationToken);
-        return read.Summary;
+        return read.Summary with { ExpiringStates = expiring };
     }
+
+    private static KeyValuePair<RegisterKey, AcceptorState> WithoutAge(KeyValuePair<RegisterKey, AcceptorState> register) =>
+        NoteIn(register) is { } note ? new(register.Key, register.Value with { Chosen = note }) : register;
+
+    private static Proposal? NoteIn(KeyValuePair<RegisterKey, AcceptorState> register) =>
+        PurgeList.Covers(register.Key) ? ExpiryNote.Voided(register.Value.Chosen) : null;
 
     private async Task<Written> BeginAsync(Stream backup, CancellationToken cancellationToken) =>
         new(await BackupFile.CreateAsync(backup, await node.BeginBackupAsync(cancellationToken), cancellationToken));

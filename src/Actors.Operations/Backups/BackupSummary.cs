@@ -15,6 +15,9 @@ public sealed record BackupSummary
     /// <summary>The register that says what may be missing, if this is what was left of a cluster; null if nothing is missing.</summary>
     public string? Losses { get; init; }
 
+    /// <summary>After a restore, about how many states count towards their <c>ExpireAfter</c>; otherwise 0.</summary>
+    public long ExpiringStates { get; init; }
+
     /// <summary>The same for people.</summary>
     public override string ToString() =>
         $"{Registers:N0} registers as of {TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, {Bytes / 1e6:N1} MB"

@@ -9,6 +9,9 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
     /// <summary>What <c>--keep</c> did; null without it.</summary>
     public Pruned? Directory { get; init; }
 
+    /// <summary>What a restore means for states that expire; null if there are none.</summary>
+    public RestoredExpiry? Expiry { get; init; }
+
     public static BackupAnswer Of(string file, BackupSummary summary) =>
         new(file, summary.TakenAt, summary.Registers, summary.Bytes, summary.Losses);
 
@@ -44,6 +47,25 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
             },
         };
 
+    /// <summary>The answer of <see cref="ShowAsync"/>, and what the states' expiry will do.</summary>
+    public static Answer With(Answer answer, RestoredExpiry expiry) =>
+        answer with
+        {
+            Json = (BackupAnswer)answer.Json! with { Expiry = expiry },
+            Print = terminal =>
+            {
+                answer.Print(terminal);
+                terminal.Output.WriteLine(
+                    $"States with ExpireAfter: {expiry.States:N0}. "
+                        + (
+                            expiry.KeepAges
+                                ? "They keep their age: those that are older by now are cleared as soon as the application runs."
+                                : "Each has its full time again, from now on."
+                        )
+                );
+            },
+        };
+
     /// <summary>Opens a backup to read it.</summary>
     /// <exception cref="UsageException">That is not possible.</exception>
     public static Stream Open(Terminal terminal, string file)
@@ -65,3 +87,7 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
             )
             : file;
 }
+
+/// <param name="States">About how many states count towards their <c>ExpireAfter</c>.</param>
+/// <param name="KeepAges">Whether they count on from their last write.</param>
+internal sealed record RestoredExpiry(long States, bool KeepAges);

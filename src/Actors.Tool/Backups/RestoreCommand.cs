@@ -8,6 +8,11 @@ internal static class RestoreCommand
     public static Command Create(Runner runner, OperatorProgram program)
     {
         var file = BackupCommand.FileArgument();
+        var keepAges = new Option<bool>("--keep-ages")
+        {
+            Description =
+                "Let states expire by the time of their last write before the backup. Default: each gets its full ExpireAfter again.",
+        };
         var command = new ToolCommand(
             "restore",
             "Restore a backup into a new, unused cluster whose nodes all run. Registers are available when the command ends. All locks "
@@ -17,6 +22,7 @@ internal static class RestoreCommand
         )
         {
             file,
+            keepAges,
         };
         foreach (var option in program.Options)
             command.Add(option);
@@ -26,9 +32,15 @@ internal static class RestoreCommand
             using var cluster = program.Open(parsed);
             var path = parsed.GetRequiredValue(file);
             await using var backup = BackupAnswer.Open(runner.Terminal, path);
-            return await BackupAnswer.ShowAsync(runner, parsed, path, "The file is being checked.", progress =>
-                new BackupJob(new BackupRoute(cluster), progress, runner.Time).RestoreAsync(backup, cancellationToken)
-            );
+            var (keeps, expiring) = (parsed.GetValue(keepAges), 0L);
+            var answer = await BackupAnswer.ShowAsync(runner, parsed, path, "The file is being checked.", async progress =>
+            {
+                var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time) { KeepsAges = keeps };
+                var summary = await job.RestoreAsync(backup, cancellationToken);
+                expiring = summary.ExpiringStates;
+                return summary;
+            });
+            return expiring == 0 ? answer : BackupAnswer.With(answer, new RestoredExpiry(expiring, keeps));
         });
         return command;
     }
