@@ -54,6 +54,7 @@ internal static class ProblemNames
         SilosKeepDiffering = "silos-keep-differing",
         SiloRefused = "silo-refused",
         PurgeWaiting = "purge-waiting",
+        OrleansChanged = "orleans-changed",
         ProblemsUnknown = "problems-unknown",
         EarlierRelease = "earlier-release";
 

@@ -1,4 +1,3 @@
-using Actors.Streaming.Orleans10;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -18,18 +17,6 @@ internal sealed class WriteOnceStreamOptionsValidator(
     {
         if (options.Get(name).Problem() is { } problem)
             throw new OrleansConfigurationException($"Stream provider '{name}': {problem}");
-        try
-        {
-            PullingAgent.Require();
-        }
-        catch (TypeInitializationException exception)
-        {
-            throw new OrleansConfigurationException(
-                $"Stream provider '{name}' does not work with this version of Orleans. Upgrade the packages of Actors, or go back to the "
-                    + "version of Orleans that they name.",
-                exception.InnerException!
-            );
-        }
         // Then no one could tell which events a subscription has.
         if (agents.Get(name).BatchContainerBatchSize > 1 && services.IsKeyedService(typeof(IStreamFilter), name))
             throw new OrleansConfigurationException(

@@ -56,6 +56,7 @@ public static class WriteOnceStreamsExtensions
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new LagGauge(services, name));
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
         builder.Services.Declare(services => [FeatureOf(services, name)]);
+        OrleansCheck.Add(builder.Services, Reliances.OfStreams);
         AddBalancer(builder.Services, name);
         // The queue itself waits for events. The agent's timer only delays what comes between two waits.
         builder.Services.Configure<StreamPullingAgentOptions>(name, static options =>
@@ -75,6 +76,7 @@ public static class WriteOnceStreamsExtensions
         if (builder.Services.HasKeyed<IQueueAdapterFactory>(name))
             return builder;
         builder.StayConnected();
+        OrleansCheck.Add(builder.Services, Reliances.OfStreamClient);
         builder.Services.AddSingleton<ILifecycleParticipant<IClusterClientLifecycle>>(services =>
             services.GetRequiredKeyedService<Resubscriber>(name)
         );

@@ -9,10 +9,10 @@ namespace Actors.ClusterClient.Orleans10;
 /// too.</remarks>
 internal sealed class FailedStart(IServiceProvider services) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
-    private static readonly string[] Parts =
+    public static readonly string[] Parts =
     [
         "Orleans.Runtime.GrainDirectory.LocalGrainDirectory",
-        "Orleans.Runtime.GrainDirectory.DistributedGrainDirectory",
+        DistributedDirectory.Class,
         "Orleans.Runtime.Messaging.SiloConnectionListener",
         "Orleans.Runtime.Messaging.GatewayConnectionListener",
     ];

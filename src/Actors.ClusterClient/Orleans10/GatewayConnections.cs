@@ -1,7 +1,6 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
 
 namespace Actors.ClusterClient.Orleans10;
 
@@ -9,7 +8,7 @@ namespace Actors.ClusterClient.Orleans10;
 /// <remarks>Silos reach a client only over connections that it has opened. Orleans opens them at the start and when it sends, so a client
 /// that only listens has none left after a rolling restart. The silos then remove its subscriptions. Orleans has no public way to
 /// connect.</remarks>
-internal sealed partial class GatewayConnections(IServiceProvider services, ILogger<GatewayConnections> logger) : ClientLoop
+internal sealed class GatewayConnections(IServiceProvider services) : ClientLoop
 {
     /// <summary>Orleans logs each attempt that fails. So they become rarer, down to one in this many rounds.</summary>
     private const int RoundsBetweenMax = 32;
@@ -26,10 +25,8 @@ internal sealed partial class GatewayConnections(IServiceProvider services, ILog
                 is not { } connect
             || connect.ReturnType.GetMethod(nameof(ValueTask.AsTask)) is not { } asTask
         )
-        {
-            LogUnknownOrleans(orleans.GetName().Version);
+            // The check at the start has warned of it.
             return;
-        }
         var (gateways, connections) = (
             services.GetRequiredService(known.DeclaringType!),
             services.GetRequiredService(connect.DeclaringType!)
@@ -61,19 +58,15 @@ internal sealed partial class GatewayConnections(IServiceProvider services, ILog
         return new(connecting, failing);
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "This client cannot stay connected to all gateways with Orleans {Version}. If it makes no calls, it may miss events "
-            + "after restarts of silos. Upgrade the packages of Actors."
-    )]
-    private partial void LogUnknownOrleans(Version? version);
-
     private sealed record Attempt(Task Connecting, int FailingRounds);
 }
 
 internal static class GatewayConnectionsExtensions
 {
     /// <summary>Adds <see cref="GatewayConnections"/> to a client once.</summary>
-    public static void StayConnected(this IClientBuilder client) =>
+    public static void StayConnected(this IClientBuilder client)
+    {
         client.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<IClusterClientLifecycle>, GatewayConnections>());
+        OrleansCheck.Add(client.Services, Reliances.OfClient);
+    }
 }

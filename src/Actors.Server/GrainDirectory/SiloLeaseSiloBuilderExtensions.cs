@@ -1,4 +1,5 @@
 using Actors;
+using Actors.ClusterClient.Orleans10;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.GrainDirectory;
@@ -43,6 +44,7 @@ public static class SiloLeaseSiloBuilderExtensions
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, PauseWatch>();
         builder.Services.AddSingleton<IConfigurationValidator, SiloLeaseValidator>();
         builder.Services.TryAddSingleton<LeaseGate>();
+        OrleansCheck.Add(builder.Services, Reliances.OfLease);
         builder.Services.AddSingleton<IIncomingGrainCallFilter>(services => services.GetRequiredService<LeaseGate>());
         return builder;
     }

@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Orleans10;
 using Actors.Log.GrainStorage;
 using Actors.Log.Moves;
 using Actors.Protocol.Declarations;
@@ -34,6 +35,7 @@ public static class GrainStorageSiloBuilderExtensions
         if (builder.Services.Any(service => service.ServiceType == typeof(IGrainStorage) && name.Equals(service.ServiceKey)))
             return builder;
         builder.Services.AddGrainLogs();
+        OrleansCheck.Add(builder.Services, Reliances.OfGrainStorage);
         builder.Services.AddSingleton(new StorageName(name));
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
         builder.Services.AddSingleton<IConfigurationValidator>(services =>

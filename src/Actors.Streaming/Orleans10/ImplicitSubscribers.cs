@@ -10,7 +10,7 @@ namespace Actors.Streaming.Orleans10;
 /// key.</summary>
 internal sealed class ImplicitSubscribers(IServiceProvider services)
 {
-    public static readonly Type Table = TypeOf("ImplicitStreamSubscriberTable");
+    private static readonly Type Table = TypeOf("ImplicitStreamSubscriberTable");
 
     private static readonly MethodInfo ClassesOf = MethodOf(Table, "GetOrAddImplicitSubscribers", typeof(string)),
         IdOf = MethodOf(Table, "MakeSubscriptionGuid", typeof(GrainType), typeof(QualifiedStreamId)),

@@ -4,7 +4,8 @@ using Orleans.Streams;
 namespace Actors.Streaming.Orleans10;
 
 /// <summary>Finds what Orleans' streams do not make public.</summary>
-/// <remarks>All calls throw a <see cref="MissingMemberException"/> if this version of Orleans does not have it.</remarks>
+/// <remarks>All calls throw a <see cref="MissingMemberException"/> if this version of Orleans does not have it. So list each name
+/// in <see cref="ClusterClient.Orleans10.Reliances"/>, which the start checks.</remarks>
 internal static class Internals
 {
     private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;

@@ -56,10 +56,6 @@ internal sealed class PullingAgent
     /// <summary>Calls that remove it from the producers of a stream. A later run must not overtake them.</summary>
     public Dictionary<StreamId, Task> Leaving { get; } = [];
 
-    /// <summary>Looks up the members of Orleans that are needed.</summary>
-    /// <exception cref="TypeInitializationException">This version of Orleans lacks one.</exception>
-    public static void Require() => _ = (Add, ImplicitSubscribers.Table);
-
     /// <summary>Takes over the agent that calls. Orleans asks for a cache in its turn, before it reads.</summary>
     public static PullingAgent TakeOver(IServiceProvider services, string provider, EventCache cache)
     {

@@ -1,0 +1,185 @@
+namespace Actors.ClusterClient.Orleans10;
+
+/// <summary>All that Actors finds in Orleans by name, where no compiler checks it. Code that adds such a name adds it here too.</summary>
+internal static class Reliances
+{
+    private const string Core = "Orleans.Core",
+        Runtime = "Orleans.Runtime",
+        Streaming = "Orleans.Streaming",
+        Transactions = "Orleans.Transactions";
+
+    /// <summary>Of each silo with the clustering or the registers.</summary>
+    public static Reliance[] OfSilo { get; } =
+    [
+        new("FailedStart", GuardsData: false, "a silo whose start fails may keep its ports and a core", Runtime, FailedStart.Parts),
+        new(
+            "CommitDeadline",
+            GuardsData: false,
+            "a transaction may block the deactivation of its grain for hours",
+            Transactions,
+            "Orleans.Transactions.Abstractions.ITransactionManagerExtension",
+            "Orleans.Transactions.Abstractions.ITransactionalResourceExtension"
+        ),
+        new(
+            "RefusedPrepares",
+            GuardsData: false,
+            "a transaction whose state is refused ends with a timeout",
+            Transactions,
+            "Orleans.Transactions.Abstractions.ITransactionManagerExtension PrepareAndCommit(String,Guid "
+                + "Prepared(String,Guid,DateTime,ParticipantId,TransactionalStatus)",
+            "Orleans.Transactions.TransactionalStatus CommitFailure",
+            "Orleans.Transactions.Abstractions.PendingTransactionState`1 TransactionId TimeStamp TransactionManager",
+            "Orleans.Transactions.ParticipantId Name Reference"
+        ),
+        new(
+            "StreamGrains",
+            GuardsData: false,
+            "the grain of a stream's subscriptions may be placed on a silo without streams, and fail",
+            Streaming,
+            "Orleans.Streams.PubSubRendezvousGrain .ctor(PubSubGrainStateStorageFactory"
+        ),
+        new(
+            "ForeignStreamAgents",
+            GuardsData: true,
+            "a restored cluster could end subscriptions of the old one",
+            Core,
+            "Orleans.Runtime.Constants StreamPullingAgentType=sys.svc.stream.agent"
+        ),
+    ];
+
+    public static Reliance[] OfLease { get; } =
+    [
+        new("LeaseGate", GuardsData: true, "timers could tick without the lease, or stop", Runtime, "Orleans.Runtime.IGrainTimerInvoker"),
+        new("DistributedDirectory", GuardsData: true, "a grain could have two activations", Runtime, DistributedDirectory.Class),
+    ];
+
+    public static Reliance[] OfGrainStorage { get; } =
+    [
+        new(
+            "TransactionRecords",
+            GuardsData: true,
+            "a crash or an expiry could undo one half of a transaction",
+            Transactions,
+            "Orleans.Transactions.TransactionalStateRecord`1 PendingStates Metadata",
+            "Orleans.Transactions.Abstractions.TransactionalStateMetaData CommitRecords",
+            "Orleans.Transactions.Abstractions.TransactionalStateAttribute .ctor(String"
+        ),
+        new(
+            "LocalActivations",
+            GuardsData: false,
+            "a grain is not deactivated when its state is changed or expires",
+            Runtime,
+            "Orleans.Runtime.ActivationDirectory FindTarget(GrainId)"
+        ),
+        new(
+            "StateKinds",
+            GuardsData: true,
+            "a JournaledGrain could confirm events that are not stored",
+            "Orleans.EventSourcing",
+            "Orleans.EventSourcing.JournaledGrain`2",
+            "Orleans.EventSourcing.StateStorage.GrainStateWithMetaData`1",
+            "Orleans.EventSourcing.LogStorage.LogStateWithMetaData`1"
+        ),
+        new(
+            "SubscriptionLists",
+            GuardsData: true,
+            "subscriptions of streams could expire, or fill their state and stop their stream",
+            Streaming,
+            "Orleans.Streams.PubSubRendezvousGrain",
+            "Orleans.Streams.PubSubGrainState Consumers"
+        ),
+    ];
+
+    public static Reliance[] OfStreams { get; } =
+    [
+        new(
+            "PullingAgent",
+            GuardsData: true,
+            "streams cannot deliver their events",
+            Streaming,
+            "Orleans.Streams.PersistentStreamPullingAgent pubSub pubSubCache deliveryBackoffProvider "
+                + "AddSubscriber(GuidId,QualifiedStreamId,GrainId,String,CancellationToken) "
+                + "RemoveSubscriber(GuidId,QualifiedStreamId,CancellationToken)"
+        ),
+        new(
+            "AgentPubSub",
+            GuardsData: true,
+            "streams cannot find their subscribers",
+            Streaming,
+            "Orleans.Streams.StreamPubSubImpl explicitPubSub",
+            "Orleans.Streams.ImplicitStreamSubscriberTable GetOrAddImplicitSubscribers(String) "
+                + "MakeSubscriptionGuid(GrainType,QualifiedStreamId)",
+            "Orleans.Streams.ImplicitStreamSubscriberTable+StreamSubscriber GetGrainId(QualifiedStreamId) get_GrainType()"
+        ),
+        new(
+            "AgentCalls",
+            GuardsData: true,
+            "failed events would be kept without their cause, and a subscriber could keep its silo from stopping",
+            Streaming,
+            "Orleans.Streams.IStreamConsumerExtension DeliverBatch(GuidId GetSequenceToken(GuidId ErrorInStream(GuidId",
+            "Orleans.Streams.PubSubRendezvousGrain"
+        ),
+        new(
+            "SubscriberPlacement",
+            GuardsData: true,
+            "a subscriber on a silo without the stream provider would lose its events",
+            Runtime,
+            "Orleans.Runtime.GrainDirectory.GrainLocator Lookup(GrainId)"
+        ),
+        new(
+            "QueueBalancer",
+            GuardsData: true,
+            "a queue could go to a silo without the stream provider",
+            Streaming,
+            "Orleans.Streams.ConsistentRingQueueBalancer"
+        ),
+        new(
+            "SiloProviders",
+            GuardsData: false,
+            "queues wait while a silo of release 0.4 runs",
+            Core,
+            "Orleans.ISiloControl SendControlCommandToProvider(String,Int32,Object,CancellationToken)",
+            "Orleans.Runtime.Constants SiloControlType=sys.svc.silo-control"
+        ),
+        new(
+            "DeadAgents",
+            GuardsData: false,
+            "the agents of dead silos stay in the subscriptions of idle streams",
+            Streaming,
+            "Orleans.Streams.PubSubRendezvousGrain",
+            "Orleans.Streams.PubSubGrainState Producers Consumers",
+            "Orleans.Streams.PubSubPublisherState Producer Stream"
+        ),
+    ];
+
+    public static Reliance[] OfClient { get; } =
+    [
+        new(
+            "GatewayConnections",
+            GuardsData: false,
+            "a client that makes no calls may be cut off after restarts of silos",
+            Core,
+            "Orleans.Messaging.GatewayManager knownGateways",
+            "Orleans.Runtime.Messaging.ConnectionManager GetConnection(SiloAddress)"
+        ),
+    ];
+
+    public static Reliance[] OfStreamClient { get; } =
+    [
+        new("ClientSubscription", GuardsData: true, LostSubscriptions, Core, "Orleans.ClientGrainContext _extensions"),
+        new(
+            "ClientSubscription",
+            GuardsData: true,
+            LostSubscriptions,
+            Streaming,
+            "Orleans.Streams.IStreamConsumerExtension",
+            "Orleans.Streams.StreamConsumerExtension allStreamObservers",
+            "Orleans.Streams.GrainBasedPubSubRuntime .ctor(IGrainFactory)",
+            "Orleans.Streams.StreamSubscriptionHandleImpl`1 streamImpl expectedToken filterData ErrorInStream(Exception)",
+            "Orleans.Streams.StreamHandshakeToken Token set_Token",
+            "Orleans.Streams.StartPositionToken StartPosition"
+        ),
+    ];
+
+    private static string LostSubscriptions => "a client could lose its subscriptions when silos restart";
+}
