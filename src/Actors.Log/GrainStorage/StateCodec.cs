@@ -27,7 +27,11 @@ internal sealed class StateCodec(
     ILogger<StateCodec> logger
 )
 {
-    private const string SizeRemedy = "Raise StateBytesMax in its options, or split the state.";
+    private const string SizeRemedy = "Raise StateBytesMax in its options, or split the state.",
+        TransactionRemedy =
+            "Orleans stores the committed state together with a copy for each transaction that is being prepared, so "
+            + "a transactional state needs at least twice its size. "
+            + SizeRemedy;
     private const int SaidMax = 10_000;
 
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);
@@ -42,6 +46,8 @@ internal sealed class StateCodec(
     /// <inheritdoc cref="StateCodec" path="/param[@name='bytesMax']"/>
     public int BytesMax => bytesMax;
 
+    private StateJson? OwnJson => (serializer as ReloadedJson)?.Present as StateJson;
+
     /// <summary>Why a class cannot read bytes that are not stored yet; null if it can.</summary>
     /// <param name="bytes">A serialized state.</param>
     /// <param name="mayHaveMore">See <see cref="StateChange.MayHaveMore"/>.</param>
@@ -49,7 +55,7 @@ internal sealed class StateCodec(
     {
         try
         {
-            if (!mayHaveMore && serializer is StateJson json && json.UnknownMembersOf<T>(bytes).ToList() is [var unknown, ..])
+            if (!mayHaveMore && OwnJson?.UnknownMembersOf<T>(bytes).ToList() is [var unknown, ..])
                 return $"{unknown.Class} has no member '{unknown.Member}', so the grain would lose its value. Correct the name, or remove "
                     + "the member. 'actors state set --raw' keeps it.";
             return serializer.Deserialize<T>(new BinaryData(bytes)) is null ? "The grain would get null. Clear the state instead." : null;
@@ -85,7 +91,11 @@ internal sealed class StateCodec(
         }
         var isList = stateName == SubscriptionLists.StateName;
         if (bytes.Length >= bytesMax * 0.8)
-            CheckSize(id, bytes.Length, isList ? _lists.LimitOf(state) : (bytesMax, SizeRemedy));
+            CheckSize(
+                id,
+                bytes.Length,
+                isList ? _lists.LimitOf(state) : (bytesMax, TransactionRecords.Is(typeof(T)) ? TransactionRemedy : SizeRemedy)
+            );
         else
             problems.OnWritten(id);
         if (isList)
@@ -146,7 +156,7 @@ internal sealed class StateCodec(
     {
         try
         {
-            return serializer.Serialize(Empty<T>());
+            return (OwnJson?.Quiet() ?? serializer).Serialize(Empty<T>());
         }
         catch (Exception)
         {

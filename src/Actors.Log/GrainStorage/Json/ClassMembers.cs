@@ -50,6 +50,13 @@ internal static class ClassMembers
         && !IsIgnored(field)
         && !field.DeclaringType!.GetProperties(Member.Declared).Any(property => HasIgnore(property) && IsBehind(field.Name, property.Name));
 
+    /// <summary>Whether a field, or the property that shows it, has Orleans' <c>[Id]</c>.</summary>
+    public static bool HasId(FieldInfo field) =>
+        field.IsDefined(typeof(IdAttribute))
+        || field
+            .DeclaringType!.GetProperties(Member.Declared)
+            .Any(property => property.IsDefined(typeof(IdAttribute)) && IsBehind(Member.NameOf(field), property.Name));
+
     /// <summary>Whether a field is named after a property, as <c>_lines</c> after <c>Lines</c>.</summary>
     public static bool IsBehind(string field, string property) =>
         AreAlike(field.StartsWith("m_", StringComparison.Ordinal) ? field[2..] : field.TrimStart('_'), property);

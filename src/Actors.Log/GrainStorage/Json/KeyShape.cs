@@ -72,6 +72,10 @@ internal sealed class KeyShape
             int or long or Guid => ((IFormattable)key).ToString(null, Invariant),
             DateOnly day => day.ToString("O", Invariant),
             DateTime time => JsonConvert.ToString(time)[1..^1],
+            // Json.NET would drop escapes and normalize it. A path of a file needs its scheme, or it would come back as a relative one.
+            Uri uri
+                when Uri.TryCreate(uri.OriginalString, UriKind.RelativeOrAbsolute, out var read)
+                    && read.IsAbsoluteUri == uri.IsAbsoluteUri => uri.OriginalString,
             _ => AskForName(key),
         };
 

@@ -42,6 +42,7 @@ internal sealed class Member
         _get = property.Readable ? property.ValueProvider!.GetValue : null;
         _set = property.Writable ? property.ValueProvider!.SetValue : _set;
         IsPopulated = property.DefaultValueHandling?.HasFlag(DefaultValueHandling.Populate) is true;
+        Required = property.IsRequiredSpecified ? property.Required : owner.ItemRequired ?? Required.Default;
         OmitsDefault =
             (property.NullValueHandling ?? owner.ItemNullValueHandling) is NullValueHandling.Ignore && Default is null
             || property.DefaultValueHandling is DefaultValueHandling.Ignore
@@ -93,6 +94,9 @@ internal sealed class Member
 
     /// <summary>Whether an attribute asks to leave the default out, or Json.NET would refuse it or take it for extension data.</summary>
     public bool OmitsDefault { get; }
+
+    /// <summary>What Json.NET would demand of the stored value.</summary>
+    public Required Required { get; }
 
     /// <summary>Whether an attribute gives it a value if it is missing.</summary>
     public bool IsPopulated { get; }

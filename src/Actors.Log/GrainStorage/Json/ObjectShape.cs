@@ -21,7 +21,8 @@ internal sealed class ObjectShape : Shape
         (Contract, Members) = (contract, [.. ClassMembers.StoredOf(contract)]);
         _members = Members.ToDictionary(member => member.Name);
         _otherFields = [.. ClassMembers.FieldsOf(Type).Where(field => !Members.Any(member => member.Field == field))];
-        Unstored = contract.MemberSerialization is MemberSerialization.OptIn ? [] : [.. _otherFields.Where(ClassMembers.MayHaveData)];
+        IsOptIn = contract.MemberSerialization is MemberSerialization.OptIn;
+        Unstored = [.. _otherFields.Where(field => ClassMembers.MayHaveData(field) && (!IsOptIn || ClassMembers.HasId(field)))];
         HasPrivateData = !_otherFields.All(ClassMembers.IsTool) || Members.Any(member => member.Access is Access.Marked);
         // Without private data, a computed value is made of the other members. So a reader needs these first.
         if (!HasPrivateData)
@@ -50,6 +51,10 @@ internal sealed class ObjectShape : Shape
 
     /// <summary>The fields that are neither stored nor marked as ignored. A property or the constructor may restore them.</summary>
     public FieldInfo[] Unstored { get; }
+
+    /// <summary>Whether only the members with an attribute of Json.NET are stored. Then the others are left out on purpose, unless they
+    /// have an <c>[Id]</c>.</summary>
+    public bool IsOptIn { get; }
 
     /// <summary>Whether a computed member may return more than the public members tell.</summary>
     public bool HasPrivateData { get; }

@@ -55,7 +55,9 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
         if (written is null || read is null)
             return Changed(written, read);
         if (shape is ScalarShape scalar && shape == other)
-            return scalar.AreSame(written, read) ? null : Changed(written, read);
+            return !scalar.AreSame(written, read) ? Changed(written, read)
+                : SpellingOf(written) != SpellingOf(read) ? Excuse(LossKind.Changed, shape.Type, Changed(written, read))
+                : null;
         if (written is not ValueType && !_met.TryAdd(new(written, read), true))
             return null;
         return shape is CollectionShape items && other is CollectionShape others ? FindInCollection(written, read, items, others, place)
@@ -64,6 +66,9 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             : shape is ObjectShape members ? FindInObject(written, read, members, place)
             : FindInForeign(written, read, (ForeignShape)shape!);
     }
+
+    /// <summary>Equal addresses may differ in their fragment, their user and more.</summary>
+    private static (string, bool)? SpellingOf(object value) => value is Uri uri ? (uri.OriginalString, uri.IsAbsoluteUri) : null;
 
     private string? FindOnNewStack(object? written, object? read, Place place) => StatePath.OnNewStack(() => Find(written, read, place));
 
@@ -94,7 +99,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
         return _isUnstorable
             ? $"{_path} is a {shape.Type}, whose content is not stored. Use another type, give the member a [JsonConverter], or mark it "
                 + "with [JsonIgnore]."
-            : FindInFields(written, read, shape.Type, shape.Unstored);
+            : FindInFields(written, read, shape.Type, shape.Unstored, shape.IsOptIn ? LossKind.NotOptedIn : LossKind.NotStored);
     }
 
     /// <summary>Whether a computed member stands for a private field that a reader fills. Other comparisons see that field.</summary>
@@ -115,15 +120,15 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
 
     /// <summary>The fields of .NET's classes have caches and handles, so their text stands for them.</summary>
     private string? FindInForeign(object written, object read, ForeignShape shape) =>
-        (shape.IsFramework || written is Exception) && written.ToString() != read.ToString()
+        ((shape.IsFramework || written is Exception) && written.ToString() != read.ToString()) || DataTables.Differ(written, read)
             ? Changed(written, read)
             : FindInFields(written, read, shape.Type, shape.OwnFields);
 
-    private string? FindInFields(object written, object read, Type type, FieldInfo[] fields)
+    private string? FindInFields(object written, object read, Type type, FieldInfo[] fields, LossKind kind = LossKind.NotStored)
     {
         foreach (var field in fields)
         {
-            var loss = new Loss(LossKind.NotStored, type, Member.NameOf(field));
+            var loss = new Loss(kind, type, Member.NameOf(field));
             if (Losses.Contains(loss) || !IsLost(field, written, read))
                 continue;
             if (comparison is not Comparison.Refused)

@@ -23,12 +23,19 @@ internal sealed class StateJson : IGrainStorageSerializer
         CommentHandling = JsonCommentHandling.Skip,
     };
 
+    private static readonly Action<ILogger, string, Type, Exception?> StaleResolver = LoggerMessage.Define<string, Type>(
+        LogLevel.Warning,
+        new(0, nameof(StaleResolver)),
+        "Grain storage '{Storage}' uses the application's {Resolver}, which remembers classes as they were before the hot reload. A "
+            + "member that was added to a state is not stored. Restart the application."
+    );
+
     private readonly JsonSerializerSettings _settings;
     private readonly JsonSerializer _json;
     private readonly Shapes _shapes;
     private readonly StateTypeNames _names;
-    private readonly StateWarnings _warnings;
     private readonly int _bytesMax;
+    private StateWarnings _warnings;
 
     private StateJson(JsonSerializerSettings settings, StateTypeNames names, StateWarnings warnings, int bytesMax)
     {
@@ -48,17 +55,22 @@ internal sealed class StateJson : IGrainStorageSerializer
         IDictionary<string, Type> formerNames,
         int bytesMax,
         ILogger<StateJson> logger
-    )
-    {
-        var names = new StateTypeNames(storage, orleans.SerializationBinder!, formerNames);
-        var settings = new JsonSerializerSettings(orleans)
+    ) =>
+        new ReloadedJson(isReload =>
         {
-            TypeNameHandling = orleans.TypeNameHandling == TypeNameHandling.All ? TypeNameHandling.Auto : orleans.TypeNameHandling,
-            ContractResolver = orleans.ContractResolver ?? new StateContracts(names),
-            SerializationBinder = names,
-        };
-        return ChosenJson.IsChosen(settings) ? new ChosenJson(settings) : new StateJson(settings, names, new(storage, logger), bytesMax);
-    }
+            if (isReload && orleans.ContractResolver is { } own)
+                StaleResolver(logger, storage, own.GetType(), null);
+            var names = new StateTypeNames(storage, orleans.SerializationBinder!, formerNames);
+            var settings = new JsonSerializerSettings(orleans)
+            {
+                TypeNameHandling = orleans.TypeNameHandling == TypeNameHandling.All ? TypeNameHandling.Auto : orleans.TypeNameHandling,
+                ContractResolver = orleans.ContractResolver ?? new StateContracts(names),
+                SerializationBinder = names,
+            };
+            return ChosenJson.IsChosen(settings)
+                ? new ChosenJson(settings)
+                : new StateJson(settings, names, new(storage, logger), bytesMax);
+        });
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state would not read back equal.</exception>
@@ -77,15 +89,23 @@ internal sealed class StateJson : IGrainStorageSerializer
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
-    public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory(), _warnings, out _);
+    public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory(), out _);
+
+    /// <summary>The same serializer, for states that are not stored: it warns of nothing.</summary>
+    public StateJson Quiet()
+    {
+        var quiet = (StateJson)MemberwiseClone();
+        quiet._warnings = new("", NullLogger.Instance);
+        return quiet;
+    }
 
     /// <summary>The members with data that a state has, and its classes lack.</summary>
     /// <inheritdoc cref="Deserialize" path="/exception"/>
     public IEnumerable<Loss> UnknownMembersOf<T>(ReadOnlyMemory<byte> json)
     {
-        var warnings = new StateWarnings("", NullLogger.Instance);
-        Read<T>(json, warnings, out _);
-        return warnings.Said.Where(loss => loss.Kind is LossKind.NoMember);
+        var quiet = Quiet();
+        quiet.Read<T>(json, out _);
+        return quiet._warnings.Said.Where(loss => loss.Kind is LossKind.NoMember);
     }
 
     /// <summary>A class may compute members that release 0.4 did not set, and not stand their stored values. So each such member that
@@ -123,7 +143,7 @@ internal sealed class StateJson : IGrainStorageSerializer
         StateReader? reader = null;
         try
         {
-            var read = Read<T>(json, _warnings, out reader);
+            var read = Read<T>(json, out reader);
             var check = new StateDifference(_shapes, Comparison.Refused, PartnerOf);
             return new(
                 json,
@@ -140,14 +160,14 @@ internal sealed class StateJson : IGrainStorageSerializer
         object? PartnerOf(object written) => writer.IdOf(written) is { } id ? reader?.ObjectOf(id) : null;
     }
 
-    private T? Read<T>(ReadOnlyMemory<byte> json, StateWarnings warnings, out StateReader? reader)
+    private T? Read<T>(ReadOnlyMemory<byte> json, out StateReader? reader)
     {
         using var document = Parse(json);
         reader = null;
         // A converter may write what only Json.NET takes for JSON, such as "new Date(0)".
         if (document is null)
             return JsonConvert.DeserializeObject<T>(Encoding.UTF8.GetString(json.Span), _settings);
-        reader = new(_shapes, _names, warnings, document.RootElement);
+        reader = new(_shapes, _names, _warnings, document.RootElement);
         try
         {
             return (T?)reader.ReadState(document.RootElement, new(typeof(T)));

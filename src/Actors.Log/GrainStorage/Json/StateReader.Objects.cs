@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Text.Json;
 using Newtonsoft.Json.Linq;
 using Newtonsoft.Json.Serialization;
+using Required = Newtonsoft.Json.Required;
 
 namespace Actors.Log.GrainStorage.Json;
 
@@ -21,6 +22,7 @@ internal sealed partial class StateReader
         var late = _objects.IsEarlier && shape.HasCallbacks ? TakeSkipped(target) : null;
         ReadMembers(target);
         ReadMissing(target);
+        CheckRequired(target);
         ReadUnknown(target);
         Call(shape.Contract.OnDeserializedCallbacks, value);
         if (late is not null)
@@ -90,6 +92,14 @@ internal sealed partial class StateReader
                 ReadFromProperty(target, member);
     }
 
+    /// <summary>Json.NET would refuse the state. But release 0.5 has confirmed and opened such states, so they stay readable.</summary>
+    private void CheckRequired(Target target)
+    {
+        foreach (var member in target.Shape.Members)
+            if (member is { Required: Required.Always or Required.AllowNull, IsComputed: false } && !target.Meets(member))
+                _warnings.Say([new(LossKind.Required, target.Shape.Type, member.Name)]);
+    }
+
     /// <summary>A field that was not stored gets the stored value of the property that shows it, such as <c>_lines</c> of
     /// <c>Lines</c>.</summary>
     private void ReadFromProperty(Target target, Member field)
@@ -153,6 +163,11 @@ internal sealed partial class StateReader
         public Initial Initial => Given?.Value?.GetType() == Value.GetType() ? Given : Shape.Initial;
 
         public bool Has(Member member) => Body.Exists(stored => stored.Member == member);
+
+        /// <summary>Whether a required member is stored as its attribute demands.</summary>
+        public bool Meets(Member member) =>
+            Body.Find(stored => stored.Member == member) is { Node.ValueKind: var kind }
+            && (kind is not JsonValueKind.Null || member.Required is Required.AllowNull || member.Default is not null);
 
         public StoredMember? Find(Argument argument)
         {

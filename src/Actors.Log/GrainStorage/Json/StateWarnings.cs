@@ -48,6 +48,11 @@ internal sealed class StateWarnings(string storage, ILogger logger)
                 + "its initializer, as in these releases.",
             LossKind.NoComparer => "Grain storage '{Storage}' does not store comparers. {Members} of {Class} comes back with the comparer "
                 + "of its initializer, which is another one. Give the initializer this comparer.",
+            LossKind.NotOptedIn => "Grain storage '{Storage}' does not store {Members} of {Class}, so the next activation does not have "
+                + "this data. In a class with [DataContract] or MemberSerialization.OptIn, [Id(n)] is not enough: add [DataMember] or "
+                + "[JsonProperty] to store it, or [JsonIgnore] if it need not last.",
+            LossKind.Required => "A state in grain storage '{Storage}' has no value for {Members}, which {Class} marks as required. It is "
+                + "written and read all the same. Give the member a value, or throw in an [OnDeserialized] method to refuse such states.",
             _ => "In grain storage '{Storage}', {Members} of {Class} comes back changed. A converter, a callback such as [OnDeserialized], "
                 + "or ISerializable decides its value. Correct that code if the change is not intended.",
         };
@@ -72,4 +77,10 @@ internal enum LossKind
 
     /// <summary>Code that the application has chosen for reading changes a value, perhaps on purpose.</summary>
     Changed,
+
+    /// <summary>A member has Orleans' <c>[Id]</c>, but not the attribute that its class demands.</summary>
+    NotOptedIn,
+
+    /// <summary>A member with <c>[JsonRequired]</c> or the like is missing, or null.</summary>
+    Required,
 }

@@ -1,3 +1,4 @@
+using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
 namespace Actors.Log.GrainStorage.Json;
@@ -38,6 +39,8 @@ internal sealed partial class StateWriter
     {
         var value = member.IsComputed ? member.Peek(owner) : member.Get(owner);
         var isScalar = place.In(shapes) is ScalarShape;
+        // The reader warns of it.
+        _isUncertain |= value is null && member.Required is Required.Always;
         if (member.IsComputed && (member.IsDefault(value) || (!isScalar && !HasContent(owner, shape, member, value!))))
             return;
         if (member.IsDefault(value) && !member.IsPopulated && WriteDefault(shape, member, place, filled))

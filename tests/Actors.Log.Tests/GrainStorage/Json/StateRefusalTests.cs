@@ -1,4 +1,5 @@
 using System.Collections.ObjectModel;
+using System.Data;
 using System.Runtime.Serialization;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
@@ -123,6 +124,63 @@ public sealed class StateRefusalTests : IDisposable
     }
 
     [Fact]
+    public async Task A_required_member_without_a_value_is_named_at_a_write_and_at_a_read()
+    {
+        await WriteAsync(_silo, new Demanding { Value = "a" });
+        await WriteAsync(_silo, Hold("a"), "earlier");
+        Assert.Empty(_silos.Warnings);
+
+        await WriteAsync(_silo, new Demanding());
+        Assert.Equal("a", (await ReadAsync<Demanding>(_silo, "earlier")).Value);
+
+        Assert.Equal(["Value", "Note"], _silos.Warnings.Select(text => Regex.Match(text, @"'(\w+)', which .* required").Groups[1].Value));
+    }
+
+    [Fact]
+    public async Task A_member_of_a_data_contract_that_has_only_an_id_is_named()
+    {
+        await WriteAsync(_silo, new Contracted { Stored = 1, Cache = 2 });
+        Assert.Empty(_silos.Warnings);
+        await WriteAsync(_silo, new Contracted { Forgotten = 3 });
+        Assert.Matches(@"store 'Forgotten' of .* add \[DataMember\]", Assert.Single(_silos.Warnings));
+    }
+
+    [Theory]
+    [InlineData(typeof(long), 1, false)]
+    [InlineData(typeof(string), 1, false)]
+    [InlineData(typeof(int), 1, true)]
+    [InlineData(typeof(decimal), 1, true)]
+    [InlineData(typeof(long), 0, true)]
+    public async Task A_table_whose_columns_come_back_changed_is_named(Type column, int rows, bool isChanged)
+    {
+        using var set = new DataSet();
+        using var alone = new DataTable();
+        foreach (var table in new[] { alone, set.Tables.Add("orders") })
+        {
+            table.Columns.Add("amount", column);
+            for (var row = 0; row < rows; row++)
+                table.Rows.Add(7);
+        }
+        await WriteAsync(_silo, Hold(alone), "table");
+        await WriteAsync(_silo, Hold(set), "set");
+        Assert.Equal(isChanged ? 2 : 0, _silos.Warnings.Count(text => text.Contains("comes back changed", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task An_address_as_a_key_keeps_its_text_or_is_named()
+    {
+        string[] texts = ["HTTP://Example.com:80/a%20b/../c%41?q=%26#top", "https://example.com", "a b/c"];
+        await WriteAsync(_silo, Hold(texts.ToDictionary(text => new Uri(text, UriKind.RelativeOrAbsolute), text => text)));
+        foreach (var silo in new[] { _silo, _silos.Release04() })
+            Assert.Equal(texts, (await ReadAsync<Holder<Dictionary<Uri, string>>>(silo)).Value!.Keys.Select(key => key.OriginalString));
+        Assert.Empty(_silos.Warnings);
+
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Only there is this path no address.");
+        await WriteAsync(_silo, Hold(new Dictionary<Uri, string> { [new("/var/a")] = "" }));
+        Assert.Contains("comes back changed", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_comparer_that_no_initializer_has_is_named()
     {
         await WriteAsync(_silo, Hold(new HashSet<string>(["a"], StringComparer.OrdinalIgnoreCase)));
@@ -186,6 +244,27 @@ public sealed class StateRefusalTests : IDisposable
     }
 
     private sealed class Dog : Animal;
+
+    private sealed class Demanding
+    {
+        [JsonRequired]
+        public string? Value { get; set; }
+
+        [JsonProperty(Required = Required.AllowNull)]
+        public string? Note { get; set; }
+    }
+
+    [DataContract]
+    private sealed class Contracted
+    {
+        [DataMember, Id(0)]
+        public int Stored { get; set; }
+
+        [Id(1)]
+        public int Forgotten { get; set; }
+
+        public int Cache { get; set; }
+    }
 
     private sealed class Range
     {

@@ -1,0 +1,41 @@
+using System.Reflection.Metadata;
+using Actors.Log.GrainStorage.Json;
+using Orleans.Storage;
+
+[assembly: MetadataUpdateHandler(typeof(ReloadedJson))]
+
+namespace Actors.Log.GrainStorage.Json;
+
+/// <summary>A serializer that is made anew after each hot reload, as by <c>dotnet watch</c>. It remembers the members of each class, and
+/// would not store one that is added.</summary>
+/// <param name="create">Makes it, and is told whether it replaces an earlier one.</param>
+internal sealed class ReloadedJson(Func<bool, IGrainStorageSerializer> create) : IGrainStorageSerializer
+{
+    private static int Reloads;
+
+    private Made _made = new(Volatile.Read(ref Reloads), create(false));
+
+    /// <summary>The serializer for the classes as they are now.</summary>
+    public IGrainStorageSerializer Present
+    {
+        get
+        {
+            var (made, reloads) = (_made, Volatile.Read(ref Reloads));
+            return (made.Reloads == reloads ? made : _made = new(reloads, create(true))).Serializer;
+        }
+    }
+
+    /// <summary>Called by a hot reload, which finds it by its name.</summary>
+    public static void ClearCache(Type[]? _) => Interlocked.Increment(ref Reloads);
+
+    /// <summary>The same, after all caches are cleared: a write in between may have seen the old members in those of reflection.</summary>
+    public static void UpdateApplication(Type[]? types) => ClearCache(types);
+
+    /// <inheritdoc/>
+    public BinaryData Serialize<T>(T? input) => Present.Serialize(input);
+
+    /// <inheritdoc/>
+    public T? Deserialize<T>(BinaryData input) => Present.Deserialize<T>(input);
+
+    private sealed record Made(int Reloads, IGrainStorageSerializer Serializer);
+}
