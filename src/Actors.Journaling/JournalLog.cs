@@ -28,6 +28,9 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
     /// <summary>Whether the journal is so much longer than its first write that it should be replaced.</summary>
     public bool IsLong => _cursor.Next - _start > Math.Max(SlotsMin, 2 * _snapshotSlots);
 
+    /// <summary>Whether the last record that this object has proposed has an unknown outcome.</summary>
+    public bool HasOpenWrite { get; private set; }
+
     /// <summary>Finds the end of the journal.</summary>
     /// <returns>False if the journal was deleted.</returns>
     public async Task<bool> OpenAsync(CancellationToken cancellationToken)
@@ -49,6 +52,17 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
             if (_cursor.Next == known)
                 return false;
         }
+    }
+
+    /// <summary>Gets the slot after the end decided, so that no write that has ended with an unknown outcome wins it later. Open the
+    /// journal again afterwards.</summary>
+    public Task SettleAsync(string formatKey, CancellationToken cancellationToken)
+    {
+        var seal = new Proposal(
+            ProposalId.New(),
+            new JournalRecord(JournalRecordKind.Part, _start, 0, FormatKey ?? formatKey, default).Encode()
+        );
+        return UntilKnownAsync(token => slots.DecideAsync(_cursor.Next, seal, token), cancellationToken);
     }
 
     /// <summary>The content in order.</summary>
@@ -120,16 +134,25 @@ internal sealed class JournalLog(LogSlots slots, TimeProvider time, Cancellation
 
     private Task<Proposal?> ProposeAsync(JournalRecord record, CancellationToken cancellationToken) =>
         _cursor.AppendAsync(
-            propose: () => new Proposal(ProposalId.New(), record.Encode()),
+            propose: () =>
+            {
+                HasOpenWrite = true;
+                return new Proposal(ProposalId.New(), record.Encode());
+            },
             learn: (own, winner) =>
             {
-                if (winner != own)
+                HasOpenWrite = false;
+                // Orleans may open a shard twice and drop the later copy. Its seal does no harm, except among the parts of a write.
+                if (winner != own && !(record.Parts == 0 && IsSeal(winner)))
                     throw new InconsistentStateException(
                         $"Another writer has written slot {_cursor.Next} of {slots.Name}. Read the journal again."
                     );
             },
             cancellationToken: cancellationToken
         );
+
+    private static bool IsSeal(Proposal winner) =>
+        winner != TrimmedSlot.Proposal && JournalRecord.Decode(winner.Value) is { Kind: JournalRecordKind.Part, Bytes.IsEmpty: true };
 
     /// <summary>In the background: only space is lost if it fails, until the next time.</summary>
     private void Trim(long below) =>

@@ -18,7 +18,7 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
 
     public async ValueTask ReadAsync(IJournalStorageConsumer consumer, CancellationToken cancellationToken)
     {
-        while (await LookAsync(cancellationToken).ConfigureAwait(false) is { } journal)
+        while (await LookFinallyAsync(cancellationToken).ConfigureAwait(false) is { } journal)
             if (await journal.Log.ReadAsync(cancellationToken).ConfigureAwait(false) is { } content)
             {
                 consumer.Read(content, journal.Metadata, complete: true);
@@ -105,6 +105,23 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
         _journal = await catalog.FindAsync(id, cancellationToken).ConfigureAwait(false);
         _isRead = true;
         return _journal;
+    }
+
+    /// <summary>A write with unknown outcome may still win after a read. That must not happen to its writer, which reads to learn the
+    /// outcome. Nor to a silo that takes over a shard of jobs: its first write would conflict, and Orleans never writes that shard
+    /// again. A durable grain only deactivates, so its activation is spared the decision.</summary>
+    private async Task<OpenJournal?> LookFinallyAsync(CancellationToken cancellationToken)
+    {
+        var hasOpenWrite = _journal?.Log.HasOpenWrite ?? false;
+        var journal = await catalog.FindAsync(id, cancellationToken).ConfigureAwait(false);
+        var isTakenOver = journal?.Entry.Properties.ContainsKey(ShardOwners.Owner) == true && !newShards.Contains(id.Value);
+        if (journal is not null && (hasOpenWrite || isTakenOver))
+        {
+            await journal.Log.SettleAsync(formatKey, cancellationToken).ConfigureAwait(false);
+            return await LookAsync(cancellationToken).ConfigureAwait(false);
+        }
+        _isRead = true;
+        return _journal = journal;
     }
 
     /// <summary>The journal to write to, which is created if this object has found none.</summary>

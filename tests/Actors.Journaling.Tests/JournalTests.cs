@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using Actors.Log.KeyValues;
+using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Membership;
 using Actors.Server.Node;
@@ -167,6 +168,42 @@ public sealed class JournalTests
         Assert.Equal("", await ReadAsync(other));
         await AppendAsync(other, "e");
         Assert.Equal("e", await ReadAsync(one));
+    }
+
+    /// <summary>The vote of a writer that has given up is finished after the read.</summary>
+    [Theory(Timeout = 600_000)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_read_is_final_for_the_writer_itself_and_for_the_next_owner_of_a_shard(bool isShard)
+    {
+        using var impatience = CancellationTokenSource.CreateLinkedTokenSource(Token);
+        var (registers, late) = (new MemoryRegisters(), new TaskCompletionSource<Func<Task<Outcome>>>());
+        await using var catalog = Catalog(registers);
+        var writer = Open(catalog);
+        await writer.CreateIfNotExistsAsync(new Dictionary<string, string> { [isShard ? ShardOwners.Owner : "colour"] = "n1" }, Token);
+        await AppendAsync(writer, "a");
+        RegisterFault hold = (call, next) =>
+        {
+            late.TrySetResult(next);
+            return RegisterFaults.NoQuorum(call, next);
+        };
+        registers.Fault = hold.When(call =>
+            call.Proposal is not null && call.Proposal.Value.ContentType.Contains("journal-", StringComparison.Ordinal)
+        );
+        var append = AppendAsync(writer, "b", impatience.Token);
+        var arrive = await late.Task;
+        await impatience.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => append);
+        registers.Fault = null;
+
+        var reader = isShard ? Open(catalog) : writer;
+        Assert.Equal("a", await ReadAsync(reader));
+        await arrive();
+
+        // A second copy that is only opened does not disturb the first.
+        Assert.Equal("a", await ReadAsync(Open(catalog)));
+        await AppendAsync(reader, "c");
+        Assert.Equal("ac", await ReadAsync(Open(catalog)));
     }
 
     [Fact(Timeout = 600_000)]

@@ -9,7 +9,10 @@ internal sealed partial class StateLog
     /// and a refusal would leave its outcome unknown.</summary>
     private static readonly TimeSpan AbsentMax = PurgeCollector.Interval / 2;
 
-    /// <summary>Writes the latest version once more. From then on, no activation that has read it before can write.</summary>
+    private RegisterValue Tombstone => keepsName ? StateRecord.Kept : StateRecord.Cleared;
+
+    /// <summary>Writes the latest version once more. From then on, no activation that has read it before can write, and no write that is
+    /// under way can win.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     public async Task<StateVersion> TakeAsync(StateVersion latest)
     {
@@ -21,7 +24,11 @@ internal sealed partial class StateLog
                 var cursor = life.CursorAt(latest.End);
                 await cursor
                     .AppendAsync(
-                        propose: () => new(ProposalId.New(), StateRecord.IsState(latest.Record) ? latest.Record.Value : StateRecord.Kept),
+                        propose: () =>
+                            new(
+                                OpenTransactions.NewId(OpenTransactions.IsMarked(latest.Record)),
+                                StateRecord.IsState(latest.Record) ? latest.Record.Value : Tombstone
+                            ),
                         learn: (_, winner) =>
                         {
                             if (winner == TrimmedSlot.Proposal || StateRecord.GenerationOf(winner) is not null)
@@ -40,23 +47,36 @@ internal sealed partial class StateLog
             }
     }
 
+    /// <summary>Writes the parts of a state anew if its list has been taken often. A log is trimmed only below the first part, so the
+    /// copies of the list would pile up. On average, it adds at most one decision to each of them.</summary>
+    /// <inheritdoc cref="WriteAsync" path="/exception"/>
+    public Task RenewAsync(StatePosition position, StateVersion taken, ReadOnlyMemory<byte> state) =>
+        StateRecord.PartsOf(taken.Record!.Value) is { Places: [.., var last] places }
+        && taken.Slot - last > Math.Max(GrainLogTrims.Every, places.Length)
+            ? WriteAsync(position, state, OpenTransactions.IsMarked(taken.Record))
+            : Task.CompletedTask;
+
     /// <summary>Writes a state.</summary>
+    /// <param name="position">Where the writer stands.</param>
+    /// <param name="state">Its bytes.</param>
+    /// <param name="hasOpenTransaction">See <see cref="OpenTransactions"/>.</param>
     /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
     /// <exception cref="RegisterException">The outcome is unknown. The next call finds it out.</exception>
-    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state) => ChangeAsync(position, state);
+    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state, bool hasOpenTransaction = false) =>
+        ChangeAsync(position, state, OpenTransactions.NewId(hasOpenTransaction));
 
     /// <summary>Notes that the state was cleared.</summary>
     /// <inheritdoc cref="WriteAsync" path="/exception"/>
     public async Task ClearAsync(StatePosition position)
     {
-        await ChangeAsync(position, null).ConfigureAwait(false);
+        await ChangeAsync(position, null, ProposalId.New()).ConfigureAwait(false);
         position.Life.Trims.Trim(position.Version);
     }
 
     /// <summary>Writes a version: a state, or none.</summary>
-    private async Task ChangeAsync(StatePosition position, ReadOnlyMemory<byte>? state)
+    private async Task ChangeAsync(StatePosition position, ReadOnlyMemory<byte>? state, ProposalId own)
     {
-        var (own, before) = (ProposalId.New(), position.Version);
+        var before = position.Version;
         var mustRead = position.IsAbsent && position.Life.Time.GetElapsedTime(position.Since) > AbsentMax;
         var wentOn = false;
         RegisterValue? record = null;
@@ -71,7 +91,7 @@ internal sealed partial class StateLog
                 if (position.IsAbsent && state is not null)
                     await NameAsync(position.Life).ConfigureAwait(false);
                 record = state is not { } bytes
-                    ? (keepsName ? StateRecord.Kept : StateRecord.Cleared)
+                    ? Tombstone
                     : StateRecord.Whole(bytes) ?? await WritePartsAsync(position, bytes, own).ConfigureAwait(false) ?? record;
                 won = await AppendAsync(position, own, () => new(own, record!)).ConfigureAwait(false) ?? new(own, record!);
             }

@@ -24,6 +24,8 @@ internal sealed class WriteOnceGrainStorage(
 ) : IGrainStorage
 {
     private readonly StatePositions _positions = new();
+    private readonly StateKinds _kinds = new();
+    private readonly OpenWrites _open = new();
     private readonly ConcurrentDictionary<(GrainType, string State), Type> _classes = new();
 
     public string Name => name;
@@ -38,10 +40,12 @@ internal sealed class WriteOnceGrainStorage(
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         _classes.GetOrAdd((grainId.Type, stateName), typeof(T));
-        var (log, fence) = (LogOf(stateName, grainId, grainState), fenceOfCaller());
-        if (fence is not null)
-            log.TrimAtEndOf(callers?.GrainContext);
-        else if (callers?.GrainContext is { } activation && activation.GrainId == grainId)
+        var (log, fence, caller) = (LogOf(stateName, grainId, grainState), fenceOfCaller(), callers?.GrainContext);
+        var (kind, activation) = (_kinds.Of<T>(stateName, grainId, caller), caller?.GrainId == grainId ? caller : null);
+        var settled = OpenWrites.SettledBy(activation, kind);
+        if (fence is not null || settled is not null)
+            log.TrimAtEndOf(caller);
+        if (fence is null && activation is not null)
             _positions.KeepFor(activation, grainState);
         var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
         // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
@@ -50,33 +54,51 @@ internal sealed class WriteOnceGrainStorage(
         // An activation whose fence was taken over must not take the state back when it reads it again.
         if (fence is not null && !_positions.TryGetValue(grainState, out _))
             latest = await log.TakeAsync(latest).ConfigureAwait(false);
+        // Another grain only looks. A caller outside of all grains may be this one, behind a wrapper that has left its scheduler.
+        if (caller == activation || caller!.GrainId.IsClient())
+            latest = await _open.SettleAsync(log, latest, kind, settled).ConfigureAwait(false);
         (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
         if (fence is not null)
             await fence.RequireCurrentAsync().ConfigureAwait(false);
+        // Later writes build on what was read now.
+        var position = log.PositionAt(latest, latest.ETag);
         if (state is { } bytes)
+        {
+            if (latest.Won is not null)
+                await log.RenewAsync(position, latest, bytes).ConfigureAwait(false);
             (grainState.State, grainState.ETag, grainState.RecordExists) = (
                 Decode<T>(new(grainId, stateName, name), log, latest, bytes),
-                latest.ETag,
+                position.ETag,
                 true
             );
+        }
         else
             Forget(grainState);
-        // Later writes build on what was read now. An earlier write that lands later was not seen, so it no longer counts as the
-        // activation's own.
-        _positions.AddOrUpdate(grainState, log.PositionAt(latest, grainState.ETag));
+        _positions.AddOrUpdate(grainState, position);
     }
 
     /// <inheritdoc/>
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
+        var (caller, isEncoded) = (callers?.GrainContext, false);
         try
         {
             var state = codec.Encode(stateName, grainId, grainState.State);
+            isEncoded = true;
+            var hasOpenTransaction = HasOpenTransaction(stateName, grainId, grainState.State, caller);
             var log = LogOf(stateName, grainId, grainState);
-            log.TrimAtEndOf(callers?.GrainContext);
+            log.TrimAtEndOf(caller);
             var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
-            await log.WriteAsync(position, state).ConfigureAwait(false);
+            await log.WriteAsync(position, state, hasOpenTransaction).ConfigureAwait(false);
             (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
+        }
+        catch (Exception failure) when (failure is not InconsistentStateException)
+        {
+            OnUnknown(grainId, grainState, caller);
+            // If this fails too, the transactions end at their timeout.
+            if (!isEncoded && TransactionRecords.Is(typeof(T)))
+                await AbortAsync(stateName, grainId, grainState.State, failure).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw;
         }
         finally
         {
@@ -88,12 +110,23 @@ internal sealed class WriteOnceGrainStorage(
     /// <inheritdoc/>
     public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        var log = LogOf(stateName, grainId, grainState);
+        var (log, caller) = (LogOf(stateName, grainId, grainState), callers?.GrainContext);
         var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
+        // A subscription with unknown outcome must not come after its removal.
         var isClear =
-            position is { ETag: null, Open.Count: 0 } && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsClear;
-        if (!isClear)
-            await log.ClearAsync(position).ConfigureAwait(false);
+            position is { ETag: null, Open.Count: 0 }
+            && stateName != SubscriptionLists.StateName
+            && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsClear;
+        try
+        {
+            if (!isClear)
+                await log.ClearAsync(position).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is not InconsistentStateException)
+        {
+            OnUnknown(grainId, grainState, caller);
+            throw;
+        }
         codec.Problems.OnWritten(new(grainId, stateName, name));
         Forget(grainState);
     }
@@ -135,7 +168,8 @@ internal sealed class WriteOnceGrainStorage(
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         if (latest.Record is not null)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
-        await log.WriteAsync(log.PositionAt(latest, etag: null), bytes).ConfigureAwait(false);
+        var hasOpenTransaction = HasOpenTransaction(stateName, grainId, state, caller: null);
+        await log.WriteAsync(log.PositionAt(latest, etag: null), bytes, hasOpenTransaction).ConfigureAwait(false);
     }
 
     /// <summary>The state of a grain that has none.</summary>
@@ -143,6 +177,21 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <summary>Whether both are the same when they are serialized.</summary>
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
+
+    private bool HasOpenTransaction<T>(string stateName, GrainId grainId, T? state, IGrainContext? caller) =>
+        _kinds.Of<T>(stateName, grainId, caller) is StateKind.Transactional && TransactionRecords.MayBeOpen(state);
+
+    private async Task AbortAsync<T>(string stateName, GrainId grainId, T? refused, Exception refusal)
+    {
+        var stored = await FindAsync<T>(stateName, grainId).ConfigureAwait(false) ?? Empty<T>();
+        await RefusedPrepares.VoteAgainstAsync(refused, stored.State, refusal.Message).ConfigureAwait(false);
+    }
+
+    private void OnUnknown(GrainId grainId, object grainState, IGrainContext? caller)
+    {
+        if (_positions.TryGetValue(grainState, out var position) && position.Open.Count > 0)
+            _open.OnUnknown(position, caller?.GrainId == grainId ? caller : null);
+    }
 
     /// <inheritdoc cref="StateLog.LoadAsync"/>
     private async Task<(StateVersion Version, ReadOnlyMemory<byte>? State)> LoadAsync(GrainStateId id, StateLog log, StateVersion latest)

@@ -1,3 +1,6 @@
+using Actors.Log.GrainStorage;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -16,8 +19,15 @@ internal sealed partial class CommitDeadline(IOptions<SiloMessagingOptions> mess
 {
     private const string Protocol = "Orleans.Transactions.Abstractions";
 
-    /// <summary>Whether the application has the package of transactions. Others need no filter, which slows each call.</summary>
-    public static bool IsNeeded { get; } = Type.GetType($"{Protocol}.ITransactionManagerExtension, Orleans.Transactions") is not null;
+    /// <summary>Adds the filters of transactions once, if the application has their package. Others need none, which slow each
+    /// call.</summary>
+    public static void Add(IServiceCollection services)
+    {
+        if (RefusedPrepares.ManagerType is null)
+            return;
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, CommitDeadline>());
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, RefusedPrepares>());
+    }
 
     /// <inheritdoc/>
     public Task Invoke(IIncomingGrainCallContext context) =>

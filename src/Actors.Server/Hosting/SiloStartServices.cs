@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Orleans10;
+using Actors.Server.GrainState;
 using Actors.Server.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -23,6 +24,8 @@ internal static class SiloStartServices
         }
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, Participant>());
         FailedStart.Add(services);
+        CommitDeadline.Add(services);
+        OrleansCheck.Add(services, Reliances.OfSilo);
     }
 
     /// <summary>If the start itself were the participant, the container would dispose of it before Orleans' users of the table.</summary>

@@ -106,8 +106,6 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<CompactionJobs>();
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();
-        if (CommitDeadline.IsNeeded)
-            builder.AddIncomingGrainCallFilter<CommitDeadline>();
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();
         builder.Services.AddPlacementDirector<NodePlacement, NodePlacementDirector>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<TimeProvider>(RepeatedLines.LeaveOut);

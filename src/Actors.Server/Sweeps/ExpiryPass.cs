@@ -73,7 +73,7 @@ internal sealed class ExpiryPass(
             return;
         if (NoteOf(last ?? await logs.Of(slot.Log).ReadAsync(slot.Slot), terms.Now) is { } note)
         {
-            if (terms.IsDue(note, rule))
+            if (terms.IsDue(note, rule) && !await OpenTransactions.AreInAsync(logs.StateOf(slot.Log)))
                 await ClearAsync(id, note, terms);
         }
         // A log that has grown since the page has a note by now, or is in use.

@@ -54,13 +54,18 @@ public sealed class FenceTests
         Assert.Equal(1, (await ActivateAsync()).Cart.State!.Items);
     }
 
-    [Fact]
-    public async Task A_large_state_is_taken_as_it_is()
+    [Fact(Timeout = 600_000)]
+    public async Task A_large_state_is_taken_as_it_is_and_leaves_no_pile_behind()
     {
-        var older = await ActivateAsync();
-        await older.WriteAsync(1, new string('x', 200_000));
-        for (var i = 0; i < 20; i++)
-            Assert.Equal(200_000, (await ActivateAsync()).Cart.State!.Note.Length);
+        var latest = await ActivateAsync();
+        await latest.WriteAsync(1, new string('x', 200_000));
+        // The last of them writes the parts anew.
+        for (var i = 0; i < 6 * GrainLogTrims.Every; i++)
+            Assert.Equal(200_000, (latest = await ActivateAsync()).Cart.State!.Note.Length);
+        await Eventually.IsAsync("old lists are trimmed", () => Task.FromResult(RowsOfState() <= 2 * GrainLogTrims.Every));
+        await latest.WriteAsync(2);
+
+        int RowsOfState() => _registers.Decided.Keys.Count(key => key.Value.Contains(GrainLogNames.States, StringComparison.Ordinal));
     }
 
     [Fact(Timeout = 600_000)]

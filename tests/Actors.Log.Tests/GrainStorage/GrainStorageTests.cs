@@ -247,16 +247,34 @@ public sealed class GrainStorageTests
     }
 
     [Fact]
-    public async Task What_was_read_since_has_not_seen_a_write_that_lands_afterwards()
+    public async Task What_another_silo_has_read_has_not_seen_a_write_that_lands_afterwards()
     {
-        var cart = await ReadAsync();
-        await UnknownAsync(OutcomeKind.NoQuorum, () => _storage.WriteStateAsync("cart", Grain, With(cart, 1)));
-        await _storage.ReadStateAsync("cart", Grain, cart);
+        var (writer, cart, other) = (await ReadAsync(), new GrainState<Cart>(), Storage("registers"));
+        await UnknownAsync(OutcomeKind.NoQuorum, () => _storage.WriteStateAsync("cart", Grain, With(writer, 1)));
+        await other.ReadStateAsync("cart", Grain, cart);
         await ArriveAsync();
         Assert.Equal(1, (await ReadAsync()).State!.Items);
-        await Assert.ThrowsAsync<InconsistentStateException>(() =>
-            _storage.WriteStateAsync("cart", Grain, With(cart, cart.State!.Items + 1))
+        await Assert.ThrowsAsync<InconsistentStateException>(() => other.WriteStateAsync("cart", Grain, With(cart, cart.State!.Items + 1)));
+    }
+
+    /// <summary>A JournaledGrain reads with another object than it has written.</summary>
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public async Task A_writer_that_reads_after_an_unknown_outcome_learns_it_for_good(bool clears, bool isOtherObject)
+    {
+        var cart = await ReadAsync();
+        await _storage.WriteStateAsync("cart", Grain, With(cart, 1));
+        await UnknownAsync(OutcomeKind.NoQuorum, () =>
+            clears ? _storage.ClearStateAsync("cart", Grain, cart) : _storage.WriteStateAsync("cart", Grain, With(cart, 2))
         );
+        cart = isOtherObject ? new GrainState<Cart>() : cart;
+        await _storage.ReadStateAsync("cart", Grain, cart);
+        await ArriveAsync();
+        var read = await ReadAsync();
+        Assert.Equal((1, 1, cart.ETag), (cart.State!.Items, read.State!.Items, read.ETag));
+        await _storage.WriteStateAsync("cart", Grain, With(cart, 3));
     }
 
     [Theory(Timeout = 600_000)]

@@ -46,6 +46,26 @@ public sealed class ExpiryTests(SweptCluster cluster)
     }
 
     [Fact(Timeout = 600_000)]
+    public async Task A_state_with_a_commit_record_expires_only_after_its_transaction_has_ended()
+    {
+        var (storage, grain) = (
+            cluster.Silos.Services("n1").GetRequiredKeyedService<IGrainStorage>(Expiring),
+            GrainId.Create("swept", "t")
+        );
+        var sender = new GrainState<Orleans.Transactions.TransactionalStateRecord<CartState>>(new());
+        foreach (var isOpen in new[] { true, false })
+        {
+            sender.State!.Metadata.CommitRecords = isOpen ? new() { [Guid.NewGuid()] = new() { WriteParticipants = [] } } : [];
+            await storage.WriteStateAsync("state", grain, sender);
+            await ExpireAsync();
+            Advance(1.2 * ExpireAfter);
+            await ExpireAsync();
+            await storage.ReadStateAsync("state", grain, sender);
+            Assert.Equal(isOpen, sender.RecordExists);
+        }
+    }
+
+    [Fact(Timeout = 600_000)]
     public async Task A_note_clears_only_its_own_version()
     {
         var state = await cluster.WriteAsync(Expiring, "raced", "1");

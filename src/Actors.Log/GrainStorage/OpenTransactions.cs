@@ -1,0 +1,63 @@
+using System.Text.Json;
+using Actors.Protocol.Register;
+
+namespace Actors.Log.GrainStorage;
+
+/// <summary>
+/// Finds the states that an unfinished transaction needs. Without its commit record, the other participants would undo a transaction that
+/// has succeeded; without a prepared state, one would miss it. A silo may lack the class and the serializer, so the writer marks such a
+/// version in the id of its proposal, which every release stores and backs up unchanged.
+/// </summary>
+internal static class OpenTransactions
+{
+    /// <summary>The second half of an id, which is no part of the ETag. No random id has it, because of its variant bits.</summary>
+    private static ReadOnlySpan<byte> Mark => "open txn"u8;
+
+    /// <summary>The id for a new version.</summary>
+    public static ProposalId NewId(bool isOpen) =>
+        isOpen ? new(new Guid([.. Guid.NewGuid().ToByteArray().AsSpan(..^Mark.Length), .. Mark])) : ProposalId.New();
+
+    public static bool IsMarked(Proposal? version) => version?.Id.Value.ToByteArray().AsSpan().EndsWith(Mark) == true;
+
+    /// <summary>Whether the latest version of a state has a commit record or a prepared state.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public static async Task<bool> AreInAsync(StateLog log)
+    {
+        var latest = await log.FindAsync(0).ConfigureAwait(false);
+        try
+        {
+            return IsMarked(latest.Record) || (await log.LoadAsync(latest).ConfigureAwait(false) is (_, { } state) && AreIn(state.Span));
+        }
+        catch (InvalidDataException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Earlier releases and imports write no mark. If their state is JSON, it shows the same.</summary>
+    private static bool AreIn(ReadOnlySpan<byte> state)
+    {
+        var json = new Utf8JsonReader(state, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        string? wanted = null;
+        try
+        {
+            while (json.Read())
+                if (json.TokenType is not JsonTokenType.PropertyName)
+                    continue;
+                else if (json.CurrentDepth == 1)
+                    wanted =
+                        IsNamed(ref json, TransactionRecords.PendingStates) ? "TransactionManager"
+                        : IsNamed(ref json, TransactionRecords.Metadata) ? "WriteParticipants"
+                        : null;
+                else if (wanted is not null && IsNamed(ref json, wanted))
+                    return true;
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            // Another serializer has written it.
+        }
+        return false;
+    }
+
+    private static bool IsNamed(ref Utf8JsonReader json, string name) => name.Equals(json.GetString(), StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,62 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+
+namespace Actors.Log.GrainStorage;
+
+/// <summary>Who keeps a state: the application, or a protocol of Orleans.</summary>
+internal enum StateKind
+{
+    Plain,
+
+    /// <summary>Orleans' two-phase commit: see <see cref="TransactionRecords"/>.</summary>
+    Transactional,
+
+    /// <summary>A <c>JournaledGrain</c>.</summary>
+    Journaled,
+
+    /// <summary>See <see cref="SubscriptionLists"/>.</summary>
+    Subscriptions,
+}
+
+/// <summary>Tells the kind of a state by its class. A wrapper of the storage, as for encryption, may pass another class. Then the class of
+/// the grain tells it.</summary>
+internal sealed class StateKinds
+{
+    private const string TransactionalAttribute = "Orleans.Transactions.Abstractions.TransactionalStateAttribute",
+        Journals = "Orleans.EventSourcing",
+        JournaledGrain = Journals + ".JournaledGrain`2";
+
+    private readonly ConcurrentDictionary<(GrainType, string State), StateKind> _declared = new();
+
+    /// <param name="stateName">The name of the state.</param>
+    /// <param name="grainId">Its grain.</param>
+    /// <param name="caller">The activation that calls, if any. A wrapper may have left its scheduler.</param>
+    public StateKind Of<T>(string stateName, GrainId grainId, IGrainContext? caller) =>
+        OfClass<T>.Kind is not StateKind.Plain ? OfClass<T>.Kind
+        : stateName == SubscriptionLists.StateName ? StateKind.Subscriptions
+        : _declared.TryGetValue((grainId.Type, stateName), out var kind) ? kind
+        : caller?.GrainId == grainId && caller.GrainInstance is { } grain
+            ? _declared[(grainId.Type, stateName)] = Declared(grain.GetType(), stateName)
+        : StateKind.Plain;
+
+    private static StateKind Declared(Type grain, string stateName)
+    {
+        for (var type = grain; type is not null && stateName == grain.FullName; type = type.BaseType)
+            if ($"{type.Namespace}.{type.Name}" == JournaledGrain)
+                return StateKind.Journaled;
+        return grain.GetConstructors().SelectMany(each => each.GetParameters()).SelectMany(each => each.CustomAttributes).Any(Names)
+            ? StateKind.Transactional
+            : StateKind.Plain;
+
+        bool Names(CustomAttributeData attribute) =>
+            attribute.AttributeType.FullName == TransactionalAttribute && stateName.Equals(attribute.ConstructorArguments[0].Value);
+    }
+
+    private static class OfClass<T>
+    {
+        public static readonly StateKind Kind =
+            TransactionRecords.Is(typeof(T)) ? StateKind.Transactional
+            : typeof(T).Namespace?.StartsWith(Journals, StringComparison.Ordinal) == true ? StateKind.Journaled
+            : StateKind.Plain;
+    }
+}

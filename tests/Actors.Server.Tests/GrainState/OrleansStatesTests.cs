@@ -1,0 +1,166 @@
+using Actors.Log.GrainStorage;
+using Actors.Protocol.Register;
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
+using Orleans.Serialization;
+using Orleans.Storage;
+using Orleans.TestingHost;
+using Orleans.Transactions;
+
+namespace Actors.Server.Tests;
+
+/// <summary>The states that Orleans' own protocols keep in the storage.</summary>
+public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClassFixture<OrleansStatesTests.OneSilo>
+{
+    private const string Default = "Default",
+        Binary = "binary";
+
+    private GrainLogs Logs => silo.Services.GetRequiredService<GrainLogs>();
+
+    /// <summary>The activation before has died, and left a vote for the next slot on a node that is down.</summary>
+    [Theory(Timeout = 600_000)]
+    [InlineData(typeof(TransactionalNotebook), "notebook", true)]
+    [InlineData(typeof(WrappedNotebook), "notebook", true)]
+    [InlineData(typeof(JournaledNotebook), null, true)]
+    [InlineData(typeof(WrappedLogNotebook), null, true)]
+    [InlineData(typeof(PlainNotebook), "state", false)]
+    public async Task An_activation_settles_open_writes_once_if_Orleans_takes_its_read_as_final(Type type, string? state, bool settles)
+    {
+        var notebook = NotebookOf(type, "settled");
+        var log = Logs.StateOf(new GrainStateId(notebook.GetGrainId(), state ?? type.FullName!, Default));
+        var before = await log.FindAsync(0);
+
+        await notebook.LoadAsync();
+        await notebook.LoadAsync();
+
+        var after = await log.FindAsync(0);
+        Assert.Equal(settles ? 1 : 0, after.End);
+        Assert.True(!settles || StateRecord.MayBePurged(after.Record));
+        Assert.Equal(!settles, await WinsAsync(before));
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task Subscriptions_that_are_read_or_removed_are_not_changed_by_an_open_write()
+    {
+        var (storage, grain, list) = (StorageOf(Default), GrainId.Create("list", "1"), new GrainState<Notebook>(new()));
+        var log = Logs.StateOf(new GrainStateId(grain, SubscriptionLists.StateName, Default));
+        await storage.ReadStateAsync(SubscriptionLists.StateName, grain, list);
+        var before = await log.FindAsync(0);
+        Assert.Equal(0, before.End);
+        await storage.ClearStateAsync(SubscriptionLists.StateName, grain, list);
+        Assert.False(await WinsAsync(before));
+
+        await storage.WriteStateAsync(SubscriptionLists.StateName, grain, list);
+        before = await log.FindAsync(0);
+        await storage.ReadStateAsync(SubscriptionLists.StateName, grain, new GrainState<Notebook>(new()));
+        Assert.False(await WinsAsync(before));
+    }
+
+    /// <summary>Orleans would wait for a day here. The manager of the transaction stores only one state, so the receiver is
+    /// refused.</summary>
+    [Fact(Timeout = 600_000)]
+    public async Task A_transfer_whose_prepared_state_is_too_large_ends_at_once_and_says_why()
+    {
+        var (sender, receiver) = (
+            NotebookOf(typeof(TransactionalNotebook), "sender"),
+            NotebookOf(typeof(TransactionalNotebook), "receiver")
+        );
+        await sender.SetAsync(new('a', 600 * 1024));
+        await receiver.SetAsync(new('a', 600 * 1024));
+
+        var failure = await Assert.ThrowsAnyAsync<OrleansTransactionException>(() => SetBothAsync(new('b', 600 * 1024)));
+
+        Assert.Matches("aborted.*/receiver was not written.*at least twice its size. Raise StateBytesMax", failure.InnerException!.Message);
+        var stored = await Logs.StateOf(new GrainStateId(sender.GetGrainId(), "notebook", Default)).FindAsync(0);
+        Assert.Equal(-1, (await stored.Life.ReadAsync(stored.Slot - 1))!.Value.Bytes.Span.IndexOf("bbb"u8));
+        await SetBothAsync("small");
+
+        Task SetBothAsync(string text) =>
+            silo
+                .Services.GetRequiredService<ITransactionClient>()
+                .RunTransaction(TransactionOption.Create, async () =>
+                {
+                    await sender.SetAsync(text);
+                    await receiver.SetAsync(text);
+                });
+    }
+
+    [Theory(Timeout = 600_000)]
+    [MemberData(nameof(Records))]
+    public async Task An_unfinished_transaction_is_found_without_class_and_serializer(string storage, string has, int bytes)
+    {
+        var id = new GrainStateId(GrainId.Create("open", $"{has}-{bytes}"), "notebook", storage);
+        var record = new GrainState<TransactionalStateRecord<Notebook>>(new() { CommittedState = { Text = new('x', bytes) } });
+        if (has == "commit")
+            record.State!.Metadata.CommitRecords[Guid.NewGuid()] = new() { WriteParticipants = [] };
+        var manager = (GrainReference)NotebookOf(typeof(TransactionalNotebook), "manager");
+        if (has == "prepared")
+            record.State!.PendingStates.Add(
+                new() { State = new(), TransactionManager = new("notebook", manager, ParticipantId.Role.Manager) }
+            );
+        await StorageOf(storage).WriteStateAsync(id.State, id.Grain, record);
+        // Each load writes the version once more, and now and then its parts.
+        for (var load = 0; load <= GrainLogTrims.Every; load++)
+        {
+            Assert.Equal(has != "nothing", await OpenTransactions.AreInAsync(Logs.StateOf(id)));
+            await StorageOf(storage).ReadStateAsync(id.State, id.Grain, record);
+        }
+
+        // As an earlier release or an import writes it.
+        var log = Logs.StateOf(id);
+        var (latest, state) = await log.LoadAsync(await log.FindAsync(0));
+        await log.WriteAsync(log.PositionAt(latest, latest.ETag), state!.Value);
+        Assert.Equal(has != "nothing" && storage == Default, await OpenTransactions.AreInAsync(log));
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_transactional_state_that_a_wrapper_hides_counts_as_unfinished()
+    {
+        var notebook = NotebookOf(typeof(WrappedNotebook), "hidden");
+        await notebook.SetAsync("1");
+        Assert.True(await OpenTransactions.AreInAsync(Logs.StateOf(new GrainStateId(notebook.GetGrainId(), "notebook", Default))));
+    }
+
+    public static MatrixTheoryData<string, string, int> Records => new([Default, Binary], ["nothing", "commit", "prepared"], [1, 70_000]);
+
+    /// <summary>Whether a write that was proposed after a version wins if it is finished now.</summary>
+    private static async Task<bool> WinsAsync(StateVersion after)
+    {
+        var late = new Proposal(ProposalId.New(), StateRecord.Whole("{}"u8.ToArray())!);
+        return (await after.Life.DecideAsync(after.End, late)).Id == late.Id;
+    }
+
+    private INotebookGrain NotebookOf(Type type, string key) =>
+        silo.Services.GetRequiredService<IGrainFactory>().GetGrain<INotebookGrain>(key, type.FullName);
+
+    private IGrainStorage StorageOf(string name) => silo.Services.GetRequiredKeyedService<IGrainStorage>(name);
+
+    public sealed class OneSilo : IAsyncLifetime
+    {
+        private InProcessTestCluster _cluster = null!;
+
+        public IServiceProvider Services => _cluster.Services("n1");
+
+        public async ValueTask InitializeAsync() =>
+            _cluster = await TestClusters.DeployAsync(
+                silo =>
+                    silo.UseTransactions()
+                        .Configure<TransactionalStateOptions>(o => o.PrepareTimeout = TimeSpan.FromDays(1))
+                        .AddStateStorageBasedLogConsistencyProvider()
+                        .AddLogStorageBasedLogConsistencyProvider()
+                        .AddWriteOnceGrainStorage(Binary)
+                        .Services.AddKeyedSingleton<IGrainStorageSerializer>(Binary, (services, _) =>
+                            new OrleansGrainStorageSerializer(services.GetRequiredService<Serializer>())
+                        )
+                        .AddKeyedSingleton<IGrainStorage>(WrappingStorage.Name, (services, _) =>
+                            new WrappingStorage(
+                                services.GetRequiredKeyedService<IGrainStorage>(Default),
+                                services.GetRequiredService<IGrainStorageSerializer>()
+                            )
+                        ),
+                silos: 1
+            );
+
+        public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+    }
+}
