@@ -1,0 +1,157 @@
+using Actors;
+using Orleans.Configuration;
+using Orleans.Metadata;
+using Orleans.Streams;
+using Orleans.Streams.Core;
+using Orleans.Transactions.Abstractions;
+
+// The application of tests/chaos/deployments. Its arguments say what this silo lacks or has otherwise, and the file "events" what happens.
+var builder = WebApplication.CreateBuilder(args);
+var (settings, sabotage) = (builder.Configuration, builder.Configuration["Sabotage"]);
+bool Has(string part) => settings["Without"]?.Split(',').Contains(part) != true;
+
+builder.UseOrleans(silo =>
+{
+    silo.UseTransactions().Configure<TransactionalStateOptions>(o => o.RemoteTransactionPingFrequency = TimeSpan.FromSeconds(3));
+    if (Has("reminders") || sabotage == "share")
+        silo.UseWriteOnceReminders().Configure<ReminderOptions>(o => o.MinimumReminderPeriod = Ticker.Period);
+    if (Has("streams"))
+        silo.AddWriteOnceStreams("events");
+    if (!Has("classes"))
+        silo.Services.PostConfigure<GrainTypeOptions>(o => o.Classes.RemoveWhere(grain => grain.Assembly == typeof(Ticker).Assembly));
+    if (settings["Directory"] is { } directory)
+        silo.AddWriteOnceGrainDirectory(directory).Services.AddSingleton<IGrainPropertiesProvider>(new OtherDirectory(directory));
+    // A silo that takes a share of the reminders and does not tick them.
+    if (!Has("reminders") && sabotage == "share")
+        silo.AddOutgoingGrainCallFilter(call => call.MethodName == nameof(IRemindable.ReceiveReminder) ? Task.CompletedTask : call.Invoke())
+            .Services.Configure<ReminderOptions>(o => o.MinimumReminderPeriod /= 2);
+});
+if (Has("schedule"))
+    builder.Services.AddSchedule<Job>("job", settings["Cron"] ?? "*/2 * * * * *");
+
+// The part of the product that a sabotage removes. Without its storage names, a silo has no say in expiry.
+var removed = sabotage switch
+{
+    "consent" when settings["Odd"] is null => "StorageName",
+    "admission" => "AdmissionStart",
+    "status" => "DifferenceProblems",
+    _ => null,
+};
+foreach (var service in builder.Services.Where(each => !each.IsKeyedService).ToList())
+    if ((service.ImplementationType ?? service.ServiceType).Name == removed)
+        builder.Services.Remove(service);
+
+var app = builder.Build();
+app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
+app.MapPut("/notes/{id}", (string id, IGrainFactory grains) => grains.GetGrain<INote>(id).WriteAsync());
+app.MapPut("/carts/{id}", (string id, IGrainFactory grains) => grains.GetGrain<ICart>(id).WriteAsync());
+app.MapPut("/visits/{id}", (string id, IGrainFactory grains) => grains.GetGrain<IVisit>(id).WriteAsync());
+app.MapPut("/sessions/{id}", (string id, IGrainFactory grains) => grains.GetGrain<ISession>(id).WriteAsync());
+app.MapGet("/sessions/{id}", (string id, IGrainFactory grains) => grains.GetGrain<ISession>(id).ExistsAsync());
+app.MapGet("/states/{type}", async (string type, IGrainStates states) => await states.CountAsync(type));
+app.MapPut("/tickers/{id}", (string id, IGrainFactory grains) => grains.GetGrain<ITicker>(id).StartAsync());
+app.MapPut("/events/{id}", (string id, IClusterClient client) => client.GetStreamProvider("events").GetStream<string>("inbox", id).OnNextAsync(id));
+app.MapPut("/transfers/{id}", (IGrainFactory grains, ITransactionClient transactions) =>
+    transactions.RunTransaction(TransactionOption.Create, () =>
+        Task.WhenAll(grains.GetGrain<IAccount>("ada").AddAsync(-1), grains.GetGrain<IAccount>("bob").AddAsync(1))
+    )
+);
+app.MapGet("/sum", async (IGrainFactory grains, ITransactionClient transactions) =>
+{
+    var sum = 0;
+    await transactions.RunTransaction(TransactionOption.Create, async () =>
+        sum = await grains.GetGrain<IAccount>("ada").AddAsync(0) + await grains.GetGrain<IAccount>("bob").AddAsync(0)
+    );
+    return sum;
+});
+app.Run();
+
+public interface IStored : IGrainWithStringKey
+{
+    Task WriteAsync();
+
+    Task<bool> ExistsAsync();
+}
+
+public interface INote : IStored;
+
+public interface ICart : IStored;
+
+public interface IVisit : IStored;
+
+public interface ISession : IStored;
+
+public abstract class Stored(IPersistentState<int> state) : Grain, IStored
+{
+    public Task WriteAsync() => state.WriteStateAsync();
+
+    public Task<bool> ExistsAsync() => Task.FromResult(state.RecordExists);
+}
+
+public sealed class Note([PersistentState("state")] IPersistentState<int> state) : Stored(state), INote;
+
+public sealed class Cart([PersistentState("state", "carts")] IPersistentState<int> state) : Stored(state), ICart;
+
+public sealed class Visit([PersistentState("state", "visits")] IPersistentState<int> state) : Stored(state), IVisit;
+
+public sealed class Session([PersistentState("state", "sessions")] IPersistentState<int> state) : Stored(state), ISession;
+
+public interface ITicker : IGrainWithStringKey
+{
+    Task StartAsync();
+}
+
+public sealed class Ticker : Grain, ITicker, IRemindable
+{
+    public static readonly TimeSpan Period = TimeSpan.FromSeconds(3);
+
+    public Task StartAsync() => this.RegisterOrUpdateReminder("tick", Period, Period);
+
+    public Task ReceiveReminder(string reminderName, TickStatus status) => Events.Note($"tick {this.GetPrimaryKeyString()}");
+}
+
+[ImplicitStreamSubscription("inbox")]
+public sealed class Inbox : Grain, IGrainWithStringKey, IStreamSubscriptionObserver
+{
+    public Task OnSubscribed(IStreamSubscriptionHandleFactory handles) =>
+        handles.Create<string>().ResumeAsync((id, _) => Events.Note($"got {id}"));
+}
+
+public interface IAccount : IGrainWithStringKey
+{
+    [Transaction(TransactionOption.Join)]
+    Task<int> AddAsync(int amount);
+}
+
+[GenerateSerializer]
+public sealed class Balance
+{
+    [Id(0)]
+    public int Euros { get; set; } = 100;
+}
+
+[Orleans.Concurrency.Reentrant]
+public sealed class Account([TransactionalState("balance")] ITransactionalState<Balance> balance) : Grain, IAccount
+{
+    public Task<int> AddAsync(int amount) => balance.PerformUpdate(state => state.Euros += amount);
+}
+
+public sealed class Job : IScheduledJob
+{
+    public Task ExecuteAsync(ScheduledAttempt attempt, CancellationToken lost) => Events.Note("ran job");
+}
+
+public sealed class OtherDirectory(string name) : IGrainPropertiesProvider
+{
+    public void Populate(Type grainClass, GrainType grainType, Dictionary<string, string> properties)
+    {
+        if (grainClass == typeof(Cart))
+            properties[WellKnownGrainTypeProperties.GrainDirectory] = name;
+    }
+}
+
+/// <summary>The script gathers the output of all silos in one file.</summary>
+public static class Events
+{
+    public static Task Note(string line) => Console.Error.WriteLineAsync(line);
+}
