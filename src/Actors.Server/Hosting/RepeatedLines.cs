@@ -14,6 +14,8 @@ internal static class RepeatedLines
     [
         ("Polly", LogLevel.Warning),
         // Orleans logs the ring's range for each grain service. This one does not use the ring.
+        ("Actors.Server.Data.DataService", LogLevel.Warning),
+        ("Actors.Server.Declarations.DeclarationService", LogLevel.Warning),
         ("Actors.Server.Problems.ProblemService", LogLevel.Warning),
         // ClusterCertificates says why a certificate is refused, now and then.
         (OrleansConnections.TlsCategory, LogLevel.Error),

@@ -35,18 +35,6 @@ internal sealed class LiveNodes(IClusterMembershipService membership)
                 .Order(StringComparer.Ordinal),
         ];
 
-    /// <summary>The active silos that have the class of a grain type. Only these know the classes of its states, and how their storage is
-    /// set up.</summary>
-    public List<(string Name, GrainManifest Manifest)> With(GrainType type, ClusterManifest cluster)
-    {
-        var declared = GenericGrainType.TryParse(type, out var generic) ? generic.GetUnconstructedGrainType().GrainType : type;
-        var found = new List<(string, GrainManifest)>();
-        foreach (var (name, address) in Current())
-            if (cluster.Silos.TryGetValue(address, out var manifest) && manifest.Grains.ContainsKey(declared))
-                found.Add((name, manifest));
-        return found;
-    }
-
     /// <summary>Why a call of a node failed, for people. Orleans' messages go on with the stack of another silo.</summary>
     public static string ReasonOf(string node, Exception exception) =>
         exception is TimeoutException or ConnectionFailedException or (OrleansMessageRejectionException and not SiloUnavailableException)

@@ -145,10 +145,11 @@ public sealed class CleanerTests : IAsyncDisposable
             builder.Logging.AddProvider(_log);
             builder.UseOrleans(silo =>
                 silo.UseWriteOnce(options =>
-                {
-                    _nodes.Fill(options, node);
-                    options.Join = !Old.Contains(node);
-                })
+                    {
+                        _nodes.Fill(options, node);
+                        options.Join = !Old.Contains(node);
+                    })
+                    .WithoutRoster()
             );
             builder.Services.AddSingleton<RegisterStoreFactory>(name =>
             {

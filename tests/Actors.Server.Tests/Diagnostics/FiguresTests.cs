@@ -11,7 +11,7 @@ public sealed class FiguresTests
     [Fact]
     public async Task Any_node_tells_what_all_of_them_count_and_which_does_not_answer()
     {
-        await using var cluster = await SiloCluster.StartAsync();
+        await using var cluster = await SiloCluster.StartAsync(silo: silo => silo.WithoutRoster());
         for (var i = 0; i < 5; i++)
             await cluster.Registers("n2").ProposeAsync(new RegisterKey($"figures/{i}"), Proposal());
         IReadOnlyList<NodeReport> reports;

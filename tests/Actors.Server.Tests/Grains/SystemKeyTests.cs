@@ -58,7 +58,7 @@ public sealed class SystemKeyTests(ClusterFixture fixture)
     {
         await using var cluster = await SiloCluster.StartAsync();
         await cluster.Grains("n1").GetGrain<IClientEndpointGrain>(0).HandshakeAsync();
-        var keys = cluster.Disks["n1"].Durable.Keys.ToList();
+        var keys = cluster.Disks["n1"].Durable.Keys.Where(key => !RosterLogs.Have(key)).ToList();
         Assert.NotEmpty(keys);
         Assert.All(keys, key => Assert.Equal(KeyKind.Identity, KeySpace.KindOfAny(key)));
     }

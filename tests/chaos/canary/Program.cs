@@ -50,7 +50,9 @@ app.MapPut("/sessions/{id}", (string id, IGrainFactory grains) => grains.GetGrai
 app.MapGet("/sessions/{id}", (string id, IGrainFactory grains) => grains.GetGrain<ISession>(id).ExistsAsync());
 app.MapGet("/states/{type}", async (string type, IGrainStates states) => await states.CountAsync(type));
 app.MapPut("/tickers/{id}", (string id, IGrainFactory grains) => grains.GetGrain<ITicker>(id).StartAsync());
-app.MapPut("/events/{id}", (string id, IClusterClient client) => client.GetStreamProvider("events").GetStream<string>("inbox", id).OnNextAsync(id));
+app.MapPut("/events/{id}", (string id, IClusterClient client) =>
+    client.GetStreamProvider("events").GetStream<string>("inbox", id).OnNextAsync(id)
+);
 app.MapPut("/transfers/{id}", (IGrainFactory grains, ITransactionClient transactions) =>
     transactions.RunTransaction(TransactionOption.Create, () =>
         Task.WhenAll(grains.GetGrain<IAccount>("ada").AddAsync(-1), grains.GetGrain<IAccount>("bob").AddAsync(1))
