@@ -55,6 +55,8 @@ internal static class ProblemNames
         SiloRefused = "silo-refused",
         PurgeWaiting = "purge-waiting",
         OrleansChanged = "orleans-changed",
+        ClassMissing = "class-missing",
+        DataStranded = "data-stranded",
         ProblemsUnknown = "problems-unknown",
         EarlierRelease = "earlier-release";
 
@@ -63,5 +65,6 @@ internal static class ProblemNames
     [.. typeof(ProblemNames).GetFields().Select(name => (string)name.GetRawConstantValue()!)];
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
-    public static bool IsNotice(string name) => name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or EarlierRelease;
+    public static bool IsNotice(string name) =>
+        name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or EarlierRelease or ClassMissing;
 }

@@ -94,7 +94,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
     private static ToolCommand StateCommand(DataAccess data) =>
         new(
             "state",
-            "List, show, correct, export and import the state of grains.",
+            "List, show, correct, export, import and rename the state of grains.",
             "state types",
             "state list cart",
             "state get cart/ada",
@@ -108,5 +108,6 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             StateChangeCommands.Clear(data),
             StateExportCommand.Create(data),
             StateImportCommand.Create(data),
+            StateRenameCommand.Create(data),
         };
 }

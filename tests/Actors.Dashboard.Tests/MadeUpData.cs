@@ -77,6 +77,9 @@ internal sealed class MadeUpData : ISiloData
         return Task.FromResult(new StateChangeResult(outcome, ETagOf(change.Id), CheckedAs: "Cart", WasActive: true));
     }
 
+    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
     public Task<Usage> GetUsageAsync(bool recount, CancellationToken cancellationToken) =>
         Task.FromResult(recount ? Usage = Usage with { Counting = 17 } : Usage);
 

@@ -10,14 +10,15 @@ namespace Actors.Log.GrainStorage;
 internal sealed class FenceLog(GrainLog log)
 {
     /// <summary>Takes the next token.</summary>
+    /// <param name="above">A token that it must exceed too.</param>
     /// <exception cref="RegisterException">The outcome is unknown. The token, if there is one, is never used.</exception>
-    public async Task<(long Slot, long Token)> TakeAsync()
+    public async Task<(long Slot, long Token)> TakeAsync(long above = 0)
     {
         var (end, last) = await FindLastAsync(0).ConfigureAwait(false);
         var cursor = log.CursorAt(end);
         await cursor
             .AppendAsync(
-                propose: () => new Proposal(ProposalId.New(), Entry(cursor.Next, TokenIn(last) + 1)),
+                propose: () => new Proposal(ProposalId.New(), Entry(cursor.Next, Math.Max(TokenIn(last), above) + 1)),
                 learn: (_, winner) => last = winner,
                 findEnd: async () =>
                 {
@@ -29,6 +30,18 @@ internal sealed class FenceLog(GrainLog log)
         var slot = cursor.Next - 1;
         log.Trims.OnWritten(slot - 1, slot, needed: slot, bytes: sizeof(long));
         return (slot, TokenIn(last));
+    }
+
+    /// <summary>Lets the tokens go on above those of another grain.</summary>
+    /// <returns>Whether it has taken one for that, so that no activation has the last one.</returns>
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public async Task<bool> PassAsync(FenceLog other)
+    {
+        var (end, last) = await other.FindLastAsync(0).ConfigureAwait(false);
+        if (end == 0 || TokenIn((await FindLastAsync(0).ConfigureAwait(false)).Last) > TokenIn(last))
+            return false;
+        await TakeAsync(TokenIn(last)).ConfigureAwait(false);
+        return true;
     }
 
     /// <summary>Whether the token in a slot is the last one.</summary>

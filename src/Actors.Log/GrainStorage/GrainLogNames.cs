@@ -29,6 +29,20 @@ internal static class GrainLogNames
     /// <inheritdoc cref="Of(GrainStateId)" path="/exception"/>
     public static string FenceOf(GrainId grain) => Shorten(Fences, Fences + Escape(grain));
 
+    /// <summary>The id of the grain in a slot of its fence; null if the name is hashed, or is none of a fence.</summary>
+    public static string? GrainOfFence(RegisterKey key) =>
+        SlotKey.TrySplit(key, out var log, out _)
+        && log.StartsWith(Fences)
+        && !log[Fences.Length..].Contains('/')
+        && Uri.UnescapeDataString(log[Fences.Length..]) is var grain
+        && grain.Contains('/')
+            ? grain
+            : null;
+
+    /// <summary>Whether the name of a grain's fence is only a hash.</summary>
+    /// <inheritdoc cref="Of(GrainStateId)" path="/exception"/>
+    public static bool HasHashedFence(GrainId grain) => FenceOf(grain).StartsWith(Fences + Hashed, StringComparison.Ordinal);
+
     /// <summary>What the logs of one state name in one storage begin with, unless they are hashed.</summary>
     /// <inheritdoc cref="Of(GrainStateId)" path="/exception"/>
     public static string SectionOf(string storage, string state) => $"{States}{Escape(storage)}/{Escape(state)}/";

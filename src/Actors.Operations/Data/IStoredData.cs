@@ -44,6 +44,14 @@ internal interface ILiveData : IStoredData
     /// <exception cref="RegisterException">The outcome is unknown. The same change again gives
     /// <see cref="StateChangeOutcome.Unchanged"/> if it was made.</exception>
     Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken);
+
+    /// <summary>Makes one step of a rename. Any step may be repeated.</summary>
+    /// <param name="rename">What to move.</param>
+    /// <param name="after">The token of the step before; null for the first step.</param>
+    /// <param name="isDryRun">Whether to check and count only.</param>
+    /// <param name="cancellationToken">Ends the call, but not the step.</param>
+    /// <exception cref="RefusedException">A silo has the old class, or a storage has <c>MoveFrom</c>.</exception>
+    Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken);
 }
 
 /// <summary>A part of a list of reminders.</summary>

@@ -57,6 +57,18 @@ internal sealed partial class OperatorClient : ILiveData
             cancellationToken
         );
 
+    /// <inheritdoc/>
+    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
+        AskAsync(
+            isDryRun ? HttpMethod.Get : HttpMethod.Post,
+            $"states/rename?overwrite={rename.Overwrites}&ignoreTransactions={rename.IgnoresTransactions}"
+                + $"{Parameter("from", rename.From)}{Parameter("to", rename.To)}{Parameter("after", after)}"
+                + $"{Parameter("fromState", rename.FromState)}{Parameter("toState", rename.ToState)}",
+            null,
+            OperatorJson.Default.RenameStep,
+            cancellationToken
+        );
+
     private static string PageOf(string list, string prefix, string? after, int limit) =>
         $"{list}?limit={limit}{Parameter("prefix", prefix)}{Parameter("after", after)}";
 

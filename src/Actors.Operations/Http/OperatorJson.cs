@@ -18,6 +18,7 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(StateChangeResult))]
 [JsonSerializable(typeof(RegisterRows))]
 [JsonSerializable(typeof(ReminderPage))]
+[JsonSerializable(typeof(RenameStep))]
 [JsonSerializable(typeof(Usage))]
 [JsonSerializable(typeof(CompactionStatus))]
 [JsonSerializable(typeof(bool))]

@@ -1,14 +1,19 @@
+using System.Text.Json;
 using Actors.ClusterClient.Orleans10;
+using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
+using Actors.Server.Reminders;
+using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime.Services;
 using Orleans.Services;
+using Orleans.Timers;
 
 namespace Actors.Server.Data;
 
-/// <summary>Works on the states and activations of one silo. It is reached by the silo's address: guests may share a name.</summary>
+/// <summary>Works on the states, reminders and activations of one silo. It is reached by the silo's address: guests may share a name.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias("actors.silo-data")]
 internal interface IDataService : IGrainService
@@ -22,6 +27,20 @@ internal interface IDataService : IGrainService
     /// <returns>Whether there was one.</returns>
     [Alias("deactivate")]
     Task<bool> DeactivateAsync(string grain);
+
+    /// <summary>A <see cref="ReminderPage"/> as JSON.</summary>
+    [Alias("list-reminders")]
+    Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit);
+
+    /// <summary>The number of reminders of each grain type that is not among these.</summary>
+    [Alias("count-classless-reminders")]
+    Task<Dictionary<string, int>> CountClasslessRemindersAsync(HashSet<string> classes);
+
+    /// <summary>Registers a reminder for another grain, and then removes it. If that grain has one of this name, it keeps it unless it is
+    /// overwritten.</summary>
+    /// <returns>Whether the reminder existed.</returns>
+    [Alias("move-reminder")]
+    Task<bool> MoveReminderAsync(string grain, string name, string target, DateTimeOffset next, TimeSpan period, bool overwrites);
 }
 
 /// <inheritdoc cref="IDataService"/>
@@ -36,6 +55,10 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
 
     private readonly LocalActivations _activations = new(services);
 
+    private WriteOnceReminderTable Reminders => services.GetRequiredService<WriteOnceReminderTable>();
+
+    private TimeProvider Time => services.GetRequiredService<TimeProvider>();
+
     public Task<StateChangeResult> ChangeAsync(StateChange change) => services.GetRequiredService<StateEditor>().ChangeAsync(change);
 
     public Task<bool> DeactivateAsync(string grain)
@@ -43,6 +66,35 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
         var active = GrainTypes.ReadingsOf(grain).Select(_activations.Find).OfType<IGrainContext>().ToList();
         active.ForEach(activation => activation.Deactivate(Reason));
         return Task.FromResult(active.Count > 0);
+    }
+
+    public async Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit) =>
+        JsonSerializer.SerializeToUtf8Bytes(
+            await ReminderList.ReadAsync(Reminders, prefix, after, limit, Time, CancellationToken.None),
+            OperatorJson.Default.ReminderPage
+        );
+
+    public async Task<Dictionary<string, int>> CountClasslessRemindersAsync(HashSet<string> classes)
+    {
+        var counts = new Dictionary<string, int>();
+        // A large table would delay the other calls.
+        foreach (var (grain, reminders) in (await Task.Run(() => Reminders.ReadAsync(default)).ConfigureAwait(false)).State.Grains)
+            if (GrainTypes.MissingClassOf(grain, classes) is { } type)
+                counts[type] = counts.GetValueOrDefault(type) + reminders.Reminders.Count;
+        return counts;
+    }
+
+    /// <summary>Orleans' registry also starts and stops the timers, which a change of the table would leave for minutes.</summary>
+    public async Task<bool> MoveReminderAsync(string grain, string name, string target, DateTimeOffset next, TimeSpan period, bool overwrites)
+    {
+        var (registry, classes) = (services.GetRequiredService<IReminderRegistry>(), services.GetRequiredService<StateClasses>());
+        var (from, to) = (GrainId.Parse(grain), classes.Identify(GrainId.Parse(target)));
+        if (await registry.GetReminder(from, name) is not { } old)
+            return false;
+        if (overwrites || await registry.GetReminder(to, name) is null)
+            await registry.RegisterOrUpdateReminder(to, name, next - Time.GetUtcNow() is { Ticks: > 0 } due ? due : TimeSpan.Zero, period);
+        await registry.UnregisterReminder(from, old);
+        return true;
     }
 }
 
@@ -54,6 +106,24 @@ internal sealed class DataServices(
     IClusterManifestProvider manifests
 ) : GrainServiceClient<IDataService>(services)
 {
+    /// <summary>Makes a call to a silo.</summary>
+    /// <exception cref="UnknownOutcomeException">It does not answer.</exception>
+    public static async Task<T> AskAsync<T>(RunningSilo silo, Func<Task<T>> call, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await call().WaitAsync(cancellationToken);
+        }
+        catch (Exception exception) when (exception is TimeoutException or OrleansException)
+        {
+            throw new UnknownOutcomeException(
+                $"Silo '{silo.Name}' has not confirmed the call: {LiveNodes.ReasonOf(silo.Name, exception)}",
+                "It may still take effect. Repeat it.",
+                exception
+            );
+        }
+    }
+
     /// <summary>Null if the silo runs 0.5, or has no registers.</summary>
     public IDataService? Of(RunningSilo silo) =>
         silo.Declaration?.Find(FeatureKinds.Registers) is null ? null : GetGrainService(silo.Address);

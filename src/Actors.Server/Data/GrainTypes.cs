@@ -16,6 +16,10 @@ internal static class GrainTypes
     /// <summary>The grain types, without type arguments, that a grain with this id may have.</summary>
     public static IEnumerable<string> ClassesOf(string grain) => ReadingsOf(grain).Select(id => SiloDeclaration.ClassOf($"{id.Type}"));
 
+    /// <summary>The shortest of these types; null if one of them has a class.</summary>
+    public static string? MissingClassOf(string grain, HashSet<string> classes) =>
+        ClassesOf(grain).Any(classes.Contains) ? null : ClassesOf(grain).FirstOrDefault();
+
     /// <summary>Whether a silo has the class of the grain with this id.</summary>
     public static bool HasClassOf(this GrainManifest silo, string grain) =>
         ClassesOf(grain).Any(type => silo.Grains.ContainsKey(GrainType.Create(type)));

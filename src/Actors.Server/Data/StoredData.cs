@@ -1,10 +1,8 @@
+using Actors.Infrastructure;
 using Actors.Log.GrainStorage.Listing;
 using Actors.Operations;
-using Actors.Protocol.Declarations;
-using Actors.Server.Declarations;
 using Actors.Server.Node;
-using Actors.Server.Reminders;
-using Actors.Server.Transport;
+using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -12,19 +10,15 @@ namespace Actors.Server.Data;
 
 /// <summary>What the application has stored, as this silo finds it: for operators, the dashboard and <see cref="IGrainStates"/>.</summary>
 internal sealed class StoredData(
-    IServiceProvider services,
     SiloRegisters silo,
     StateListing states,
     UsageCounter usage,
-    StateClasses classes,
-    DeclaredSilos silos,
-    DataServices others,
-    IClusterManifestProvider manifests,
-    IGrainFactory grains,
-    ILocalSiloDetails local
+    StateChanges changes,
+    StoredReminders reminders,
+    TypeRenamer renamer,
+    IClusterManifestProvider manifests
 ) : ISiloData
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     /// <summary>Adds this service, and <see cref="IGrainStates"/>.</summary>
     public static void Add(IServiceCollection services)
@@ -38,6 +32,14 @@ internal sealed class StoredData(
         services.AddSingleton<DataServices>();
         services.AddSingleton<ActiveGrains>();
         services.AddSingleton<StateEditor>();
+        services.AddSingleton<StateChanges>();
+        services.AddSingleton<StoredReminders>();
+        services.AddSingleton<TypeRenamer>();
+        services.AddSingleton<ClasslessStates>();
+        services.TryAddSingleton<JobHost>();
+        services.AddSingleton<MissingClasses>();
+        services.AddHostedService(static services => services.GetRequiredService<MissingClasses>());
+        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<MissingClasses>());
         services.AddSingleton<StoredData>();
         services.AddSingleton<ISiloData>(static services => services.GetRequiredService<StoredData>());
         services.TryAddSingleton<IGrainStates, GrainStates>();
@@ -78,54 +80,24 @@ internal sealed class StoredData(
     /// <inheritdoc/>
     public async Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
     {
-        var time = services.GetRequiredService<TimeProvider>();
-        var page = await ReminderList.ReadAsync(Reminders, prefix, after, limit, time, cancellationToken);
+        var keeper = await reminders.RequireKeeperAsync(cancellationToken);
+        var page = await reminders.ListAsync(keeper, prefix, after, limit, cancellationToken);
         return page.Total == 0 && GenericOf(prefix) is { } generic
-            ? await ReminderList.ReadAsync(Reminders, generic, after, limit, time, cancellationToken)
+            ? await reminders.ListAsync(keeper, generic, after, limit, cancellationToken)
             : page;
     }
 
     /// <inheritdoc/>
-    public async Task<bool> RemoveReminderAsync(string grain, string name, CancellationToken cancellationToken) =>
-        (await Reminders.ReadAsync(cancellationToken)).State.Find(grain, name) is not null
-        && await AskAsync(
-            local.Name,
-            () => grains.GetGrain<IDataGrain>(local.Name).RemoveReminderAsync(GrainId.Parse(grain), name),
-            cancellationToken
-        );
+    public Task<bool> RemoveReminderAsync(string grain, string name, CancellationToken cancellationToken) =>
+        reminders.RemoveAsync(grain, name, cancellationToken);
 
     /// <inheritdoc/>
-    public async Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken)
-    {
-        var here = services.GetRequiredService<StateEditor>();
-        var isHere = here.Has(change.Id.Storage) && classes.Has(change.Id.Grain);
-        if (isHere || await FindEditorAsync(change.Id, here, cancellationToken) is not { } silo)
-            return await here.ChangeAsync(change).WaitAsync(cancellationToken);
-        if (others.Of(silo) is { } service)
-            return await AskAsync(silo.Name, () => service.ChangeAsync(change), cancellationToken);
-        return silo.Manifest!.Grains.ContainsKey(GrainType.Create(DataGrain.Type))
-            ? await AskAsync(silo.Name, () => grains.GetGrain<IDataGrain>(silo.Name).ChangeAsync(change), cancellationToken)
-            : StateEditor.Refuse(change, "Only silos of an earlier release have the class of its grain. Upgrade one of them.");
-    }
+    public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken) =>
+        changes.MakeAsync(change, cancellationToken);
 
-    private WriteOnceReminderTable Reminders =>
-        services.GetService<IReminderTable>() as WriteOnceReminderTable
-        ?? throw new NotSupportedException("This application keeps no reminders in the registers: it does not call UseWriteOnceReminders.");
-
-    /// <summary>A silo with the class and the storage of a state, or else one with the storage; null for this silo.</summary>
-    private async Task<RunningSilo?> FindEditorAsync(GrainStateId id, StateEditor here, CancellationToken cancellationToken)
-    {
-        var hosts = await others.HostsOfAsync(id.Grain.ToString(), Patience, cancellationToken);
-        // A silo of 0.5 does not tell its storages.
-        if ((hosts.Find(HasStorage) ?? hosts.Find(silo => silo is { HasAnswered: true, Declaration: null })) is { } host)
-            return host;
-        // Only a silo with the class knows whether the storage has MoveFrom.
-        if (hosts.Find(silo => !silo.HasAnswered) is { } silent)
-            throw new NoQuorumException($"The {id} was not changed. Silo '{silent.Name}' may have its class, and does not answer.");
-        return here.Has(id.Storage) ? null : Array.Find(await silos.AllAsync(Patience, cancellationToken), HasStorage);
-
-        bool HasStorage(RunningSilo silo) => silo.Declaration?.Find(FeatureKinds.Storage, id.Storage)?.ValueOf("Provider") == "WriteOnce";
-    }
+    /// <inheritdoc/>
+    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
+        renamer.StepAsync(rename, after, isDryRun, cancellationToken);
 
     /// <summary>What the ids of generic grains begin with, if a prefix is a grain type of which silos have only generic classes.</summary>
     private string? GenericOf(string prefix)
@@ -138,21 +110,5 @@ internal sealed class StoredData(
             && all.Any(manifest => manifest.Grains.Keys.Any(type => $"{type}".StartsWith(generic, StringComparison.Ordinal)))
             ? generic
             : null;
-    }
-
-    private static async Task<T> AskAsync<T>(string name, Func<Task<T>> change, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await change().WaitAsync(cancellationToken);
-        }
-        catch (Exception exception) when (exception is TimeoutException or OrleansException)
-        {
-            throw new UnknownOutcomeException(
-                $"Silo '{name}' has not confirmed the change: {LiveNodes.ReasonOf(name, exception)}",
-                "It may still take effect. Repeat it.",
-                exception
-            );
-        }
     }
 }

@@ -1,8 +1,6 @@
 using Actors.ClusterClient.Orleans10;
 using Actors.Log.GrainStorage;
 using Actors.Log.Moves;
-using Actors.Protocol.Declarations;
-using Actors.Server.Declarations;
 using Actors.Server.GrainState;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
@@ -47,7 +45,6 @@ public static class GrainStorageSiloBuilderExtensions
         builder.Services.AddKeyedSingleton(name, static (services, name) => new OwnStorage(Create(services, (string)name!)));
         builder.Services.AddGrainStorage(name, static (services, name) => services.GetRequiredKeyedService<OwnStorage>(name).Storage);
         builder.Services.AddKeyedSingleton(name, static (services, name) => MoveOf(services, (string)name!));
-        builder.Services.Declare(_ => [Feature.Of(FeatureKinds.Storage, name, ("Provider", "WriteOnce"))]);
         return builder;
     }
 

@@ -26,6 +26,8 @@ internal static class DataEndpoints
                 ("GET", ["states"]) => StateRows.Of(await data.ListStatesAsync(QueryOf(request), after, limit, Is(request, "bytes"), end)),
                 ("POST", ["states", "change"]) => await ChangeAsync(data, context, isDryRun: false),
                 ("POST", ["states", "check"]) => await ChangeAsync(data, context, isDryRun: true),
+                ("GET", ["states", "rename"]) => await data.RenameAsync(RenameOf(request), after, isDryRun: true, end),
+                ("POST", ["states", "rename"]) => await RenameAsync(data, context, after),
                 ("GET", ["registers"]) => RegisterRows.Of(await data.ListRegistersAsync(prefix, after, limit, end)),
                 ("GET", ["reminders"]) => await data.ListRemindersAsync(prefix, after, limit, end),
                 ("POST", ["reminders", "remove"]) => await RemoveReminderAsync(data, context),
@@ -42,6 +44,10 @@ internal static class DataEndpoints
         catch (NotSupportedException exception)
         {
             throw ProblemException.NotFound(exception.Message);
+        }
+        catch (RefusedException exception)
+        {
+            throw ProblemException.Malformed(exception.Message, StatusCodes.Status409Conflict);
         }
         catch (RegisterException exception)
         {
@@ -72,6 +78,27 @@ internal static class DataEndpoints
         var result = await data.ChangeStateAsync(change, CancellationToken.None);
         context.Features.Set(new AuditSubject($"{subject}: {result.Outcome.ToString().ToLowerInvariant()}"));
         return result;
+    }
+
+    private static TypeRename RenameOf(HttpRequest request) =>
+        new(request.Query["from"].ToString(), request.Query["to"].ToString())
+        {
+            Overwrites = Is(request, "overwrite"),
+            IgnoresTransactions = Is(request, "ignoreTransactions"),
+            FromState = request.Query["fromState"],
+            ToState = request.Query["toState"],
+        };
+
+    private static async Task<RenameStep> RenameAsync(StoredData data, HttpContext context, string? after)
+    {
+        var rename = RenameOf(context.Request);
+        var subject = $"rename '{rename.From}' to '{rename.To}'";
+        context.Features.Set(new AuditSubject(subject));
+        var step = await data.RenameAsync(rename, after, isDryRun: false, CancellationToken.None);
+        context.Features.Set(
+            new AuditSubject($"{subject}: states {step.States}, overwritten {step.Overwritten}, reminders {step.Reminders}, fences {step.Fences}")
+        );
+        return step;
     }
 
     private static Task<bool> RemoveReminderAsync(StoredData data, HttpContext context)

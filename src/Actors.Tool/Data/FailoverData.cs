@@ -49,6 +49,9 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
         };
     }
 
+    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken token) =>
+        AskAsync((node, _) => node.RenameAsync(rename, after, isDryRun, token), token);
+
     private async Task<T> ChangeAsync<T>(Func<ILiveData, bool, Task<T>> call, CancellationToken cancellationToken)
     {
         // If no node is found, nothing was sent.

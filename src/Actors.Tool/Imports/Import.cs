@@ -19,13 +19,13 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
     public IEnumerable<ImportedState> Plan => _plan.Read();
 
     /// <summary>The states that a node refuses in the dry run.</summary>
-    public ImportProblems Refused { get; } = new();
+    public ProblemSample Refused { get; } = new();
 
     /// <summary>The states that are left, because they were written since the export.</summary>
-    public ImportProblems Newer { get; } = new();
+    public ProblemSample Newer { get; } = new();
 
     /// <summary>The changes that were not made, although their dry run has passed.</summary>
-    public ImportProblems Failed { get; } = new();
+    public ProblemSample Failed { get; } = new();
 
     /// <summary>The states that have these bytes already.</summary>
     public long Unchanged { get; private set; }

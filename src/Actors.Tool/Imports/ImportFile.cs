@@ -25,7 +25,7 @@ internal static class ImportFile
         CancellationToken cancellationToken
     )
     {
-        var problems = new ImportProblems();
+        var problems = new ProblemSample();
         using var names = NewNames();
         try
         {
@@ -77,7 +77,7 @@ internal static class ImportFile
                     yield return (line, seen[hash]);
     }
 
-    private static ImportedState? Parse(long line, ReadOnlySpan<byte> json, ImportProblems problems)
+    private static ImportedState? Parse(long line, ReadOnlySpan<byte> json, ProblemSample problems)
     {
         try
         {

@@ -108,6 +108,9 @@ internal sealed class FakeData : ILiveData
         }
     }
 
+    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
     private static string KeyOf(GrainStateId id) => $"{id.Storage}/{id.State}/{id.Grain}";
 
     private StateChangeResult Change(StateChange change, StoredState? present)

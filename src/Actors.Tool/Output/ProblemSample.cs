@@ -1,7 +1,7 @@
 namespace Actors.Tool;
 
-/// <summary>Counts what is wrong with lines of a file, and keeps the first of it.</summary>
-internal sealed class ImportProblems
+/// <summary>Counts problems, and keeps the first of them.</summary>
+internal sealed class ProblemSample
 {
     private const int KeptMax = 10;
 
@@ -9,10 +9,13 @@ internal sealed class ImportProblems
 
     public long Count { get; private set; }
 
-    public void Add(long line, string problem)
+    /// <summary>Adds the problem of a line in a file.</summary>
+    public void Add(long line, string problem) => Add($"line {line}: {problem}");
+
+    public void Add(string problem)
     {
         if (++Count <= KeptMax)
-            _first.Add($"line {line}: {VisibleText.InLine(problem)}");
+            _first.Add(VisibleText.InLine(problem));
     }
 
     /// <summary>Each in a new line.</summary>
