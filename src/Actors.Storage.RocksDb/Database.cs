@@ -106,8 +106,8 @@ internal sealed partial class Database : IDisposable
         Require(error);
     }
 
-    public RecordIterator Iterate(ColumnFamily family, Snapshot? frozen = null, byte[]? first = null) =>
-        new(_handle, family, frozen, first);
+    public RecordIterator Iterate(ColumnFamily family, Snapshot? frozen = null, byte[]? first = null, byte[]? end = null) =>
+        new(_handle, family, frozen, first, end);
 
     public string Property(string name) => TakeText(rocksdb_property_value(_handle, name));
 

@@ -223,6 +223,9 @@ internal static partial class Native
     internal static partial void rocksdb_readoptions_set_iterate_lower_bound(nint options, nint key, nint length);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_readoptions_set_iterate_upper_bound(nint options, nint key, nint length);
+
+    [LibraryImport(Library)]
     internal static partial nint rocksdb_iter_key(nint iterator, out nint length);
 
     [LibraryImport(Library)]

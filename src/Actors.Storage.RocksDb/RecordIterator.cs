@@ -7,20 +7,22 @@ namespace Actors.Storage.RocksDb;
 internal sealed class RecordIterator : IDisposable
 {
     private readonly nint _options = rocksdb_readoptions_create();
-    private readonly nint _first;
+    private readonly nint _first,
+        _end;
     private nint _handle;
 
     /// <param name="database">The open database.</param>
     /// <param name="family">The family.</param>
     /// <param name="frozen">The state to read; null for the present one.</param>
     /// <param name="first">The key before which it ends, so that it passes no deleted records there; null for none.</param>
-    public RecordIterator(nint database, ColumnFamily family, Snapshot? frozen = null, byte[]? first = null)
+    /// <param name="end">The key at which it ends, for the same reason; null for none.</param>
+    public RecordIterator(nint database, ColumnFamily family, Snapshot? frozen, byte[]? first, byte[]? end)
     {
+        if (end is not null)
+            rocksdb_readoptions_set_iterate_upper_bound(_options, _end = Pin(end), end.Length);
         if (first is not null)
         {
-            // RocksDB keeps the pointer.
-            _first = Marshal.AllocHGlobal(first.Length);
-            Marshal.Copy(first, 0, _first, first.Length);
+            _first = Pin(first);
             rocksdb_readoptions_set_iterate_lower_bound(_options, _first, first.Length);
         }
         else
@@ -69,6 +71,15 @@ internal sealed class RecordIterator : IDisposable
         rocksdb_iter_destroy(_handle);
         rocksdb_readoptions_destroy(_options);
         Marshal.FreeHGlobal(_first);
+        Marshal.FreeHGlobal(_end);
         _handle = 0;
+    }
+
+    /// <summary>RocksDB keeps the pointer to a bound.</summary>
+    private static nint Pin(byte[] key)
+    {
+        var copy = Marshal.AllocHGlobal(key.Length);
+        Marshal.Copy(key, 0, copy, key.Length);
+        return copy;
     }
 }

@@ -184,13 +184,13 @@ internal sealed class RegisterDatabase : IDisposable
     {
         var end = Utf8(below);
         using var writes = new WriteBatch();
-        using var records = _database.Iterate(_database.Registers);
+        using var records = _database.Iterate(_database.Registers, end: end);
         var looked = 0;
-        for (records.Seek(from); looked < most && IsBefore(records, end); records.Next(), looked++)
+        for (records.Seek(from); looked < most && records.IsValid; records.Next(), looked++)
             if (SlotKey.TryParse(new RegisterKey(Encoding.UTF8.GetString(records.Key)), out var slot) && slot.Log == below.Log)
                 writes.Delete(records.Key);
         RequireReadable(records);
-        var next = IsBefore(records, end) ? records.Key.ToArray() : null;
+        var next = records.IsValid ? records.Key.ToArray() : null;
         if (writes.Count > 0)
             Write(writes, durable: false);
         return (next, writes.Count);
@@ -249,10 +249,11 @@ internal sealed class RegisterDatabase : IDisposable
     /// <param name="after">The key.</param>
     /// <param name="bytesMax">The approximate size of the page.</param>
     /// <param name="frozen">The frozen state to read; null for the present one.</param>
-    internal StorePage ReadPage(RegisterKey? after, int bytesMax, Snapshot? frozen = null)
+    /// <param name="end">The key before which the page ends; null for none.</param>
+    internal StorePage ReadPage(RegisterKey? after, int bytesMax, Snapshot? frozen = null, byte[]? end = null)
     {
         var page = new List<KeyValuePair<RegisterKey, AcceptorState>>();
-        using var records = _database.Iterate(_database.Registers, frozen);
+        using var records = _database.Iterate(_database.Registers, frozen, end: end);
         if (after is { } key)
             // The next possible key.
             records.Seek(Encoding.UTF8.GetBytes($"{key.Value}\0"));
@@ -310,8 +311,6 @@ internal sealed class RegisterDatabase : IDisposable
             throw Unreadable(exception);
         }
     }
-
-    private static bool IsBefore(RecordIterator records, byte[] end) => records.IsValid && records.Key.SequenceCompareTo(end) < 0;
 
     private void RequireReadable(RecordIterator records)
     {

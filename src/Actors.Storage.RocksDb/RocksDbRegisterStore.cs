@@ -122,6 +122,9 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     public double? CompareRanges(string first, string middle, string end) =>
         Read(null, (first, middle, end), static (database, keys) => database.CompareRanges(keys.first, keys.middle, keys.end));
 
+    StorePage IRegisterStore.ReadPageBefore(byte[] end, RegisterKey? after, int bytesMax) =>
+        Read(after, (after, bytesMax, end), static (database, page) => database.ReadPage(page.after, page.bytesMax, end: page.end));
+
     long? IRegisterStore.FindLastSlot(SlotKey floor) => Read(floor.Key, floor, static (database, floor) => database.FindLastSlot(floor));
 
     /// <summary>Reads a part of the database, and closes the store if that is damaged or unreadable.</summary>

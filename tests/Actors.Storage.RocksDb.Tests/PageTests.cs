@@ -1,5 +1,7 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using static Actors.Storage.RocksDb.Tests.Sample;
 
@@ -34,6 +36,24 @@ public sealed class PageTests : IDisposable
         using var store = _directory.Open();
         store.Write(Batch(0, 1000), durable: true);
         Assert.InRange(Pages(store, 1000).Max(page => page.Registers.Count), 1, 30);
+    }
+
+    [Fact]
+    public void A_list_passes_no_deleted_keys_beyond_its_prefix()
+    {
+        using var store = _directory.Open(options: new() { CollectStatistics = true });
+        string[] logs = [.. Enumerable.Range(0, 2000).Select(number => $"grains/s/s/b{number}"), "grains/s/s/a"];
+        store.Write([.. logs.Select(log => KeyValuePair.Create(new SlotKey(log, 1).Key, Accepted(1)))], durable: false);
+        Array.ForEach(logs, log => store.Trim(new(log, 1)));
+        ((IRegisterStore)store).Purge(logs[..^1], []);
+        var before = Skipped();
+
+        var page = new StoreRange(store, new(RangeKind.Heads, "log/grains/s/s/a", null, 10)).Read();
+
+        Assert.Equal((1, null), (page.Registers.Count, page.Upto));
+        Assert.InRange(Skipped() - before, 0, 10);
+
+        long Skipped() => long.Parse(Regex.Match(store.Statistics, @"rocksdb\.number\.iter\.skip COUNT : (\d+)").Groups[1].Value);
     }
 
     [Fact]

@@ -19,6 +19,8 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public StorePage ReadPage(RegisterKey? after, int bytesMax) => store.ReadPage(after, bytesMax);
 
+    StorePage IRegisterStore.ReadPageBefore(byte[] end, RegisterKey? after, int bytesMax) => store.ReadPageBefore(end, after, bytesMax);
+
     public double? CompareRanges(string first, string middle, string end) => store.CompareRanges(first, middle, end);
 
     public IStoreView Freeze() => store.Freeze();

@@ -1,3 +1,4 @@
+using System.Text;
 using Actors.Protocol.Register;
 using Row = System.Collections.Generic.KeyValuePair<Actors.Protocol.Register.RegisterKey, Actors.Protocol.Register.AcceptorState>;
 
@@ -124,7 +125,8 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
         var (prefix, after, scanned) = (request.Prefix[KeySpace.Log.Length..], FloorsBegin(), Scanned);
         foreach (var log in EarlierNames(prefix, after))
             AddFloor(floors, log, store.Read(new SlotKey(log, 0).FloorKey));
-        foreach (var (key, floor) in Scan(KeySpace.LogFloor + prefix, after is "" ? null : new RegisterKey(KeySpace.LogFloor + after)))
+        var end = upto is { } last ? KeySpace.LogFloor + last.Value[KeySpace.Log.Length..] : null;
+        foreach (var (key, floor) in Scan(KeySpace.LogFloor + prefix, after is "" ? null : new RegisterKey(KeySpace.LogFloor + after), end))
         {
             // Every slot of this log and of those that follow sorts after this key.
             var before = new RegisterKey(string.Concat(KeySpace.Log, key.Value.AsSpan(KeySpace.LogFloor.Length)));
@@ -162,8 +164,13 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
 
     private bool IsWithin(RegisterKey key, RegisterKey? upto) => !(request.After?.CompareTo(key) >= 0) && !(upto?.CompareTo(key) < 0);
 
-    private IEnumerable<Row> Scan(string prefix, RegisterKey? after)
+    /// <param name="prefix">What the keys begin with.</param>
+    /// <param name="after">The key after which they begin; null for the first one.</param>
+    /// <param name="needless">A key with the prefix from which on it may omit rows; null for none.</param>
+    private IEnumerable<Row> Scan(string prefix, RegisterKey? after, string? needless = null)
     {
+        // No UTF-8 has this byte.
+        byte[] bound = needless is null ? [.. Encoding.UTF8.GetBytes(prefix), 0xff] : Encoding.UTF8.GetBytes(needless);
         if (prefix.Length > 0 && new RegisterKey(prefix) is var first && !(after?.CompareTo(first) >= 0))
         {
             after = first;
@@ -174,7 +181,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
         do
         {
             // Steps grow, and shrink towards the end of the page: what follows that is read in vain.
-            var page = store.ReadPage(after, Math.Min(step, Math.Abs(end - Scanned) + StepBytesMin));
+            var page = store.ReadPageBefore(bound, after, Math.Min(step, Math.Abs(end - Scanned) + StepBytesMin));
             (after, step) = (page.Upto, Math.Min(4 * step, BytesMax));
             foreach (var row in page.Registers)
             {

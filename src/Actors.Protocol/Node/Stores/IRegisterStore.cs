@@ -42,6 +42,11 @@ public interface IRegisterStore : IDisposable
     /// <exception cref="NotSupportedException">The store has no order, so no node can inherit from it.</exception>
     StorePage ReadPage(RegisterKey? after, int bytesMax) => throw new NotSupportedException($"{GetType().Name} has no pages.");
 
+    /// <summary>Does the same as <see cref="ReadPage"/> for a caller that needs only the keys before some UTF-8 bytes. A store may end
+    /// there, and need not pass the deleted keys that follow.</summary>
+    /// <exception cref="StoreException">The store is unreadable or damaged.</exception>
+    internal StorePage ReadPageBefore(byte[] end, RegisterKey? after, int bytesMax) => ReadPage(after, bytesMax);
+
     /// <summary>About how many times larger a range of registers is than its first part; null if unknown. Reads none of them. Any thread
     /// may call this at any time.</summary>
     /// <param name="first">The key or prefix with which both begin.</param>
