@@ -37,7 +37,13 @@ internal sealed record StateChangeResult(
     [property: Id(2)] string? Refusal = null,
     [property: Id(3)] string? CheckedAs = null,
     [property: Id(4)] bool WasActive = false
-);
+)
+{
+    /// <summary>For a dry run that would create a state: whether it is certain that this cluster has never had it. A purge leaves no
+    /// trace of a state, so this holds only before the first purge or restore.</summary>
+    [Id(5)]
+    public bool NeverExisted { get; init; }
+}
 
 [GenerateSerializer, Alias("actors.state-change-outcome")]
 internal enum StateChangeOutcome

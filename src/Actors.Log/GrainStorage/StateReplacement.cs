@@ -31,7 +31,13 @@ internal static class StateReplacement
             : etag is null ? StateChangeOutcome.Created
             : StateChangeOutcome.Replaced;
         if (isSame || change.IsDryRun)
-            return new(outcome, etag);
+            return new(outcome, etag)
+            {
+                NeverExisted =
+                    !isSame
+                    && latest is { Record: null, Life.Generation: 0 }
+                    && await latest.Life.ReadRestoreMarkAsync().ConfigureAwait(false) is null,
+            };
         var position = log.PositionAt(latest, etag);
         try
         {

@@ -6,7 +6,8 @@ namespace Actors.Tool;
 /// run has seen.</summary>
 /// <param name="data">The cluster.</param>
 /// <param name="overwrites">Whether to replace another version than the one that was exported.</param>
-internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
+/// <param name="keepsNewer">Whether a state that may have been cleared since the export stays absent.</param>
+internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer) : IDisposable
 {
     private const int AtOnce = 64,
         BatchMax = 1024,
@@ -14,6 +15,9 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
 
     private readonly Spool<ImportedState> _plan = new(ImportedState.Write, ImportedState.Read);
     private readonly long[] _steps = new long[Enum.GetValues<ImportStep>().Length];
+
+    /// <inheritdoc cref="Import" path="/param[@name='keepsNewer']"/>
+    public bool KeepsNewer => keepsNewer;
 
     /// <summary>The states that differ from the stored ones, in the order of the file.</summary>
     public IEnumerable<ImportedState> Plan => _plan.Read();
@@ -23,6 +27,12 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
 
     /// <summary>The states that are left, because they were written since the export.</summary>
     public ProblemSample Newer { get; } = new();
+
+    /// <summary>The states that were exported, and may have been cleared or have expired since.</summary>
+    public ProblemSample Cleared { get; } = new();
+
+    /// <summary>The states that have got back digits that a program had rounded.</summary>
+    public ProblemSample Rounded { get; } = new();
 
     /// <summary>The changes that were not made, although their dry run has passed.</summary>
     public ProblemSample Failed { get; } = new();
@@ -44,7 +54,7 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
         var done = 0L;
         foreach (var batch in Batches(states.Read()))
         {
-            foreach (var (state, result) in batch.Zip(await SendAsync(batch, isDryRun: true, cancellationToken)))
+            foreach (var (state, result) in await ForEachAsync(batch, CheckAsync, cancellationToken))
                 Note(state, result);
             tell($"Checked {done += batch.Count:N0} of {Amounts.Of(states.Count, "state")}.");
         }
@@ -55,7 +65,11 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
         var (done, total) = (0L, _plan.Count - CountOf(ImportStep.Leave));
         foreach (var batch in Batches(Plan.Where(state => state.Step != ImportStep.Leave)))
         {
-            foreach (var (state, result) in batch.Zip(await SendAsync(batch, isDryRun: false, cancellationToken)))
+            foreach (
+                var (state, result) in batch.Zip(
+                    await ForEachAsync(batch, (state, token) => SendAsync(state, isDryRun: false, token), cancellationToken)
+                )
+            )
             {
                 Active += result.WasActive ? 1 : 0;
                 if (result.Outcome is StateChangeOutcome.Created or StateChangeOutcome.Replaced)
@@ -89,6 +103,8 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
 
     private void Note(ImportedState state, StateChangeResult result)
     {
+        if (state.WasRounded)
+            Rounded.Add(state.Line, $"{state.Id}");
         if (result.Outcome == StateChangeOutcome.Unchanged)
         {
             Unchanged++;
@@ -99,31 +115,62 @@ internal sealed class Import(ILiveData data, bool overwrites) : IDisposable
             Refused.Add(state.Line, result.Refusal!);
             return;
         }
+        var isCleared = result is { Outcome: StateChangeOutcome.Created, NeverExisted: false } && state.ETag is not null;
+        if (isCleared)
+            Cleared.Add(state.Line, $"{state.Id}");
         var step =
-            result.Outcome == StateChangeOutcome.Created ? ImportStep.Create
+            isCleared && keepsNewer ? ImportStep.Leave
+            : result.Outcome == StateChangeOutcome.Created ? ImportStep.Create
             : result.ETag == state.ETag ? ImportStep.Replace
             : overwrites ? ImportStep.Overwrite
             : ImportStep.Leave;
         _steps[(int)step]++;
         _plan.Add(state with { ETag = result.ETag, Step = step });
-        if (step == ImportStep.Leave)
+        if (step == ImportStep.Leave && !isCleared)
             Newer.Add(state.Line, $"The {state.Id} has ETag {result.ETag}; the file has {state.ETag ?? "none"}.");
-        else if (result.CheckedAs is null)
+        else if (step != ImportStep.Leave && result.CheckedAs is null)
             Unchecked++;
     }
 
-    private async Task<StateChangeResult[]> SendAsync(List<ImportedState> batch, bool isDryRun, CancellationToken cancellationToken)
+    /// <summary>A line may lack the exact bytes. If the stored version is the exported one, that has them.</summary>
+    private async Task<(ImportedState, StateChangeResult)> CheckAsync(ImportedState state, CancellationToken cancellationToken)
     {
-        var results = new StateChangeResult[batch.Count];
+        var result = await SendAsync(state, isDryRun: true, cancellationToken);
+        if (result.Outcome is not StateChangeOutcome.Replaced || result.ETag != state.ETag || state.WasRounded)
+            return (state, result);
+        if (!JsonBytes.IsJson(state.Bytes) || !RoundedNumbers.MayBeIn(state.Bytes))
+            return (state, result);
+        var stored = await new StateSearch(data, cancellationToken).FindAsync(StateQuery.Of(state.Id), withBytes: true);
+        if (stored is not [{ Bytes: { } bytes } found] || found.ETag != state.ETag || !JsonBytes.IsJson(bytes.Span))
+            return (state, result);
+        try
+        {
+            if (RoundedNumbers.Restore(bytes.Span, state.Bytes) is not { } exact)
+                return (state, result);
+            state = state with { Bytes = exact, WasRounded = true };
+        }
+        catch (InvalidDataException exception)
+        {
+            return (state, new(StateChangeOutcome.Refused, result.ETag, exception.Message));
+        }
+        return (state, await SendAsync(state, isDryRun: true, cancellationToken));
+    }
+
+    private Task<StateChangeResult> SendAsync(ImportedState state, bool isDryRun, CancellationToken cancellationToken) =>
+        data.ChangeStateAsync(new(state.Id, state.Bytes, state.ETag, isDryRun) { MayHaveMore = true }, cancellationToken);
+
+    private static async Task<T[]> ForEachAsync<T>(
+        List<ImportedState> batch,
+        Func<ImportedState, CancellationToken, Task<T>> call,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = new T[batch.Count];
         await Parallel.ForAsync(
             0,
             batch.Count,
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
-            async (at, token) =>
-                results[at] = await data.ChangeStateAsync(
-                    new(batch[at].Id, batch[at].Bytes, batch[at].ETag, isDryRun) { MayHaveMore = true },
-                    token
-                )
+            async (at, token) => results[at] = await call(batch[at], token)
         );
         return results;
     }

@@ -14,6 +14,9 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
 {
     private static readonly string[] Texts = ["grain", "state", "storage", "etag", "valueBase64", "error", "message"];
 
+    /// <summary>Whether it has got back digits that a program had rounded.</summary>
+    public bool WasRounded { get; init; }
+
     /// <summary>Reads an object. It ignores unknown members, and null, which a table has for a missing one.</summary>
     /// <exception cref="InvalidDataException">It is no state.</exception>
     public static ImportedState Parse(long line, ReadOnlySpan<byte> json)
@@ -32,9 +35,9 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
         var id = new GrainStateId(GrainId.Parse(grain), state);
         if (texts.TryGetValue("storage", out var storage))
             id = id with { Storage = storage };
-        var bytes = BytesOf(value, texts.GetValueOrDefault("valueBase64"));
+        var (bytes, wasRounded) = BytesOf(value, texts.GetValueOrDefault("valueBase64"));
         return bytes.Length <= StateLog.StateBytesMax
-            ? new(line, id, texts.GetValueOrDefault("etag"), bytes)
+            ? new(line, id, texts.GetValueOrDefault("etag"), bytes) { WasRounded = wasRounded }
             : throw new InvalidDataException("It is too large: a state has at most 16 MiB.");
     }
 
@@ -45,7 +48,10 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
             spool.ReadString() is { Length: > 0 } etag ? etag : null,
             spool.ReadBytes(spool.ReadInt32()),
             (ImportStep)spool.ReadByte()
-        );
+        )
+        {
+            WasRounded = spool.ReadBoolean(),
+        };
 
     public static void Write(BinaryWriter spool, ImportedState state)
     {
@@ -57,17 +63,21 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
         spool.Write(state.Bytes.Length);
         spool.Write(state.Bytes);
         spool.Write((byte)state.Step);
+        spool.Write(state.WasRounded);
     }
 
-    /// <summary>If a line has both, the bytes have the white space that the value lacks. They count until the value is edited.</summary>
-    private static byte[] BytesOf(byte[]? value, string? base64)
+    /// <summary>If a line has both, the bytes have the white space and the digits that the value may lack. They count until the value is
+    /// edited.</summary>
+    private static (byte[] Bytes, bool WasRounded) BytesOf(byte[]? value, string? base64)
     {
         if (base64 is null)
-            return value ?? throw new InvalidDataException("It has neither 'value' nor 'valueBase64'. An import clears no state.");
+            return (value ?? throw new InvalidDataException("It has neither 'value' nor 'valueBase64'. An import clears no state."), false);
         try
         {
             var bytes = Convert.FromBase64String(base64);
-            return value is null || JsonBytes.IsSame(bytes, value) ? bytes : value;
+            return value is null || JsonBytes.IsSame(bytes, value) ? (bytes, false)
+                : JsonBytes.IsJson(bytes) && RoundedNumbers.Restore(bytes, value) is { } exact ? (exact, true)
+                : (value, false);
         }
         catch (FormatException exception)
         {
@@ -124,6 +134,6 @@ internal enum ImportStep
     /// <summary>It replaces another version than the one that was exported.</summary>
     Overwrite,
 
-    /// <summary>It leaves such a version.</summary>
+    /// <summary>It leaves such a version, or leaves absent what may have been cleared since the export.</summary>
     Leave,
 }

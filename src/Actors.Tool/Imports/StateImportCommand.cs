@@ -14,7 +14,10 @@ internal static class StateImportCommand
         };
         var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be created, replaced and left, and change nothing." };
         var overwrite = new Option<bool>("--overwrite") { Description = "Also replace states that were written since the export." };
-        var keepNewer = new Option<bool>("--keep-newer") { Description = "Leave such states, and import the others." };
+        var keepNewer = new Option<bool>("--keep-newer")
+        {
+            Description = "Leave such states, and those that were cleared or have expired since. Import the others.",
+        };
         var command = new ToolCommand(
             "import",
             "Create and replace the states of a file, and leave all others. All lines are checked first. Nothing is changed if one is "
@@ -35,7 +38,7 @@ internal static class StateImportCommand
             if (parsed.GetValue(overwrite) && parsed.GetValue(keepNewer))
                 throw new UsageException("Use either --overwrite or --keep-newer.");
             var (terminal, isShown, path) = (access.Runner.Terminal, !access.Runner.AsJson(parsed), parsed.GetValue(file));
-            using var import = new Import(data, parsed.GetValue(overwrite));
+            using var import = new Import(data, parsed.GetValue(overwrite), parsed.GetValue(keepNewer));
             using (var states = new Spool<ImportedState>(ImportedState.Write, ImportedState.Read))
             {
                 await using var input = FileArguments.OpenOrPiped(terminal, path, "Give a file from 'state export', or a pipe.");
@@ -45,7 +48,7 @@ internal static class StateImportCommand
                     import.CheckAsync(states, tell, cancellationToken)
                 );
             }
-            var refusal = RefusalOf(import, parsed.GetValue(keepNewer));
+            var refusal = RefusalOf(import);
             if (parsed.GetValue(dryRun))
             {
                 if (isShown)
@@ -59,9 +62,9 @@ internal static class StateImportCommand
         });
     }
 
-    private static string? RefusalOf(Import import, bool keepsNewer) =>
+    private static string? RefusalOf(Import import) =>
         import.Refused.Count > 0 ? $"The cluster refuses {Amounts.Of(import.Refused.Count, "state")}. Nothing was changed.{import.Refused}"
-        : import.Newer.Count > 0 && !keepsNewer
+        : import.Newer.Count > 0 && !import.KeepsNewer
             ? $"The cluster has another version of {Amounts.Of(import.Newer.Count, "state")} than the one that was exported. Nothing was "
                 + $"changed. --overwrite replaces such versions, and --keep-newer leaves them.{import.Newer}"
         : null;
@@ -114,6 +117,21 @@ internal static class StateImportCommand
                 $"active: {Amounts.Of(import.Active, "state")} had an active grain. Each is asked to deactivate, and its next write is "
                     + "refused. Until then it may answer with the old state."
             );
+        if (import.Cleared.Count > 0)
+            answer = answer.Noting(
+                $"cleared: {Amounts.Of(import.Cleared.Count, "state")} of the export may have been cleared or have expired since. "
+                    + (
+                        import.KeepsNewer
+                            ? "They stay absent. To create one, as for an export of another cluster, remove its 'etag'."
+                            : "The import creates them again, which undoes an erasure. --keep-newer would leave them absent."
+                    )
+                    + import.Cleared
+            );
+        if (import.Rounded.Count > 0)
+            answer = answer.Noting(
+                $"rounded: A program such as jq 1.6 has rounded numbers of {Amounts.Of(import.Rounded.Count, "state")}. They keep the "
+                    + $"exported digits.{import.Rounded}"
+            );
         return import.Unchecked == 0
             ? answer
             : answer.Noting(
@@ -137,5 +155,7 @@ internal static class StateImportCommand
             import.Unchanged,
             import.Unchecked,
             import.Active,
+            Cleared = import.Cleared.Count,
+            Rounded = import.Rounded.Count,
         };
 }

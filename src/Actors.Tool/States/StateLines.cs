@@ -8,7 +8,7 @@ namespace Actors.Tool;
 
 /// <summary>
 /// Writes states as JSON Lines. JSON is in <c>value</c>, without white space. The stored bytes are in <c>valueBase64</c> if they are
-/// anything else than that.
+/// anything else than that, or have numbers that programs round.
 /// </summary>
 /// <param name="write">Gets whole lines.</param>
 internal sealed class StateLines(Action<ReadOnlySpan<byte>> write)
@@ -61,7 +61,7 @@ internal sealed class StateLines(Action<ReadOnlySpan<byte>> write)
             json.WritePropertyName("value"u8);
             json.WriteRawValue(_value.WrittenSpan, skipInputValidation: true);
         }
-        if (bytes.IsEmpty || _value.WrittenCount != bytes.Length)
+        if (bytes.IsEmpty || _value.WrittenCount != bytes.Length || RoundedNumbers.WouldRound(bytes))
             json.WriteBase64String("valueBase64"u8, bytes);
         json.WriteEndObject();
     }

@@ -71,16 +71,21 @@ internal static class StateRenameCommand
             async Task<Totals> RunAsync(Totals? plan)
             {
                 var (totals, after, isShown) = (new Totals(), (string?)null, !access.Runner.AsJson(parsed));
-                await ProgressLine.ShowAsync(access.Runner.Terminal.ErrorConsole, isShown, plan is null ? "Checking." : "Moving.", async tell =>
-                {
-                    do
+                await ProgressLine.ShowAsync(
+                    access.Runner.Terminal.ErrorConsole,
+                    isShown,
+                    plan is null ? "Checking." : "Moving.",
+                    async tell =>
                     {
-                        var step = await data.RenameAsync(rename, after, isDryRun: plan is null, cancellationToken);
-                        after = step.Next;
- totals.Add(step);
-                        tell(plan is null ? $"Checked {totals} so far." : $"Moved {totals}, of {plan}.");
-                    } while (after is not null);
-                });
+                        do
+                        {
+                            var step = await data.RenameAsync(rename, after, isDryRun: plan is null, cancellationToken);
+                            after = step.Next;
+                            totals.Add(step);
+                            tell(plan is null ? $"Checked {totals} so far." : $"Moved {totals}, of {plan}.");
+                        } while (after is not null);
+                    }
+                );
                 return totals;
             }
         });
@@ -163,6 +168,7 @@ internal static class StateRenameCommand
         }
 
         public override string ToString() =>
-            $"{Amounts.Of(States, "state")}{(Fences > 0 ? $", {Amounts.Of(Fences, "fence")}" : "")} and {Amounts.Of(Reminders, "reminder")}";
+            $"{Amounts.Of(States, "state")}{(Fences > 0 ? $", {Amounts.Of(Fences, "fence")}" : "")} and "
+            + Amounts.Of(Reminders, "reminder");
     }
 }

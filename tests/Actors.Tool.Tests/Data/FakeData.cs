@@ -124,7 +124,7 @@ internal sealed class FakeData : ILiveData
             : present is null ? StateChangeOutcome.Created
             : StateChangeOutcome.Replaced;
         if (change.IsDryRun)
-            return new(outcome, present?.ETag, CheckedAs: Class);
+            return new(outcome, present?.ETag, CheckedAs: Class) { NeverExisted = true };
         if (change.ETag != present?.ETag)
             return new(StateChangeOutcome.Conflict, present?.ETag, "It has another version.");
         Writes++;

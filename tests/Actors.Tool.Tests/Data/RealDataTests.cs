@@ -63,6 +63,23 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
     }
 
     [Fact]
+    public async Task An_import_that_keeps_what_is_newer_undoes_no_erasure()
+    {
+        var cart = Connect().GetGrain<ICartGrain>(0xE1);
+        await cart.AddAsync("tea");
+        await ExpectAsync(0, $"state export cart/E1 --output {PathOf("export")}");
+        await ExpectAsync(0, "state clear cart/E1");
+
+        await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "cleared: 1 state", "stay absent");
+        await ExpectAsync(0, "compact");
+        await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "cleared: 1 state", "stay absent");
+
+        Assert.Equal("", await cart.ListAsync());
+        await ExpectAsync(0, $"state import {PathOf("export")}", "undoes an erasure");
+        Assert.Equal("tea", await cart.ListAsync());
+    }
+
+    [Fact]
     public async Task Reminders_and_registers_are_listed()
     {
         var grains = Connect();

@@ -62,6 +62,32 @@ public sealed class ImportTests : DataTests
     }
 
     [Theory]
+    [InlineData("[9007199254740993]", "[9007199254740992]", "[9007199254740993]")]
+    [InlineData("[638712345678901234,1]", "[638712345678901200,2]", "[638712345678901234,2]")]
+    [InlineData("[100000000000000000]", "[1e+17]", "[100000000000000000]")]
+    [InlineData("[0.12345678901234567891]", "[0.12345678901234568]", "[0.12345678901234567891]")]
+    [InlineData(
+        """["\u00e4",9007199254740993,9007199254740992]""",
+        """["ä",9007199254740992,9007199254740992]""",
+        """["\u00e4",9007199254740993,9007199254740992]"""
+    )]
+    [InlineData("[1234567890123456789]", "[1234567890123456790]", "[1234567890123456790]")]
+    [InlineData("[9007199254740993,9007199254740992]", "[9007199254740992,1,9007199254740992]", null)]
+    public async Task Rounded_numbers_get_their_digits_back_and_edited_ones_count(string stored, string piped, string? imported)
+    {
+        var etag = Data.Put("cart/ada", stored);
+        await ExpectAsync(0, "state export");
+        var (line, other) = (Tool.RawText.Replace($"\"value\":{stored}", $"\"value\":{piped}"), new FakeData());
+
+        await ImportAsync(imported is null ? 1 : 0, $$"""{"grain":"cart/ada","state":"cart","etag":"{{etag}}","value":{{piped}}}""");
+        Assert.Equal(imported is not null && imported != piped, Tool.Error.Contains("rounded: "));
+        Tool.Nodes = [other];
+        await ImportAsync(imported is null ? 2 : 0, line, " --keep-newer");
+
+        Assert.Equal((imported ?? stored, imported), (Data.TextOf("cart/ada"), other.TextOf("cart/ada")));
+    }
+
+    [Theory]
     [MemberData(nameof(Saved))]
     public async Task A_file_as_people_save_it_gives_the_same_states(string encoding, string text)
     {
