@@ -8,8 +8,54 @@ namespace Actors.Operations;
 /// <param name="SweepProblem">Why the sweep has left something; null if it has not.</param>
 internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, long? Swept = null, string? SweepProblem = null)
 {
+    /// <summary>Null while the sweep runs, if it has failed, and from a node of 0.5.</summary>
+    public KeptGrains? Kept { get; init; }
+
     [JsonIgnore]
     public bool IsOver => Nodes.All(node => node.State != CompactionState.Running);
+
+    /// <summary>How far it is, for people.</summary>
+    public string Progress() =>
+        Swept is { } swept
+            ? $"Sweeping old versions: {Amounts.Of(swept, "state")} checked."
+            : string.Join(
+                "; ",
+                Nodes.Select(node =>
+                    node.State == CompactionState.Running
+                        ? $"{node.Name} {node.Detail ?? "begins"}"
+                        : $"{node.Name}: {node.State.ToString().ToLowerInvariant()}"
+                )
+            );
+
+    /// <summary>The result, once it is over.</summary>
+    public CompactionSummary Summary()
+    {
+        List<NodeCompaction> left = [.. Nodes.Where(node => node.State != CompactionState.Done)];
+        return new()
+        {
+            Problem =
+                SweepProblem is not null ? $"Any node may still have cleared state, because the sweep is incomplete. {SweepProblem}"
+                : left is [] ? null
+                : $"{string.Join(", ", left.Select(node => node.Name))} may still have cleared state. "
+                    + string.Concat(left.Select(node => $"{node.Name}: {node.Detail} "))
+                    + (
+                        left.Exists(node => node.State == CompactionState.Down)
+                            ? "While a node is down, all nodes keep the ids of cleared states. "
+                            : ""
+                    )
+                    + "Fix that, and compact again.",
+            KeptIdCount = Kept?.Count ?? 0,
+            KeptIds = Kept?.Ids ?? [],
+        };
+    }
+}
+
+/// <summary>The grains whose ids stay in the stores without a state.</summary>
+/// <param name="Count">Their number.</param>
+/// <param name="Ids">The first of them.</param>
+internal sealed record KeptGrains(long Count, IReadOnlyList<string> Ids)
+{
+    public const int NamedMax = 1000;
 }
 
 /// <summary>The part of one node in a compaction.</summary>

@@ -33,6 +33,15 @@ public sealed class CompactTests : FakeNodeTests
     }
 
     [Fact]
+    public async Task It_names_the_ids_that_stay()
+    {
+        Answers(new CompactionStatus([Done]) { Kept = new(21, ["cart/ada"]) });
+        Assert.Equal(0, await Tool.RunAsync("compact"));
+        Assert.Matches("(?s)ids of 21 grains.*cart/ada", Tool.Error);
+        Assert.Equal("cart/ada", (await Tool.RunJsonAsync("compact")).Json.GetProperty("keptIds")[0].GetString());
+    }
+
+    [Fact]
     public async Task An_answer_that_ends_early_is_no_success()
     {
         Answers(new CompactionStatus([Done, Running]));

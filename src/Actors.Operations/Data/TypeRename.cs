@@ -39,9 +39,8 @@ internal sealed record TypeRename(string From, string To)
     /// <summary>Whether a class of this grain type may use the old data.</summary>
     public bool Concerns(string type) =>
         type + (IsOpen(type) ? '[' : '/') is var own
-        && Array.Exists(
-            Prefixes(),
-            prefix => own.StartsWith(prefix, StringComparison.Ordinal) || prefix.StartsWith(own, StringComparison.Ordinal)
+        && Array.Exists(Prefixes(), prefix =>
+            own.StartsWith(prefix, StringComparison.Ordinal) || prefix.StartsWith(own, StringComparison.Ordinal)
         );
 
     /// <summary>The new id of an old grain.</summary>

@@ -2,8 +2,8 @@ using Actors.Operations;
 
 namespace Actors.Server.Clustering;
 
-/// <summary>Operates a cluster: shows how it is, changes its nodes, and makes and restores backups. A service of every silo with
-/// <c>UseWriteOnce</c> or <c>UseWriteOnceClustering</c>. A guest has a node do it.</summary>
+/// <summary>Operates a cluster: shows how it is, changes its nodes, compacts them, and makes and restores backups. A service of every silo
+/// with <c>UseWriteOnce</c> or <c>UseWriteOnceClustering</c>. A guest has a node do it.</summary>
 /// <remarks><see cref="BackupFiles"/> checks a backup, and saves what is left of a cluster that has lost a majority of its
 /// disks.</remarks>
 public interface IClusterOperator
@@ -167,6 +167,17 @@ public interface IClusterOperator
     /// <returns>Why the cluster refuses; null if it does not.</returns>
     /// <inheritdoc cref="HoldFormatAsync" path="/exception"/>
     Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) => throw TooOld();
+
+    /// <summary>Erases cleared and overwritten state from the files of all nodes now, while they serve, as <c>actors compact</c> does.
+    /// Older backups keep that state.</summary>
+    /// <param name="progress">Told how far it is, in words for people; null if that does not matter.</param>
+    /// <param name="cancellationToken">Ends the call. A node that has begun to compact goes on.</param>
+    /// <returns>Whether all is erased, and the ids that stay. If a node is down, it is not: call again when that is back.</returns>
+    /// <exception cref="ClusteringException">This silo is a guest, and no node answers or compacts.</exception>
+    /// <exception cref="InvalidOperationException">The registers of this silo's node are not running.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default) =>
+        throw TooOld();
 
     private static NotSupportedException TooOld() =>
         new("This implementation of IClusterOperator has been written for an earlier version.");

@@ -5,6 +5,7 @@ using Actors.Operations;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
 using Actors.Server.Transport;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Compaction;
 
@@ -15,6 +16,7 @@ internal sealed class ClusterCompaction(
     MembershipHost membership,
     CompactionJobs own,
     Sweeper sweeper,
+    IServiceProvider services,
     TimeProvider time
 )
 {
@@ -36,11 +38,14 @@ internal sealed class ClusterCompaction(
                 Swept = Volatile.Read(ref swept),
             };
         } while (await Task.WhenAny(sweeping, Task.Delay(Interval, time, CancellationToken.None)) != sweeping);
-        var (missed, problem) = await sweeping;
+        var (missed, problem, kept) = await sweeping;
         for (var id = Guid.NewGuid(); ; await Task.Delay(Interval, time, cancellationToken))
         {
             var nodes = await Task.WhenAll(status.Nodes.Select(node => AskAsync(node, id, cancellationToken)));
-            yield return status = new([.. nodes.Select(node => missed.Contains(node.Name) ? Unswept(node) : node)], null, problem);
+            yield return status = new([.. nodes.Select(node => missed.Contains(node.Name) ? Unswept(node) : node)], null, problem)
+            {
+                Kept = kept,
+            };
             if (status.IsOver)
                 yield break;
         }
@@ -56,18 +61,22 @@ internal sealed class ClusterCompaction(
             };
 
     /// <summary>If it fails, the nodes still remove what they have deleted.</summary>
-    private async Task<(IReadOnlyList<string> Missed, string? Problem)> SweepAsync(Action<long> onLogs, CancellationToken cancellationToken)
+    private async Task<(IReadOnlyList<string> Missed, string? Problem, KeptGrains? Kept)> SweepAsync(
+        Action<long> onLogs,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             var result = await sweeper.RunAsync(onLogs, cancellationToken);
             // A node that is missed is named anyway.
             var names = result.Missed.Count == 0 ? result.NamesStayBecause : null;
-            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : names);
+            var kept = await ActivatorUtilities.CreateInstance<KeptIds>(services).FindAsync(cancellationToken);
+            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : names, kept);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
-            return ([], exception.Message);
+            return ([], exception.Message, null);
         }
     }
 

@@ -70,7 +70,10 @@ internal sealed class ClasslessStates(SiloRegisters silo, StateListing states, T
             }
             // An application's own log may have a name like that of a state.
             after =
-                run is not null && slot.Log.StartsWith(run, StringComparison.Ordinal) && new RegisterKey(KeySpace.Log + run + Last) is var past && past.CompareTo(key) > 0
+                run is not null
+                && slot.Log.StartsWith(run, StringComparison.Ordinal)
+                && new RegisterKey(KeySpace.Log + run + Last) is var past
+                && past.CompareTo(key) > 0
                     ? past
                     : new SlotKey(slot.Log, SlotKey.SlotMax).Key;
         } while (after is not null);

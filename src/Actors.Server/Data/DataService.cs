@@ -13,7 +13,7 @@ using Orleans.Timers;
 
 namespace Actors.Server.Data;
 
-/// <summary>Works on the states, reminders and activations of one silo. It is reached by the silo's address: guests may share a name.</summary>
+/// <summary>Works on the states, reminders and activations at one silo, found by its address: guests may share a name.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias("actors.silo-data")]
 internal interface IDataService : IGrainService
@@ -74,18 +74,26 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
             OperatorJson.Default.ReminderPage
         );
 
-    public async Task<Dictionary<string, int>> CountClasslessRemindersAsync(HashSet<string> classes)
-    {
-        var counts = new Dictionary<string, int>();
-        // A large table would delay the other calls.
-        foreach (var (grain, reminders) in (await Task.Run(() => Reminders.ReadAsync(default)).ConfigureAwait(false)).State.Grains)
-            if (GrainTypes.MissingClassOf(grain, classes) is { } type)
-                counts[type] = counts.GetValueOrDefault(type) + reminders.Reminders.Count;
-        return counts;
-    }
+    /// <summary>On another thread: a large table would delay the other calls.</summary>
+    public Task<Dictionary<string, int>> CountClasslessRemindersAsync(HashSet<string> classes) =>
+        Task.Run(async () =>
+        {
+            var counts = new Dictionary<string, int>();
+            foreach (var (grain, reminders) in (await Reminders.ReadAsync(CancellationToken.None)).State.Grains)
+                if (GrainTypes.MissingClassOf(grain, classes) is { } type)
+                    counts[type] = counts.GetValueOrDefault(type) + reminders.Reminders.Count;
+            return counts;
+        });
 
     /// <summary>Orleans' registry also starts and stops the timers, which a change of the table would leave for minutes.</summary>
-    public async Task<bool> MoveReminderAsync(string grain, string name, string target, DateTimeOffset next, TimeSpan period, bool overwrites)
+    public async Task<bool> MoveReminderAsync(
+        string grain,
+        string name,
+        string target,
+        DateTimeOffset next,
+        TimeSpan period,
+        bool overwrites
+    )
     {
         var (registry, classes) = (services.GetRequiredService<IReminderRegistry>(), services.GetRequiredService<StateClasses>());
         var (from, to) = (GrainId.Parse(grain), classes.Identify(GrainId.Parse(target)));

@@ -19,7 +19,6 @@ internal sealed class StoredData(
     IClusterManifestProvider manifests
 ) : ISiloData
 {
-
     /// <summary>Adds this service, and <see cref="IGrainStates"/>.</summary>
     public static void Add(IServiceCollection services)
     {

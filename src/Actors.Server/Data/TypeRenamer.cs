@@ -107,7 +107,10 @@ internal sealed class TypeRenamer(
     {
         var page = await states.ReadAsync(new() { Prefix = prefix }, after, StepMax, withBytes: false, CancellationToken.None);
         foreach (var storage in page.States.Select(state => state.Id.Storage).Distinct())
-            if (Array.Find(running, each => each.Declaration?.FindStorage(storage)?.ValueOf(SettingNames.MoveFrom) is not null) is { } moving)
+            if (
+                Array.Find(running, each => each.Declaration?.FindStorage(storage)?.ValueOf(SettingNames.MoveFrom) is not null) is
+                { } moving
+            )
                 throw new RefusedException(
                     $"The storage '{storage}' has MoveFrom on {moving.Name}, so some states may be only in the other storage. Finish that "
                         + "move with the old class, and remove MoveFrom. Then run the command again."

@@ -9,12 +9,14 @@ namespace Actors.Server.Operator;
 /// <summary>Compacts the cluster for an operator, and answers with a line of JSON for each <see cref="CompactionStatus"/>.</summary>
 internal static class CompactionEndpoint
 {
+    public const string NoRegisters = "This node has no registers yet: it is starting, or was started without AddWriteOnce.";
+
     /// <param name="compaction">Null if the silo's registers do not run.</param>
     /// <param name="context">The request.</param>
     public static async Task AnswerAsync(ClusterCompaction? compaction, HttpContext context)
     {
         if (compaction is null)
-            throw ProblemException.NotReady("This node has no registers yet: it is starting, or was started without AddWriteOnce.");
+            throw ProblemException.NotReady(NoRegisters);
         var end = context.RequestAborted;
         context.Features.Set(new AuditSubject("compact: interrupted"));
         context.Response.ContentType = "application/x-ndjson";

@@ -96,7 +96,9 @@ internal static class DataEndpoints
         context.Features.Set(new AuditSubject(subject));
         var step = await data.RenameAsync(rename, after, isDryRun: false, CancellationToken.None);
         context.Features.Set(
-            new AuditSubject($"{subject}: states {step.States}, overwritten {step.Overwritten}, reminders {step.Reminders}, fences {step.Fences}")
+            new AuditSubject(
+                $"{subject}: states {step.States}, overwritten {step.Overwritten}, reminders {step.Reminders}, fences {step.Fences}"
+            )
         );
         return step;
     }

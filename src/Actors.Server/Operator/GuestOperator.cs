@@ -69,6 +69,22 @@ internal sealed class GuestOperator(
     public Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) =>
         AskAsync(found => found.BeginFormatAsync(despiteClients, cancellationToken), cancellationToken);
 
+    public async Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default)
+    {
+        try
+        {
+            var status = await AskAsync(
+                node => node.CompactAsync(now => progress?.Report(now.Progress()), cancellationToken),
+                cancellationToken
+            );
+            return status.Summary();
+        }
+        catch (RefusedException exception)
+        {
+            throw new ClusteringException(exception.Message, exception);
+        }
+    }
+
     public Task<BackupSummary> BackUpAsync(
         Stream backup,
         IProgress<BackupProgress>? progress = null,

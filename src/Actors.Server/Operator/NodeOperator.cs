@@ -79,6 +79,18 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
     public Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) =>
         node.Hold.BeginAsync(despiteClients, cancellationToken);
 
+    public async Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default)
+    {
+        var compaction = Compaction ?? throw new InvalidOperationException(CompactionEndpoint.NoRegisters);
+        CompactionStatus last = null!;
+        await foreach (var status in compaction.RunAsync(cancellationToken))
+        {
+            last = status;
+            progress?.Report(status.Progress());
+        }
+        return last.Summary();
+    }
+
     public Task<BackupSummary> BackUpAsync(
         Stream backup,
         IProgress<BackupProgress>? progress = null,

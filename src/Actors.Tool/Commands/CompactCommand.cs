@@ -5,13 +5,15 @@ namespace Actors.Tool;
 
 internal static class CompactCommand
 {
+    private const int NamedMax = 20;
+
     public static Command Create(Runner runner, OperatorProgram program)
     {
         var command = new ToolCommand(
             "compact",
             "Erase cleared and overwritten state from the files of all nodes now, while they serve. Without this command, each node does "
                 + "so within its option CompactWithin. Older backups keep that state. Exit code 3 if a node is down, else 1 if not "
-                + "all is erased.",
+                + "all is erased. It names the ids that stay.",
             $"{program.Prefix}compact",
             $"{program.Prefix}compact {program.Elsewhere}"
         )
@@ -25,7 +27,7 @@ internal static class CompactCommand
             CompactionStatus status = null!;
             await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, !runner.AsJson(parsed), "The compaction begins.", async show =>
                 status = await cluster.AskAsync(
-                    node => node.CompactAsync(now => show(VisibleText.Of(ProgressOf(now))), cancellationToken),
+                    node => node.CompactAsync(now => show(VisibleText.Of(now.Progress())), cancellationToken),
                     cancellationToken
                 )
             );
@@ -34,41 +36,36 @@ internal static class CompactCommand
         return command;
     }
 
-    private static string ProgressOf(CompactionStatus status) =>
-        status.Swept is { } swept
-            ? $"Sweeping old versions: {Amounts.Of(swept, "state")} checked."
-            : string.Join(
-                "; ",
-                status.Nodes.Select(node =>
-                    node.State == CompactionState.Running ? $"{node.Name} {node.Detail ?? "begins"}" : $"{node.Name}: {StateOf(node)}"
-                )
-            );
-
     private static Answer AnswerOf(CompactionStatus status, double seconds)
     {
-        string[] left = [.. status.Nodes.Where(node => node.State != CompactionState.Done).Select(node => node.Name)];
-        var isDone = left is [] && status.SweepProblem is null;
+        var summary = status.Summary();
         var isDown = status.Nodes.Any(node => node.State == CompactionState.Down);
         var answer = new Answer(
-            isDone ? ExitCode.Done
+            summary.IsDone ? ExitCode.Done
                 : isDown ? ExitCode.Unknown
                 : ExitCode.Lost,
             new
             {
-                Done = isDone,
+                Done = summary.IsDone,
                 status.Nodes,
                 status.SweepProblem,
                 Seconds = seconds,
+                summary.KeptIdCount,
+                summary.KeptIds,
             },
             terminal => new Columns("node", ">before", ">after", "result").Write(terminal.Output, status.Nodes.Select(RowOf))
         );
-        return answer.Noting(
-            isDone ? $"No node's files have what was cleared or overwritten before this command. It took {seconds:0.0} s."
-            : status.SweepProblem is { } problem ? $"Any node may still have cleared state, because the sweep is incomplete. {problem}"
-            : $"{string.Join(", ", left)} may still have cleared state. "
-                + (isDown ? "While a node is down, all nodes keep the ids of cleared states. " : "")
-                + "Fix that, and run the command again."
+        answer = answer.Noting(
+            summary.Problem ?? $"No node's files have a state that was cleared or overwritten before this command. It took {seconds:0.0} s."
         );
+        return summary.KeptIdCount == 0
+            ? answer
+            : answer.Noting(
+                $"kept: The stores keep the ids of {Amounts.Of(summary.KeptIdCount, "grain")} permanently, because of a [Fence] or a clear "
+                    + "in a storage with MoveFrom."
+                    + string.Concat(summary.KeptIds.Take(NamedMax).Select(id => $"\n  {VisibleText.InLine(id)}"))
+                    + (summary.KeptIdCount > NamedMax ? $"\n  and more: --json names up to {KeptGrains.NamedMax:N0}" : "")
+            );
     }
 
     private static string[] RowOf(NodeCompaction node) =>

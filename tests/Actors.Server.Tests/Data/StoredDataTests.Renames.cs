@@ -40,7 +40,9 @@ public sealed partial class StoredDataTests
     [Fact]
     public async Task A_rename_that_ended_between_a_copy_and_a_removal_goes_on_and_replaces_no_other_state_unasked()
     {
-        foreach (var (grain, note) in new[] { ("wagon/copied", "a"), ("trolley/copied", "a"), ("wagon/taken", "old"), ("trolley/taken", "new") })
+        foreach (
+            var (grain, note) in new[] { ("wagon/copied", "a"), ("trolley/copied", "a"), ("wagon/taken", "old"), ("trolley/taken", "new") }
+        )
             await KeepAsync(grain, note);
         await RemindAsync("wagon/copied");
         await RemindAsync("trolley/copied");
@@ -95,7 +97,10 @@ public sealed partial class StoredDataTests
     {
         var rename = new TypeRename(from, to);
         Assert.Null(rename.Problem());
-        Assert.Equal(renamed, rename.Prefixes().Any(prefix => grain.StartsWith(prefix, StringComparison.Ordinal)) ? rename.Of(grain) : null);
+        Assert.Equal(
+            renamed,
+            rename.Prefixes().Any(prefix => grain.StartsWith(prefix, StringComparison.Ordinal)) ? rename.Of(grain) : null
+        );
     }
 
     [Theory, InlineData("box", "box"), InlineData("box", "box/large"), InlineData("", "box"), InlineData("box`1", "pair`2")]
@@ -156,7 +161,15 @@ public sealed partial class StoredDataTests
     {
         var due = DateTime.UtcNow.AddHours(5);
         await shop.Get<IReminderTable>()
-            .UpsertRow(new() { GrainId = GrainId.Parse(grain), ReminderName = "expire", StartAt = due, Period = TimeSpan.FromDays(1) });
+            .UpsertRow(
+                new()
+                {
+                    GrainId = GrainId.Parse(grain),
+                    ReminderName = "expire",
+                    StartAt = due,
+                    Period = TimeSpan.FromDays(1),
+                }
+            );
         return due;
     }
 
