@@ -14,14 +14,18 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
     public StateComparison Comparison { get; } =
         new(new LogSlots(registers, $"{name}/states"), new LogSlots(registers, $"{name}/early"), options.SnapshotDistance);
 
+    public TrimVeto Veto { get; } = new(new LogSlots(registers, $"{name}/whole"), options.SnapshotDistance);
+
     /// <summary>Trims all that the two newest snapshots make unnecessary. They are decided, so a quorum holds them. The newest must be the
-    /// caller's own, and the other one must be valid; otherwise nothing is trimmed.</summary>
+    /// caller's own, and the other one must be valid; otherwise, or under a veto, nothing is trimmed.</summary>
     /// <param name="own">The first slot after those in the snapshot that the caller has written.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     public async Task TrimAsync(long own, CancellationToken cancellationToken)
     {
         var kept = await Snapshots.FindAsync(cancellationToken).ConfigureAwait(false);
         if (kept.Count < SnapshotStore.Kept || kept[0].Manifest.Next != own || kept[^1].Manifest.Next >= own)
+            return;
+        if (await Veto.HoldsAsync(own, cancellationToken).ConfigureAwait(false))
             return;
         if (await Snapshots.LoadAsync(kept[^1].Manifest, cancellationToken).ConfigureAwait(false) is null)
             return;

@@ -59,6 +59,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     private readonly MachineHealth _health;
     private Task _snapshot = Task.CompletedTask,
         _objecting = Task.CompletedTask,
+        _vetoing = Task.CompletedTask,
         _bringing = Task.CompletedTask;
 
     private MachineRun(
@@ -136,6 +137,8 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
                 if (rules.Role != MachineRole.Member)
                     return run;
                 run._objecting = run._change.ObjectAsync();
+                if (!host.Options.Trim)
+                    await host.Registers.Veto.RenewAsync(run.Now.Slot, cancellationToken).ConfigureAwait(false);
                 if (!rules.IsPatient)
                     run.BringVersion();
                 return run;
@@ -169,7 +172,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
     {
         await _stopping.CancelAsync().ConfigureAwait(false);
         await Driver.DisposeAsync().ConfigureAwait(false);
-        await Task.WhenAll(_snapshot, _objecting, _bringing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(_snapshot, _objecting, _vetoing, _bringing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _host.Machines?.Remove(_health);
     }
 
@@ -244,7 +247,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             _machine.Apply(slot);
             _schedule.OnApplied(slot);
             if (_schedule.IsPlace && _rules.Role == MachineRole.Member)
-                _snapshots.OnPlace(_machine.Next, _schedule.Applied);
+                OnPlace(_machine.Next);
             // One at a time: a node that is slower than the log takes fewer snapshots.
             isDue = _schedule.IsDue && _snapshot.IsCompleted && _rules.Role == MachineRole.Member;
             if (isDue)
@@ -260,6 +263,14 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             () => SnapshotAsync(next, new SnapshotBody<TState, TResult>(state, commands, version), _stopping.Token),
             _stopping.Token
         );
+    }
+
+    /// <summary>A renewal of the veto that fails is made up for at the next place.</summary>
+    private void OnPlace(long next)
+    {
+        _snapshots.OnPlace(next, _schedule.Applied);
+        if (!_host.Options.Trim && _vetoing.IsCompleted)
+            _vetoing = Task.Run(() => _host.Registers.Veto.RenewAsync(Now.Slot, _stopping.Token), _stopping.Token);
     }
 
     /// <summary>The log has asked about a version, or taken one.</summary>

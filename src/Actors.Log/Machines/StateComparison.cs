@@ -18,13 +18,13 @@ internal sealed class StateComparison(LogSlots regular, LogSlots early, int dist
             ProposalId.New(),
             new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(new Agreement(next, hash)), StateHashes.ContentType)
         );
-        var (slots, slot) = next % distance == 0 ? (regular, next / distance) : (early, next);
-        var winner = await slots.DecideAsync(slot, own, cancellationToken).ConfigureAwait(false);
-        if (winner == own)
-            return (true, hash);
-        // The register was trimmed, or written by a foreign writer or a node with another distance. There is nothing to compare with.
-        var agreed = winner.Value.ContentType == StateHashes.ContentType ? Read(winner.Value) : null;
-        return (false, agreed?.Next == next && agreed.Hash is { } other ? other : hash);
+        var winner = next % distance == 0 ? await regular.DecideAsync(next / distance, own, cancellationToken).ConfigureAwait(false) : null;
+        // A process with another distance may have used or trimmed that slot. Without a second place, no process with this distance would
+        // write a snapshot until it has got past all of them.
+        if (HashAt(next, winner) is null)
+            winner = await early.DecideAsync(next, own, cancellationToken).ConfigureAwait(false);
+        // If that was trimmed too, or written by a foreign writer, there is nothing to compare with.
+        return (winner == own, HashAt(next, winner) ?? hash);
     }
 
     public async Task TrimAsync(long next, CancellationToken cancellationToken)
@@ -33,8 +33,12 @@ internal sealed class StateComparison(LogSlots regular, LogSlots early, int dist
         await early.TrimAsync(next, cancellationToken).ConfigureAwait(false);
     }
 
-    private static Agreement? Read(RegisterValue value) =>
-        TolerantJson.TryRead<Agreement>(value.Bytes.Span, JsonSerializerOptions.Default, out var agreement) ? agreement : null;
+    private static string? HashAt(long next, Proposal? winner) =>
+        winner?.Value.ContentType == StateHashes.ContentType
+        && TolerantJson.TryRead<Agreement>(winner.Value.Bytes.Span, JsonSerializerOptions.Default, out var agreement)
+        && agreement?.Next == next
+            ? agreement.Hash
+            : null;
 
     private sealed record Agreement(long Next, string Hash);
 }

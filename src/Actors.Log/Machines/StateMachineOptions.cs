@@ -16,6 +16,8 @@ public sealed record StateMachineOptions
 
     /// <summary>Whether to trim the slots below the second newest snapshot. Then the log cannot be read from the beginning. Default:
     /// true.</summary>
+    /// <remarks>A process with false keeps all others from trimming, while it runs and for two to three times its
+    /// <see cref="SnapshotDistance"/> after that.</remarks>
     public bool Trim { get; init; } = true;
 
     /// <summary>The most bytes of JSON in a snapshot before it is compressed, 1 MiB to 64 GiB. A larger state gets none. Default: 256

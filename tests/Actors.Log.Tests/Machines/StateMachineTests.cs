@@ -127,6 +127,42 @@ public sealed class StateMachineTests
     }
 
     [Fact(Timeout = 600_000)]
+    public async Task Snapshots_go_on_after_a_process_with_a_shorter_distance()
+    {
+        await using (var canary = Counter())
+            // It has trimmed the places for hashes that the next 2,000 slots have with the longer distance.
+            while ((await _registers.ReadAsync(new SlotKey("counter/states", 25).Key, Token)).Proposal != TrimmedSlot.Proposal)
+            {
+                await ExecuteAsync(canary, 4);
+                await Task.Delay(5, Token);
+            }
+        await using var one = CounterWith(new StateMachineOptions { SnapshotDistance = 100 });
+        var (snapshots, left) = (new SnapshotStore(new LogSlots(_registers, "counter/snapshots")), (await one.QueryAsync(Token)).Slot);
+        await ExecuteAsync(one, 300);
+        await Eventually.IsAsync("a snapshot follows", async () => (await snapshots.FindNewestAsync(Token))?.Next > left);
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task No_process_trims_a_log_that_another_one_keeps_whole()
+    {
+        var snapshots = new SnapshotStore(new LogSlots(_registers, "counter/snapshots"));
+        await using (var keeper = CounterWith(new StateMachineOptions { SnapshotDistance = 1_000, Trim = false }))
+            await keeper.ExecuteAsync(1, Token);
+        await using var canary = Counter();
+        // The second one would trim, and has ended when the third begins.
+        for (var seen = new HashSet<long?> { null }; seen.Count <= 3; seen.Add((await snapshots.FindNewestAsync(Token))?.Next))
+        {
+            await canary.ExecuteAsync(0, Token);
+            await Task.Delay(5, Token);
+        }
+        Assert.False(await IsTrimmedAsync("counter"));
+
+        // The veto ends some time after its process.
+        await ExecuteAsync(canary, 3_000);
+        await TrimmedAsync(canary);
+    }
+
+    [Fact(Timeout = 600_000)]
     public async Task Large_commands_bring_a_snapshot_long_before_many_slots_do()
     {
         await using var one = Text(new StateMachineOptions());
@@ -296,6 +332,9 @@ public sealed class StateMachineTests
 
     private static ReplicatedStateMachine<long, int, long> Machine(IRegisters registers, Func<long, int, (long, long)> apply) =>
         new(registers, "counter", 0, apply, Often);
+
+    private ReplicatedStateMachine<long, int, long> CounterWith(StateMachineOptions options) =>
+        new(_registers, "counter", 0, (sum, add) => (sum + add, sum + add), options);
 
     /// <summary>Its state is the last text.</summary>
     private ReplicatedStateMachine<string, string?, int> Text(StateMachineOptions options) =>
