@@ -53,6 +53,27 @@ internal static class Reliances
         new("DistributedDirectory", GuardsData: true, "a grain could have two activations", Runtime, DistributedDirectory.Class),
     ];
 
+    public static Reliance[] OfReminders { get; } =
+    [
+        new(
+            "WholeRing",
+            GuardsData: true,
+            SilentReminders,
+            Runtime,
+            "Orleans.Runtime.ConsistentRing.IConsistentRingProvider GetMyRange() SubscribeToRangeChangeEvents(IRingRangeListener) "
+                + "UnSubscribeFromRangeChangeEvents(IRingRangeListener)",
+            "Orleans.Runtime.ConsistentRing.IRingRangeListener RangeChangeNotification(IRingRange,IRingRange,Boolean)"
+        ),
+        new(
+            "ReminderFeature",
+            GuardsData: true,
+            SilentReminders,
+            "Orleans.Reminders",
+            "Orleans.Runtime.ReminderService.LocalReminderService",
+            "Orleans.Runtime.ReminderService.ReminderRegistry"
+        ),
+    ];
+
     public static Reliance[] OfGrainStorage { get; } =
     [
         new(
@@ -108,7 +129,7 @@ internal static class Reliances
             Streaming,
             "Orleans.Streams.StreamPubSubImpl explicitPubSub",
             "Orleans.Streams.ImplicitStreamSubscriberTable GetOrAddImplicitSubscribers(String) "
-                + "MakeSubscriptionGuid(GrainType,QualifiedStreamId)",
+                + "MakeSubscriptionGuid(GrainType,QualifiedStreamId) .ctor(GrainBindingsResolver",
             "Orleans.Streams.ImplicitStreamSubscriberTable+StreamSubscriber GetGrainId(QualifiedStreamId) get_GrainType()"
         ),
         new(
@@ -132,14 +153,6 @@ internal static class Reliances
             "a queue could go to a silo without the stream provider",
             Streaming,
             "Orleans.Streams.ConsistentRingQueueBalancer"
-        ),
-        new(
-            "SiloProviders",
-            GuardsData: false,
-            "queues wait while a silo of release 0.4 runs",
-            Core,
-            "Orleans.ISiloControl SendControlCommandToProvider(String,Int32,Object,CancellationToken)",
-            "Orleans.Runtime.Constants SiloControlType=sys.svc.silo-control"
         ),
         new(
             "DeadAgents",
@@ -180,6 +193,8 @@ internal static class Reliances
             "Orleans.Streams.StartPositionToken StartPosition"
         ),
     ];
+
+    private static string SilentReminders => "reminders could fall silent";
 
     private static string LostSubscriptions => "a client could lose its subscriptions when silos restart";
 }

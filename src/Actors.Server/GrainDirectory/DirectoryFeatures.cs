@@ -1,13 +1,12 @@
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Grains;
-using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.GrainDirectory;
 
 namespace Actors.Server.GrainDirectory;
 
-/// <summary>Declares the named grain directories of a silo, whoever provides them. Silos with different providers under one name do not
+/// <summary>Declares the named grain directories of a silo, ours and all others. Silos with different providers under one name do not
 /// see each other's activations.</summary>
 internal static class DirectoryFeatures
 {
@@ -18,7 +17,7 @@ internal static class DirectoryFeatures
                 .OfType<string>()
             where name != NoGrainDirectory.Name
             let directory = services.GetRequiredKeyedService<IGrainDirectory>(name)
-            let provider = directory is WriteOnceGrainDirectory ? WriteOnceServices.Name : directory.GetType().Name
-            select Feature.Of(FeatureKinds.Directory, name, ("Provider", provider))
+            let provider = directory is WriteOnceGrainDirectory ? SettingNames.OurProvider : directory.GetType().Name
+            select Feature.Of(FeatureKinds.Directory, name, (SettingNames.Provider, provider))
         );
 }

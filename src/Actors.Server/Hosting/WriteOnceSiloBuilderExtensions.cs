@@ -17,6 +17,7 @@ using Actors.Server.Hosting;
 using Actors.Server.Maps;
 using Actors.Server.Node;
 using Actors.Server.Reminders;
+using Actors.Server.Sharing;
 using Actors.Server.Sweeps;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
@@ -96,6 +97,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton(services => services.GetRequiredService<SiloRegisters>().Inspector);
         builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<SiloRegisters>().Registers.Machines!);
         builder.Services.AddGrainLogs();
+        builder.Services.TryAddSingleton<KnownSilos>();
         ReminderFeature.Add(builder.Services);
         DirectoryFeatures.Add(builder.Services);
         StoredData.Add(builder.Services);

@@ -14,6 +14,7 @@ public static class RemindersSiloBuilderExtensions
     /// <c>UseWriteOnce</c> or <c>AddWriteOnce</c> in the same silo. Every silo has the whole table in memory, about 1 KB for each reminder.
     /// It is made for up to 100,000 reminders, and refuses more than 1,000,000, or 256 MiB of them, with a
     /// <see cref="Actors.Log.Machines.QuotaExceededException"/>. The first tick of a reminder is never skipped, however late it is.
+    /// Silos without this call take no share of the reminders, and their grains use those of the others.
     /// <code>
     /// silo.UseWriteOnce(...).UseWriteOnceReminders();
     /// </code>
@@ -29,6 +30,7 @@ public static class RemindersSiloBuilderExtensions
         builder.Services.AddSingleton<WriteOnceReminderTable>();
         // The last table counts, so that another one can be added before it, to copy its reminders.
         builder.Services.AddSingleton<IReminderTable>(services => services.GetRequiredService<WriteOnceReminderTable>());
+        ReminderFeature.Share(builder.Services);
         MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().ReadAsync);
         builder.AddOutgoingGrainCallFilter<TickDelivery>();
         builder.AddIncomingGrainCallFilter<TickDelivery>();

@@ -33,9 +33,9 @@ internal sealed partial class TickDelivery(
         {
             await SendUntilReceivedAsync(context);
         }
-        catch (OrleansMessageRejectionException)
+        catch (Exception exception) when (exception is OrleansMessageRejectionException || table.Share?.HasClass(grain.Type) == false)
         {
-            // If it was the first tick, the next silo that reads the table repeats it.
+            // The grain has not got it. If it was the first tick, the next silo that reads the table repeats it.
             first = null;
             throw;
         }

@@ -30,9 +30,12 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     /// <summary>How long Orleans may take from the answer of this table until it looks at the clock.</summary>
     private static readonly TimeSpan ScheduleTime = TimeSpan.FromSeconds(1);
 
+    private static readonly DateTime Never = new(9000, 1, 1, 0, 0, 0, DateTimeKind.Utc);
+
     private readonly Lazy<ReplicatedStateMachine<ReminderState, ReminderCommand, ReminderResult>> _machine;
     private readonly Lazy<IGrainContextAccessor> _callers;
     private readonly ConcurrentDictionary<(GrainId, string), string> _new = [];
+    private readonly ConcurrentDictionary<(string?, string), bool> _scheduling = [];
     private readonly TimeProvider _time;
     private readonly string _name;
     private readonly MachineLimit<ReminderState> _limit;
@@ -53,21 +56,24 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
                 services.GetRequiredService<IRegisters>(),
                 _name,
                 ReminderState.Empty,
-                static (state, command) => state.Apply(command),
+                (state, command) => state.Apply(Noted(command)),
                 TableQuota.Options,
                 loggers: loggers
             )
             {
                 OwnRules =
                 [
-                    (Format: 3, static (state, command) => state.ApplyWithTicks(command)),
-                    (Format: 5, (state, command) => state.ApplyWithin(_limit, command)),
+                    (Format: 3, (state, command) => state.ApplyWithTicks(Noted(command))),
+                    (Format: 5, (state, command) => state.ApplyWithin(_limit, Noted(command))),
                 ],
                 Limit = _limit,
                 Restored = static (state, least) => state with { Version = Math.Max(state.Version, least) },
             }
         );
     }
+
+    /// <summary>The reminders that Orleans' service gets; null if it asks for its part of the ring. See <see cref="WholeRing"/>.</summary>
+    public ReminderShare? Share { get; set; }
 
     /// <summary>Whether the caller is Orleans' reminder service, which schedules what it reads and writes. All others copy.</summary>
     private bool IsScheduled => _callers.Value.GrainContext?.GrainInstance is IReminderService;
@@ -92,7 +98,12 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         var isScheduled = IsScheduled;
         try
         {
-            var rows = (await ReadAsync(cancellationToken)).State.Between(begin, end);
+            var share = isScheduled ? Share : null;
+            if (share is not null)
+                await share.FindOwnersAsync(cancellationToken);
+            var rows = (await ReadAsync(cancellationToken))
+                .State.Between(begin, end)
+                .Where(row => share?.Ticks(GrainId.Parse(row.Grain)) != false);
             return new(rows.Select(row => isScheduled && row.Reminder.IsNew ? BeforeFirstTick(ToEntry(row)) : ToEntry(row)));
         }
         catch (OperationCanceledException) when (isScheduled && cancellationToken.IsCancellationRequested)
@@ -117,15 +128,18 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
             Set = new Schedule(entry.StartAt, entry.Period),
             IsNew = isScheduled,
         };
-        var result = await _machine.Value.ExecuteAsync(command, cancellationToken);
+        var result = await ExecuteAsync(command, isScheduled, cancellationToken);
         if (result.OverQuota)
             throw _limit.Refusal(_name);
         var eTag = ToETag(result.Version);
-        if (isScheduled)
-        {
-            entry.ETag = eTag;
+        if (!isScheduled)
+            return eTag;
+        entry.ETag = eTag;
+        // The owner may have changed since the grain chose this silo. Orleans would tick here too, until it reads the table again.
+        if (Share?.Ticks(entry.GrainId) == false)
+            entry.StartAt = Never;
+        else
             BeforeFirstTick(entry);
-        }
         return eTag;
     }
 
@@ -160,7 +174,29 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     }
 
     private async Task<bool> ChangeAsync(ReminderCommand command, CancellationToken cancellationToken) =>
-        (await _machine.Value.ExecuteAsync(command, cancellationToken)).Done;
+        (await ExecuteAsync(command, !command.HasTicked && IsScheduled, cancellationToken)).Done;
+
+    private async Task<ReminderResult> ExecuteAsync(ReminderCommand command, bool isScheduled, CancellationToken cancellationToken)
+    {
+        var isMarked = isScheduled && _scheduling.TryAdd((command.Grain, command.Name), true);
+        try
+        {
+            return await _machine.Value.ExecuteAsync(command, cancellationToken);
+        }
+        finally
+        {
+            if (isMarked)
+                _scheduling.TryRemove((command.Grain, command.Name), out _);
+        }
+    }
+
+    /// <summary>Tells the share of a command that Orleans' service on this silo does not know of.</summary>
+    private ReminderCommand Noted(ReminderCommand command)
+    {
+        if (command is { HasTicked: false } && !_scheduling.ContainsKey((command.Grain, command.Name)))
+            Share?.OnWritten(command.Grain);
+        return command;
+    }
 
     /// <summary>Has Orleans schedule the first tick of a reminder, even if its time has passed. The stored row keeps its start, and the
     /// later ticks follow that one.</summary>

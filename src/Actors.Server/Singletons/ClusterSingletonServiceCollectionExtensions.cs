@@ -21,7 +21,7 @@ public static class ClusterSingletonServiceCollectionExtensions
     /// <typeparam name="TJob">The work. Each term has a scope and an instance of its own.</typeparam>
     /// <param name="services">The services of a silo or an Orleans client with <c>UseWriteOnce</c>.</param>
     /// <param name="name">Names the leadership in the cluster: 1 to 256 characters.</param>
-    /// <param name="configure">Changes the defaults. Give all nodes the same options.</param>
+    /// <param name="configure">Changes the defaults.</param>
     /// <returns>The same services.</returns>
     public static IServiceCollection AddClusterSingleton<TJob>(
         this IServiceCollection services,

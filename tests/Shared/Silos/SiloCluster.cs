@@ -66,6 +66,10 @@ public sealed class SiloCluster : SiloHosts
 
     public Task StartAsync(string node) => StartAsync(node, Build(builder => builder.UseOrleans(silo => Configure(silo, node))));
 
+    /// <summary>Starts a node that differs from the others.</summary>
+    public Task StartWithAsync(string node, Action<ISiloBuilder> own) =>
+        StartAsync(node, Build(builder => builder.UseOrleans(silo => own(Configure(silo, node)))));
+
     /// <summary>An Orleans client of the nodes that run now.</summary>
     public async Task<IHost> ConnectAsync(Action<IClientBuilder>? configure = null)
     {
@@ -83,7 +87,7 @@ public sealed class SiloCluster : SiloHosts
         return host;
     }
 
-    private void Configure(ISiloBuilder silo, string node)
+    private ISiloBuilder Configure(ISiloBuilder silo, string node)
     {
         silo.Configure<SiloOptions>(options => options.SiloName = node);
         silo.Configure<ClusterOptions>(options => options.ClusterId = options.ServiceId = _clusterId);
@@ -109,5 +113,6 @@ public sealed class SiloCluster : SiloHosts
             }
         );
         _silo(silo);
+        return silo;
     }
 }

@@ -1,0 +1,48 @@
+using System.Collections.Concurrent;
+using Actors.Protocol.Declarations;
+using Actors.Server.Declarations;
+using Actors.Server.Sharing;
+using Orleans.Configuration;
+
+namespace Actors.Server.Reminders;
+
+/// <summary>
+/// Says which silo ticks the reminders of a grain: the next one on the ring that has the table and the grain's class. Without the class, a
+/// silo may lack the grain's directory or placement, so it ticks only if no other can. A silo of 0.5 ticks its part of the ring of all
+/// silos, whatever the others do, and nothing else.
+/// </summary>
+/// <param name="silos">The active silos.</param>
+/// <param name="serviceId">Names the table.</param>
+/// <param name="earlier">The silos of 0.5 that have reminders.</param>
+/// <param name="options">Those of Orleans' ring.</param>
+internal sealed class ReminderOwners(
+    IReadOnlyList<RunningSilo> silos,
+    string serviceId,
+    IReadOnlySet<SiloAddress> earlier,
+    ConsistentRingOptions options
+)
+{
+    private readonly SiloRing _all = new(earlier.Count == 0 ? [] : silos, options);
+    private readonly ConcurrentDictionary<GrainType, (SiloRing Ring, bool HasClass)> _types = new();
+
+    /// <summary>Null if no silo can tick them.</summary>
+    public RunningSilo? OwnerOf(GrainId grain) =>
+        _all.OwnerOf(grain.GetUniformHashCode()) is { } first && earlier.Contains(first.Address)
+            ? first
+            : Of(grain.Type).Ring.OwnerOf(grain.GetUniformHashCode());
+
+    /// <summary>Whether any silo has the class. Otherwise a tick can only fail.</summary>
+    public bool HasClass(GrainType type) => Of(type).HasClass;
+
+    private (SiloRing Ring, bool HasClass) Of(GrainType type) =>
+        _types.TryGetValue(type, out var found) ? found : _types[type] = Find(type);
+
+    private (SiloRing Ring, bool HasClass) Find(GrainType type)
+    {
+        var able = silos.Where(HasTable).ToList();
+        var best = able.FindAll(silo => silo.CanHost(type));
+        return (new(best.Count > 0 ? best : able, options), silos.Any(silo => silo.CanHost(type)));
+    }
+
+    private bool HasTable(RunningSilo silo) => silo.Find(serviceId, FeatureKinds.Reminders)?.IsOurs() == true;
+}

@@ -1,0 +1,125 @@
+using System.Collections.Concurrent;
+using Actors.Server.Sharing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+
+namespace Actors.Server.Reminders;
+
+/// <summary>Keeps the <see cref="ReminderOwners"/> up to date, from its first use on, and tells when the share of this silo may have
+/// changed.</summary>
+internal sealed class ReminderShare : IDisposable
+{
+    /// <summary>Changes of the table are gathered for so long, because Orleans then reads the whole share.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    private readonly IServiceProvider _services;
+    private readonly KnownSilos _silos;
+    private readonly TimeProvider _time;
+    private readonly SiloAddress _own;
+    private readonly Lazy<Task> _ready;
+    private readonly ITimer _timer;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly ConcurrentQueue<string?> _written = new();
+    private readonly Lock _lock = new();
+
+    /// <summary>Whether a silo of 0.5 has reminders. It counts as having them until it has answered.</summary>
+    private Dictionary<SiloAddress, bool> _earlier = [];
+    private SiloView _view = new([], IsComplete: false);
+    private volatile ReminderOwners _owners = new([], "", new HashSet<SiloAddress>(), new());
+    private int _isGathering;
+
+    public ReminderShare(IServiceProvider services, KnownSilos silos, ILocalSiloDetails own, TimeProvider time)
+    {
+        (_services, _silos, _own, _time) = (services, silos, own.SiloAddress, time);
+        _timer = time.CreateTimer(_ => LookAtWritten(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _ready = new(() =>
+        {
+            silos.Follow(view => Change(view, lacking: null));
+            return silos.Ready;
+        });
+    }
+
+    /// <summary>Other reminders may be those of this silo now.</summary>
+    public event Action? Changed;
+
+    /// <summary>The owners, once a silo that starts knows the others.</summary>
+    public async Task<ReminderOwners> FindOwnersAsync(CancellationToken cancellationToken)
+    {
+        await _ready.Value.WaitAsync(cancellationToken);
+        return _owners;
+    }
+
+    /// <summary>Whether this silo ticks the reminders of a grain now.</summary>
+    public bool Ticks(GrainId grain) => _owners is var owners && _own.Equals(owners.OwnerOf(grain)?.Address) && owners.HasClass(grain.Type);
+
+    /// <summary>Whether a tick can have reached its grain. The membership is ahead of the owners.</summary>
+    public bool HasClass(GrainType type)
+    {
+        var members = _services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot;
+        return _silos.Current.Silos.Any(silo => silo.CanHost(type) && members.GetSiloStatus(silo.Address) == SiloStatus.Active);
+    }
+
+    /// <summary>A reminder was set or removed, and not by Orleans' service on this silo: by a copy, or at a silo that was its owner a
+    /// moment ago. Orleans would notice only after minutes.</summary>
+    /// <param name="grain">The text of its grain's id; null for all.</param>
+    public void OnWritten(string? grain)
+    {
+        _written.Enqueue(grain);
+        if (Interlocked.Exchange(ref _isGathering, 1) == 0)
+            _timer.Change(Pause, Timeout.InfiniteTimeSpan);
+    }
+
+    public void Dispose()
+    {
+        _stopping.Cancel();
+        _timer.Dispose();
+    }
+
+    private void LookAtWritten()
+    {
+        Volatile.Write(ref _isGathering, 0);
+        var isOwn = false;
+        while (_written.TryDequeue(out var text))
+            isOwn = isOwn || !GrainId.TryParse(text, out var grain) || Ticks(grain);
+        if (isOwn)
+            Changed?.Invoke();
+    }
+
+    private void Change(SiloView? view, SiloAddress? lacking)
+    {
+        lock (_lock)
+        {
+            var before = _earlier;
+            _view = view ?? _view;
+            _earlier = _view
+                .Silos.Where(static silo => silo.IsEarlier)
+                .ToDictionary(
+                    static silo => silo.Address,
+                    silo => !silo.Address.Equals(lacking) && before.GetValueOrDefault(silo.Address, true)
+                );
+            foreach (var silo in _earlier.Keys.Except(before.Keys))
+                Task.Run(() => AskAsync(silo)).Ignore();
+            _owners = new(
+                _view.Silos,
+                _services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId,
+                _earlier.Where(static silo => silo.Value).Select(static silo => silo.Key).ToHashSet(),
+                _services.GetRequiredService<IOptions<ConsistentRingOptions>>().Value
+            );
+        }
+        Changed?.Invoke();
+    }
+
+    private async Task AskAsync(SiloAddress silo)
+    {
+        var earlier = new EarlierReminders(_services);
+        var hasService = await RegisterRetry.UntilKnownAsync(
+            token => earlier.HasServiceAsync(silo, token),
+            _time,
+            _stopping.Token,
+            _ => _silos.Current.Silos.Any(each => each.Address.Equals(silo))
+        );
+        if (!hasService)
+            Change(view: null, lacking: silo);
+    }
+}
