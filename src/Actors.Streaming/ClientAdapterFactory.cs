@@ -4,7 +4,7 @@ using Orleans.Streams;
 namespace Actors.Streaming;
 
 /// <summary>A stream provider as an Orleans client uses it: silos append and deliver its events.</summary>
-internal sealed class ClientAdapterFactory(string name, IGrainFactory grains, Serializer serializer, TimeProvider time)
+internal sealed class ClientAdapterFactory(string name, string serviceId, IGrainFactory grains, Serializer serializer, TimeProvider time)
     : IQueueAdapterFactory,
         IQueueAdapter
 {
@@ -44,6 +44,7 @@ internal sealed class ClientAdapterFactory(string name, IGrainFactory grains, Se
     {
         var (appender, id, started) = (grains.GetGrain<IStreamAppender>(name), Guid.NewGuid(), time.GetTimestamp());
         long? since = null;
+        RequestContext.Set(StreamAppender.ServiceKey, serviceId);
         while (true)
             try
             {

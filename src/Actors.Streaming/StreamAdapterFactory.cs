@@ -4,6 +4,7 @@ using Actors.Log;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
+using Actors.Server.Sharing;
 using Actors.Streaming.Agents;
 using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
@@ -43,7 +44,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         _serializer = services.GetRequiredService<Serializer>();
         _mapper = new HashRingBasedStreamQueueMapper(new HashRingStreamQueueMapperOptions { TotalQueueCount = _options.Queues }, name);
         _subscriptions = new SubscriptionWatch(name, services.GetRequiredService<ILocalSiloDetails>().SiloAddress, SubscriptionsOf);
-        _failures = new(() => new FailureLog(Name, LogOf("failures"), _options.FailuresMax, _serializer, _time, SendAgainAsync));
+        _failures = new(() => new FailureLog(Name, LogOf("failures"), () => Limits().FailuresMax, _serializer, _time, SendAgainAsync));
     }
 
     public string Name { get; }
@@ -161,7 +162,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             new ProgressLog(new LogSlots(Registers, $"{log.Name}/progress")),
             new LastEventsLog(new LogSlots(Registers, $"{log.Name}/last"), log, _serializer),
             cache,
-            _options,
+            Limits,
             _time,
             logger
         );
@@ -185,9 +186,12 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     // The registers need the silo, which needs this provider, so they are looked up when they are needed.
     private IRegisters Registers => _services.GetRequiredService<IRegisters>();
 
-    private string Prefix =>
-        RestoreHistory.Queues
-        + $"{Uri.EscapeDataString(_services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId)}/{Uri.EscapeDataString(Name)}";
+    private string ServiceId => _services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId;
+
+    private string Prefix => RestoreHistory.Queues + $"{Uri.EscapeDataString(ServiceId)}/{Uri.EscapeDataString(Name)}";
+
+    private WriteOnceStreamOptions Limits() =>
+        StreamFeature.LimitsOf(_options, _services.GetRequiredService<KnownSilos>().Current, ServiceId, Name);
 
     private QueueLog LogOf(string name) =>
         _logs.GetOrAdd(name, name => new QueueLog(

@@ -45,7 +45,7 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
                 ProblemNames.StreamDelayed,
                 $"{provider.Name}, queue {number}",
                 $"The queue has not got past an event for {Seconds(age)} s. Any of its streams may wait.",
-                "Read the logs of the silos: its agent may be stopped or overloaded. In a silo of 0.4, one stream can hold a queue.",
+                "Read the logs of the silos: its agent may be stopped or overloaded.",
                 _time.GetUtcNow() - age
             );
     }

@@ -1,14 +1,15 @@
 using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
-using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Node;
+using Actors.Server.Sharing;
 using Actors.Server.Streaming;
 using Actors.Streaming;
 using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Metadata;
 using Orleans.Providers;
@@ -55,8 +56,8 @@ public static class WriteOnceStreamsExtensions
         builder.Services.AddSingleton<IProblemSource>(services => new StreamProblems(StreamAdapterFactory.Of(services, name), services));
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new LagGauge(services, name));
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
-        builder.Services.Declare(services => [FeatureOf(services, name)]);
         OrleansCheck.Add(builder.Services, Reliances.OfStreams);
+        builder.Services.Declare(services => [StreamFeature.Of(services, name)]);
         AddBalancer(builder.Services, name);
         // The queue itself waits for events. The agent's timer only delays what comes between two waits.
         builder.Services.Configure<StreamPullingAgentOptions>(name, static options =>
@@ -87,6 +88,7 @@ public static class WriteOnceStreamsExtensions
             static (services, name) =>
                 new ClientAdapterFactory(
                     name,
+                    services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId,
                     services.GetRequiredService<IGrainFactory>(),
                     services.GetRequiredService<Serializer>(),
                     services.GetService<TimeProvider>() ?? TimeProvider.System
@@ -95,29 +97,16 @@ public static class WriteOnceStreamsExtensions
         );
     }
 
-    private static Feature FeatureOf(IServiceProvider services, string name)
-    {
-        var options = services.GetOptionsByName<WriteOnceStreamOptions>(name);
-        var agents = services.GetOptionsByName<StreamPullingAgentOptions>(name);
-        var subscriptions = services.GetOptionsByName<StreamPubSubOptions>(name);
-        return Feature.Of(
-            FeatureKinds.Streams,
-            name,
-            (nameof(options.Queues), options.Queues),
-            (nameof(options.Retention), options.Retention),
-            (nameof(options.RetentionBytes), options.RetentionBytes),
-            (nameof(options.FailuresMax), options.FailuresMax),
-            (nameof(agents.MaxEventDeliveryTime), agents.MaxEventDeliveryTime),
-            (nameof(subscriptions.PubSubType), subscriptions.PubSubType)
-        );
-    }
-
     private static void AddBalancer(IServiceCollection services, string name)
     {
-        services.AddSingleton(new SiloProviders.Name(name)).TryAddSingleton<SiloProviders>();
+        services.TryAddSingleton<KnownSilos>();
+        services.TryAddSingleton<SubscriberClasses>();
         services.TryAddEnumerable(
-            ServiceDescriptor.Singleton<IGrainPropertiesProvider, SiloProviders>(static all => all.GetRequiredService<SiloProviders>())
+            ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, SubscriberClasses>(static all =>
+                all.GetRequiredService<SubscriberClasses>()
+            )
         );
+        services.AddSingleton<IGrainPropertiesProvider>(new ProviderProperties(name));
         services.AddKeyedSingleton(name, (all, _) => ActivatorUtilities.CreateInstance<QueueBalancer>(all, name));
         services.TryAddKeyedSingleton(name, QueueBalancer.For);
     }

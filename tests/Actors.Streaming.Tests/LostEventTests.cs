@@ -84,7 +84,14 @@ public sealed class LostEventTests
         var (node, calls) = (_registers.Connect(), 0);
         node.Fault = (_, next) => Interlocked.Increment(ref calls) == 1 ? throw new SiloUnavailableException() : next();
         await using var log = new QueueLog(node, "failures", TimeSpan.FromSeconds(10), TimeProvider.System);
-        var failures = new FailureLog("events", log, 100, QueueAgent.Serializer, TimeProvider.System, (_, _, _) => Task.CompletedTask);
+        var failures = new FailureLog(
+            "events",
+            log,
+            () => 100,
+            QueueAgent.Serializer,
+            TimeProvider.System,
+            (_, _, _) => Task.CompletedTask
+        );
         await new FailureHandler(failures, () => agent.Cache, TimeProvider.System, NullLogger.Instance).OnDeliveryFailure(
             GuidId.GetGuidId(_subscription),
             "events",
@@ -100,11 +107,18 @@ public sealed class LostEventTests
     {
         var (node, sent, read) = (_registers.Connect(), new List<StreamId>(), new ConcurrentQueue<RegisterKey>());
         await using var log = new QueueLog(node, "failures", TimeSpan.FromSeconds(10), TimeProvider.System);
-        var failures = new FailureLog("events", log, 100, QueueAgent.Serializer, TimeProvider.System, (stream, _, _) =>
-        {
-            sent.Add(stream);
-            return Task.CompletedTask;
-        });
+        var failures = new FailureLog(
+            "events",
+            log,
+            () => 100,
+            QueueAgent.Serializer,
+            TimeProvider.System,
+            (stream, _, _) =>
+            {
+                sent.Add(stream);
+                return Task.CompletedTask;
+            }
+        );
         foreach (var stream in new[] { A, B })
             await failures.AddAsync(Guid.NewGuid(), Batch(stream));
         var shown = await ((IFailedDeliveries)failures).ListAsync(default);

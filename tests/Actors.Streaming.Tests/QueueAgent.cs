@@ -24,7 +24,7 @@ internal sealed class QueueAgent : IAsyncDisposable
     {
         Log = new QueueLog(registers, Name, TimeSpan.FromSeconds(10), TimeProvider.System);
         _failures = new QueueLog(registers, "streams/failures", TimeSpan.FromSeconds(10), TimeProvider.System);
-        Failures = new("events", _failures, options.FailuresMax, Serializer, TimeProvider.System, (_, _, _) => Task.CompletedTask);
+        Failures = new("events", _failures, () => options.FailuresMax, Serializer, TimeProvider.System, (_, _, _) => Task.CompletedTask);
         waitsBy ??= TimeProvider.System;
         var cache = new EventCache(options.CacheBytes, 1, waitsBy);
         var lastEvents = new LastEventsLog(new LogSlots(registers, $"{Name}/last"), Log, Serializer);
@@ -33,7 +33,7 @@ internal sealed class QueueAgent : IAsyncDisposable
             ProgressOf(registers),
             lastEvents,
             cache,
-            options,
+            () => options,
             recordsBy ?? TimeProvider.System,
             NullLogger.Instance
         );

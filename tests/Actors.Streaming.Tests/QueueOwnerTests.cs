@@ -1,6 +1,10 @@
+using System.Collections.Immutable;
 using System.Net;
+using Actors.Protocol.Declarations;
+using Actors.Server.Declarations;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Orleans.Metadata;
 using Orleans.Streams;
 using static Orleans.Runtime.Placement.IPlacementDirector;
 
@@ -11,7 +15,10 @@ public sealed class QueueOwnerTests
 {
     private const string Provider = "events";
 
-    private static readonly SiloAddress[] Silos = [.. Enumerable.Range(1, 3).Select(port => SiloAddress.New(IPAddress.Loopback, port, 1))];
+    private static readonly QueueId[] Queues =
+    [
+        .. new HashRingBasedStreamQueueMapper(new() { TotalQueueCount = 64 }, Provider).GetAllQueues(),
+    ];
 
     [Fact(Timeout = 600_000)]
     public async Task Silos_without_the_provider_get_no_queue_and_no_subscriber()
@@ -45,19 +52,64 @@ public sealed class QueueOwnerTests
         );
     }
 
-    /// <summary>A silo of 0.4 takes the queues in its part of the ring, whatever the others do, and no others.</summary>
+    /// <param name="silos">A word for each. P: it has the provider, S: for another service, I: with implicit subscriptions only, E: it
+    /// runs 0.5, D: it has a directory and a class in it, U: a directory that no class uses, C: a subscriber class, M: one with a
+    /// mapper.</param>
+    /// <param name="owners">The places of those that get queues.</param>
+    [Theory]
+    [InlineData("P P P", "0 1 2")]
+    [InlineData("P - PS", "0")]
+    [InlineData("PI P P", "1 2")]
+    [InlineData("PI PI -", "0 1")]
+    [InlineData("P PD PD", "1 2")]
+    [InlineData("P PU PC", "0 1 2")]
+    [InlineData("P PM M", "1")]
+    [InlineData("PD PM P", "0 1")]
+    [InlineData("PE E P", "0 2")]
+    public void Queues_go_to_the_silos_that_can_deliver_them(string silos, string owners) =>
+        Assert.Equal(owners, string.Join(' ', OwnersOf(silos).Distinct().Order()));
+
+    /// <summary>A silo of 0.5 counts all silos with the provider, whatever their services are.</summary>
     [Fact]
-    public void Beside_silos_of_the_last_release_each_queue_has_one_owner()
+    public void Beside_silos_of_the_last_release_each_queue_has_one_owner() =>
+        Assert.Equal(OwnersOf("PE PE PE -").Select(owner => owner == 0 ? 0 : (int?)1), OwnersOf("PE P PS -"));
+
+    private static IEnumerable<int?> OwnersOf(string silos)
     {
-        var queues = new HashRingBasedStreamQueueMapper(new() { TotalQueueCount = 64 }, Provider).GetAllQueues().ToList();
-        foreach (var queue in queues)
-            Assert.Equal(
-                OwnerOf(queue, SiloPart.Ring, SiloPart.Ring, SiloPart.Ring) == Silos[0] ? Silos[0] : Silos[1],
-                OwnerOf(queue, SiloPart.Ring, SiloPart.Any, SiloPart.None)
-            );
-        Assert.Equal(3, queues.Select(queue => OwnerOf(queue, SiloPart.Ring, SiloPart.Any, SiloPart.Any)).Distinct().Count());
+        var owners = new QueueOwners([.. silos.Split(' ').Select(Silo)], "shop", Provider, new ConsistentRingOptions());
+        return Queues.Select(queue => owners.OwnerOf(queue)?.Endpoint.Port - 1);
     }
 
-    private static SiloAddress? OwnerOf(QueueId queue, params SiloPart?[] parts) =>
-        QueueBalancer.OwnerOf(queue, Silos.Zip(parts).ToDictionary(), new ConsistentRingOptions());
+    private static RunningSilo Silo(string parts, int place)
+    {
+        var (grains, appender) = (new Dictionary<GrainType, Dictionary<string, string>>(), GrainType.Create(ProviderProperties.Appender));
+        var (features, classes) = (new List<Feature>(), new Dictionary<string, string>());
+        if (parts.Contains('P'))
+        {
+            new ProviderProperties(Provider).Populate(typeof(object), appender, grains[appender] = []);
+            var kinds = parts.Contains('I') ? StreamPubSubType.ImplicitOnly : StreamPubSubType.ExplicitGrainBasedAndImplicit;
+            features.Add(Feature.Of(FeatureKinds.Streams, Provider, (nameof(StreamPubSubOptions.PubSubType), kinds)));
+        }
+        if (parts.AsSpan().ContainsAny("DU"))
+            features.Add(Feature.Of(FeatureKinds.Directory, "strong"));
+        if (parts.Contains('D'))
+            classes["account"] = "strong";
+        if (parts.AsSpan().ContainsAny("CM"))
+            grains[GrainType.Create("subscriber")] = new ImplicitStreamSubscriptionAttribute("space", parts.Contains('M') ? "own" : null)
+                .GetBindings(null!, typeof(ProbeGrain), default)
+                .Single()
+                .ToDictionary(each => $"{WellKnownGrainTypeProperties.BindingPrefix}.1.{each.Key}", each => each.Value!);
+        return new(
+            $"{place}",
+            SiloAddress.New(IPAddress.Loopback, 1 + place, 1),
+            new(
+                grains.ToImmutableDictionary(
+                    each => each.Key,
+                    each => new GrainProperties(each.Value.ToImmutableDictionary(StringComparer.Ordinal))
+                ),
+                ImmutableDictionary<GrainInterfaceType, GrainInterfaceProperties>.Empty
+            ),
+            parts.Contains('E') ? null : new("0.6", 11, parts.Contains('S') ? "other" : "shop", classes, features)
+        );
+    }
 }

@@ -9,7 +9,7 @@ namespace Actors.Streaming.Agents;
 /// <param name="progress">How far they were delivered.</param>
 /// <param name="lastEvents">Where their streams end.</param>
 /// <param name="cache">Where the subscriptions are.</param>
-/// <param name="options">Valid options.</param>
+/// <param name="limits">The retention that counts now.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">For what no caller learns.</param>
 internal sealed partial class ProgressRecorder(
@@ -17,7 +17,7 @@ internal sealed partial class ProgressRecorder(
     ProgressLog progress,
     LastEventsLog lastEvents,
     EventCache cache,
-    WriteOnceStreamOptions options,
+    Func<WriteOnceStreamOptions> limits,
     TimeProvider time,
     ILogger logger
 )
@@ -108,7 +108,7 @@ internal sealed partial class ProgressRecorder(
     /// <summary>While a replay is behind the progress, the log keeps all that it has.</summary>
     private async Task<bool> TryWriteAsync(QueueProgress summary)
     {
-        var (next, bytes) = (_recorded, _bytesBefore + cache.BytesRead);
+        var (next, bytes, options) = (_recorded, _bytesBefore + cache.BytesRead, limits());
         if (!await progress.TryRecordAsync(known => next = Advance(known), default).ConfigureAwait(false))
             return false;
         (_recorded, _writtenAt) = (next, time.GetTimestamp());

@@ -19,7 +19,7 @@ namespace Actors.Streaming.Failures;
 internal sealed class FailureLog(
     string provider,
     QueueLog log,
-    int ofStreamMax,
+    Func<int> ofStreamMax,
     Serializer serializer,
     TimeProvider time,
     Func<StreamId, Guid, ReadOnlyMemory<byte>, Task> send
@@ -71,7 +71,7 @@ internal sealed class FailureLog(
             .LookAsync(left => (left.Count, left.CountOf(stream), left.Oldest), default)
             .ConfigureAwait(false);
         var slotsAtRisk = log.Format < KeepsAllFormat && oldest is { } first ? next - log.Positions.SlotOf(first) : 0;
-        return new FailureRoom(ofStreamMax).Takes(all, own, slotsAtRisk, wasOffered);
+        return new FailureRoom(ofStreamMax()).Takes(all, own, slotsAtRisk, wasOffered);
     }
 
     /// <summary>Records that a subscription did not take some events, unless that is on the list: the next agent may try them

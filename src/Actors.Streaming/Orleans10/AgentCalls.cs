@@ -5,8 +5,9 @@ namespace Actors.Streaming.Orleans10;
 /// the silo would take no other queue, and would not stop.
 /// </summary>
 /// <param name="services">Those of the silo.</param>
+/// <param name="classes">A call waits for a class that has just left.</param>
 /// <param name="time">The clock.</param>
-internal sealed class AgentCalls(IServiceProvider services, TimeProvider time) : IOutgoingGrainCallFilter
+internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses classes, TimeProvider time) : IOutgoingGrainCallFilter
 {
     private const string Deliver = "DeliverBatch",
         Ask = "GetSequenceToken",
@@ -27,6 +28,7 @@ internal sealed class AgentCalls(IServiceProvider services, TimeProvider time) :
         try
         {
             cache.Ended.ThrowIfCancellationRequested();
+            await classes.WaitForAsync(context.TargetId, cache.Ended).ConfigureAwait(true);
             await _placement.InvokeAsync(context, agent.Provider, mayMove: true).WaitAsync(cache.Ended).ConfigureAwait(false);
             // Otherwise the subscriber has not taken the events, but asks for others.
             if (context.MethodName == Deliver && context.Result is null)

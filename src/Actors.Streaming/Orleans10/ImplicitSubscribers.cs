@@ -10,7 +10,7 @@ namespace Actors.Streaming.Orleans10;
 /// key.</summary>
 internal sealed class ImplicitSubscribers(IServiceProvider services)
 {
-    private static readonly Type Table = TypeOf("ImplicitStreamSubscriberTable");
+    public static readonly Type Table = TypeOf("ImplicitStreamSubscriberTable");
 
     private static readonly MethodInfo ClassesOf = MethodOf(Table, "GetOrAddImplicitSubscribers", typeof(string)),
         IdOf = MethodOf(Table, "MakeSubscriptionGuid", typeof(GrainType), typeof(QualifiedStreamId)),
@@ -18,15 +18,21 @@ internal sealed class ImplicitSubscribers(IServiceProvider services)
         TypeOfClass = MethodOf(GrainOf.DeclaringType!, "get_GrainType");
 
     private readonly object _table = services.GetRequiredService(Table);
+    private readonly SubscriberClasses _classes = services.GetRequiredService<SubscriberClasses>();
 
-    /// <summary>Those of the classes that any silo has now.</summary>
+    /// <summary>Those of the classes that any silo has now, or had a short time ago.</summary>
     public List<FoundSubscription> Of(QualifiedStreamId stream)
     {
         var space = Encoding.UTF8.GetString(stream.StreamId.Namespace.Span);
-        return string.IsNullOrWhiteSpace(space)
-            ? []
-            : [.. ClassesOf.Call<IEnumerable>(_table, space).Cast<object>().Select(subscriber => Find(subscriber, stream))];
+        if (string.IsNullOrWhiteSpace(space))
+            return [];
+        var subscribers = In(_table, space)
+            .Concat(In(_classes.Table, space).Where(each => _classes.Counts(TypeOfClass.Call<GrainType>(each))));
+        return [.. subscribers.DistinctBy(static each => TypeOfClass.Call<GrainType>(each)).Select(each => Find(each, stream))];
     }
+
+    private static IEnumerable<object> In(object? table, string space) =>
+        table is null ? [] : ClassesOf.Call<IEnumerable>(table, space).Cast<object>();
 
     private FoundSubscription Find(object subscriber, QualifiedStreamId stream)
     {

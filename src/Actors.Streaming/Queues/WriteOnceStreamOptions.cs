@@ -1,6 +1,6 @@
 namespace Actors.Streaming;
 
-/// <summary>Options of a stream provider whose events the silos keep. All silos have the same ones.</summary>
+/// <summary>Options of a stream provider whose events the silos keep.</summary>
 public sealed class WriteOnceStreamOptions
 {
     private const int QueuesMax = 256;

@@ -1,0 +1,29 @@
+using Actors.Protocol.Declarations;
+using Actors.Server.Declarations;
+using Orleans.Metadata;
+
+namespace Actors.Streaming.Orleans10;
+
+/// <summary>A silo of 0.5 neither makes nor reads declarations. It has its providers in its manifest, with the grain that appends events,
+/// and looks for those of the others there.</summary>
+/// <param name="provider">A provider of this silo.</param>
+internal sealed class ProviderProperties(string provider) : IGrainPropertiesProvider
+{
+    public const string Appender = "actors.stream-appender";
+
+    private const string Prefix = "actors.streams/";
+
+    private static readonly GrainType AppenderType = GrainType.Create(Appender);
+
+    /// <summary>Whether a silo has a provider, for whichever service.</summary>
+    public static bool Has(RunningSilo silo, string provider) =>
+        silo.Declaration is { } declared
+            ? declared.Find(FeatureKinds.Streams, provider) is not null
+            : silo.Manifest!.Grains.GetValueOrDefault(AppenderType)?.Properties.ContainsKey(Prefix + provider) == true;
+
+    public void Populate(Type grainClass, GrainType grainType, Dictionary<string, string> properties)
+    {
+        if (grainType == AppenderType)
+            properties[Prefix + provider] = "";
+    }
+}
