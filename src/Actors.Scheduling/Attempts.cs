@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Scheduling;
 
 /// <summary>The attempts of this process at the occurrences of one schedule. An attempt holds the lock of the schedule.</summary>
-internal sealed class Attempts(string name, ScheduleOptions options, JobCalls calls, ScheduleStore store, ILogger logger)
+internal sealed class Attempts(string name, Func<ScheduleOptions> present, JobCalls calls, ScheduleStore store, ILogger logger)
 {
     /// <summary>How long a job has to end once its attempt is over.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
@@ -14,7 +14,9 @@ internal sealed class Attempts(string name, ScheduleOptions options, JobCalls ca
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
 
     private readonly LogThrottle _failed = new(store.Time);
-    private readonly AbandonedJobs _abandoned = new(store, options.Lease, logger);
+    private readonly AbandonedJobs _abandoned = new(store, present().Lease, logger);
+
+    private ScheduleOptions Options => present();
 
     /// <summary>Completes when the occurrence has a result, of this process or another one.</summary>
     public async Task SeeThroughAsync(TimeSpan planned, CancellationToken stopping)
@@ -57,14 +59,20 @@ internal sealed class Attempts(string name, ScheduleOptions options, JobCalls ca
 
     private async Task<HeldLock?> HoldAsync(Occurrence seen, CancellationToken cancellationToken)
     {
-        await Task.Delay(seen.PatienceOf(store.Nodes.Own, options.RetryDelay, options.Lease), store.Time, cancellationToken);
-        var lockName = options.MayOverlap ? $"{name}/{Times.ToUtc(seen.Planned):O}" : name;
-        return await store.Locks.HoldAsync(lockName, Timeout.InfiniteTimeSpan, options.Lease, cancellationToken);
+        await Task.Delay(seen.PatienceOf(store.Nodes.Own, Options.RetryDelay, Options.Lease), store.Time, cancellationToken);
+        var lockName = Options.MayOverlap ? $"{name}/{Times.ToUtc(seen.Planned):O}" : name;
+        // The attempt under way may have the lock of the other kind, because its silo has or had another MayOverlap.
+        if (seen.State == OccurrenceState.Running)
+            lockName = (await store.Locks.Leases.FindAllAsync(cancellationToken))
+                .FirstOrDefault(held => held.Grant.Token == seen.Token)
+                .Lock
+                ?? lockName;
+        return await store.Locks.HoldAsync(lockName, Timeout.InfiniteTimeSpan, Options.Lease, cancellationToken);
     }
 
     private async Task AttemptAsync(TimeSpan planned, HeldLock turn, CancellationToken stopping)
     {
-        var begin = new AttemptBegin(planned, turn.Token, store.Now, options.Attempts);
+        var begin = new AttemptBegin(planned, turn.Token, store.Now, Options.Attempts);
         // Also while this node stops: an attempt that has begun without an end counts as a failure.
         if (!await store.InsistAsync(new(name, store.Nodes.Own) { Begins = begin }, store.Closing))
             return;
@@ -79,12 +87,12 @@ internal sealed class Attempts(string name, ScheduleOptions options, JobCalls ca
     {
         using var lost = CancellationTokenSource.CreateLinkedTokenSource(turn.Lost, stopping);
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(turn.Lost);
-        var late = Task.Delay(options.TimeLimit ?? Timeout.InfiniteTimeSpan, store.Time, watching.Token);
+        var late = Task.Delay(Options.TimeLimit ?? Timeout.InfiniteTimeSpan, store.Time, watching.Token);
         var cancelled = store.UntilAsync(name, schedule => schedule?.Ends(Times.Of(attempt.Planned)) == true, watching.Token);
         var work = calls.CallAsync(attempt, lost.Token);
         var isEarly = await Task.WhenAny(work, late, cancelled) == work;
         var why =
-            !isEarly && late.IsCompletedSuccessfully ? $"It took longer than its time limit of {options.TimeLimit}."
+            !isEarly && late.IsCompletedSuccessfully ? $"It took longer than its time limit of {Options.TimeLimit}."
             : turn.Lost.IsCancellationRequested ? "The node has lost its lock."
             : !isEarly ? "The occurrence has its result."
             : null;
@@ -122,7 +130,7 @@ internal sealed class Attempts(string name, ScheduleOptions options, JobCalls ca
 
     private async Task EndAsync(ScheduledAttempt attempt, string? error, bool isInterrupted = false)
     {
-        var end = new AttemptEnd(Times.Of(attempt.Planned), attempt.Token, store.Now, options.Attempts, error, isInterrupted);
+        var end = new AttemptEnd(Times.Of(attempt.Planned), attempt.Token, store.Now, Options.Attempts, error, isInterrupted);
         var counts = await store.InsistAsync(new(name, store.Nodes.Own) { Ends = end }, store.Closing);
         if (isInterrupted)
             logger.Interrupted(name, attempt.Planned, attempt.Number);

@@ -4,7 +4,7 @@ using Actors.Scheduling;
 
 namespace Actors;
 
-/// <summary>Options for a schedule. Give all nodes the same.</summary>
+/// <summary>Options for a schedule.</summary>
 public sealed class ScheduleOptions
 {
     private const int AttemptsMax = 1000;

@@ -56,7 +56,7 @@ internal sealed class ScheduleProblems(IEnumerable<AddedJob> jobs, ScheduleStore
             ),
             _ => (
                 $"is due by the clock of {store.Nodes.Own}, but too few nodes say so.",
-                "Add the same schedule to all nodes, start those that are down, and compare their clocks."
+                "Give it the same expression and time zone everywhere, start the nodes that are down, and compare the clocks."
             ),
         };
         return new(ProblemNames.ScheduleOverdue, name, $"The occurrence of {time:u} {detail}", remedy, Times.ToOffset(overdue.Since));

@@ -1,8 +1,11 @@
 using Actors.Protocol.Scheduling;
 using Actors.Runtime;
+using Actors.Server.Sharing;
 using Actors.Server.Singletons;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace Actors.Scheduling;
 
@@ -21,9 +24,13 @@ internal sealed partial class ScheduleService(
 
     private readonly ILogger _logger = new SafeLogger(loggers.CreateLogger<ScheduleService>());
 
+    /// <summary>Null in a client.</summary>
+    private readonly KnownSilos? _silos = services.GetService<KnownSilos>();
+
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         store.Serve();
+        _silos?.Follow(_ => store.Wake());
         return Task.WhenAll(jobs.Select(job => RunAsync(job, stoppingToken)));
     }
 
@@ -33,7 +40,13 @@ internal sealed partial class ScheduleService(
         var calendar = new CronCalendar(value.Expression, value.TimeZone);
         var node = new ScheduleNode(job.Name, store.Nodes.Own, calendar, value.Missed, value.MayOverlap);
         var logger = new SafeLogger(loggers.CreateLogger<Attempts>());
-        var attempts = new Attempts(job.Name, value, new JobCalls(job, Host, services, logger), store, logger);
+        var attempts = new Attempts(
+            job.Name,
+            () => SilosOf(job, value).ForAttempts(),
+            new JobCalls(job, Host, services, logger),
+            store,
+            logger
+        );
         var open = new Dictionary<TimeSpan, Task>();
         long? outvotedAt = null;
         while (!stopping.IsCancellationRequested)
@@ -44,19 +57,20 @@ internal sealed partial class ScheduleService(
                 var seen = await store.FindAsync(job.Name, stopping);
                 SeeThrough(seen, open, planned => attempts.SeeThroughAsync(planned, stopping));
                 var now = store.Now;
-                if (node.Tell(seen, now, store.Nodes.All, store.Nodes.Up) is { } news)
+                var (all, up) = ClocksOf(SilosOf(job, value), node.IsInForce(seen));
+                if (node.Tell(seen, now, all, up) is { } news)
                 {
                     if (await store.AskAsync(news, stopping))
                         continue;
                     if (news.Knows is { } knows && seen?.Known.GetValueOrDefault(news.Node)?.Calendar == knows.Calendar)
                         LogNoTime(_logger, job.Name, Schedule.Agreement.TotalMinutes, Times.ToUtc(now));
                 }
-                var tooFew = node.CountTooFew(seen, store.Nodes.All);
+                var tooFew = node.CountTooFew(seen, all);
                 outvotedAt = tooFew is null ? null : outvotedAt ?? store.Time.GetTimestamp();
                 // A rolling upgrade takes some time.
                 if (outvotedAt is { } since && store.Time.GetElapsedTime(since) > Schedule.Agreement)
                 {
-                    LogOutvoted(_logger, job.Name, calendar.Id, tooFew!.Value, store.Nodes.All.Count);
+                    LogOutvoted(_logger, job.Name, calendar.Id, tooFew!.Value, all.Count);
                     outvotedAt = null;
                 }
                 var patience =
@@ -83,6 +97,19 @@ internal sealed partial class ScheduleService(
         await Task.WhenAll(open.Values);
     }
 
+    private ScheduleSilos SilosOf(AddedJob job, ScheduleOptions own) =>
+        new(
+            _silos?.Current ?? new([], IsComplete: false),
+            services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId,
+            job.Name,
+            own
+        );
+
+    private (IReadOnlyList<string> All, IReadOnlyList<string> Up) ClocksOf(ScheduleSilos silos, bool isInForce) =>
+        silos.CountsHolders && silos.HoldersFor(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, isInForce) is var holders
+            ? (holders, holders)
+            : (store.Nodes.All, store.Nodes.Up);
+
     private static void SeeThrough(Schedule? seen, Dictionary<TimeSpan, Task> open, Func<TimeSpan, Task> begin)
     {
         foreach (var (planned, _) in open.Where(each => each.Value.IsCompleted).ToList())
@@ -101,8 +128,8 @@ internal sealed partial class ScheduleService(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Schedule '{Schedule}' does not run by '{Calendar}': {Count} of {Nodes} nodes have it so, and more than half must. "
-            + "Add the same schedule to all nodes."
+        Message = "Schedule '{Schedule}' does not run by '{Calendar}': {Count} of {Nodes} silos have it so, and more than half must. "
+            + "Give it the same expression and time zone everywhere."
     )]
     private static partial void LogOutvoted(ILogger logger, string schedule, string calendar, int count, int nodes);
 

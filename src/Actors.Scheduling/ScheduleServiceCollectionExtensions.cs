@@ -21,11 +21,11 @@ public static class ScheduleServiceCollectionExtensions
     /// builder.UseOrleans(silo => silo.UseWriteOnce(...));
     /// builder.Services.AddSchedule&lt;Invoicing&gt;("invoicing", "0 2 * * MON-FRI", o => o.TimeZone = "Europe/Berlin");
     /// </code>
-    /// An occurrence begins once a majority of the nodes, each by its own clock, says that it is due. <see cref="ISchedules"/> shows and
-    /// steers the schedules.
+    /// An occurrence begins once a majority of the nodes, each by its own clock, says that it is due; if a node lacks the schedule, a
+    /// majority of the silos that have it. <see cref="ISchedules"/> shows and steers the schedules.
     /// </summary>
     /// <typeparam name="TJob">The work. Each attempt has a scope and an instance of its own, and disposes them.</typeparam>
-    /// <param name="services">The services of a silo with <c>UseWriteOnce</c>. Add the same schedules to all nodes.</param>
+    /// <param name="services">The services of a silo with <c>UseWriteOnce</c>.</param>
     /// <param name="name">Names the schedule in the cluster, 1 to 200 characters. Under another name, it begins anew.</param>
     /// <param name="expression">When the job runs: see <see cref="ScheduleOptions.Expression"/>. A wrong one ends the start of the
     /// host.</param>

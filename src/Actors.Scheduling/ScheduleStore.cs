@@ -87,8 +87,11 @@ internal sealed class ScheduleStore(
     public async Task<Schedule?> FindAsync(string schedule, CancellationToken cancellationToken) =>
         (await Machine.QueryStaleAsync(cancellationToken)).State.Find(schedule);
 
-    /// <summary>Completes when a command is applied after this call.</summary>
+    /// <summary>Completes when a command is applied after this call, or by <see cref="Wake"/>.</summary>
     public Task ChangedAsync() => Volatile.Read(ref _changed).Task;
+
+    /// <summary>Has all look again that wait for a change.</summary>
+    public void Wake() => Interlocked.Exchange(ref _changed, NewChange()).SetResult();
 
     /// <summary>Completes when something holds of a schedule, as this process knows it. Only its cancellation makes it throw.</summary>
     public async Task UntilAsync(string schedule, Predicate<Schedule?> holds, CancellationToken cancellationToken)
@@ -127,7 +130,7 @@ internal sealed class ScheduleStore(
     private (ScheduleTable, bool) Apply(ScheduleTable table, ScheduleCommand command)
     {
         var next = table.Apply(command);
-        Interlocked.Exchange(ref _changed, NewChange()).SetResult();
+        Wake();
         return next;
     }
 

@@ -83,7 +83,7 @@ public sealed class JobTests : IAsyncDisposable
         await Eventually.IsAsync("the log says so", () =>
         {
             _nodes.Move(TimeSpan.FromSeconds(10));
-            return Task.FromResult(lines.Any(line => line.Contains($"'{Daily} UTC': 1 of 3 nodes", StringComparison.Ordinal)));
+            return Task.FromResult(lines.Any(line => line.Contains($"'{Daily} UTC': 1 of 3 silos", StringComparison.Ordinal)));
         });
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Protocol.Scheduling;
+using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Scheduling.Tests;
@@ -21,6 +22,71 @@ public sealed class ScheduledSilosTests
             await cluster.Services("n3").GetRequiredService<ISchedules>().ListAsync(TestContext.Current.CancellationToken)
         );
         Assert.Contains(schedule.Occurrences, occurrence => occurrence is { State: OccurrenceState.Done, Attempts: 1 });
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task A_schedule_runs_on_the_silos_that_have_it_and_follows_their_expression()
+    {
+        var begun = new ConcurrentQueue<ScheduledAttempt>();
+        await using var cluster = SiloCluster.Prepare();
+        await Task.WhenAll(cluster.StartAsync("n1"), cluster.StartAsync("n2"), StartAsync("n3", "*/2 * * * * *"));
+        await RunsAsync("one of three nodes has it", isEven: true);
+
+        await cluster.StopAsync("n2");
+        await StartAsync("n2", "1-59/2 * * * * *");
+        await RunsAsync("a canary has another expression", isEven: true);
+        Assert.All(begun, attempt => Assert.True(IsEven(attempt)));
+
+        await cluster.StopAsync("n3");
+        await RunsAsync("only the canary has it", isEven: false);
+
+        static bool IsEven(ScheduledAttempt attempt) => attempt.Planned.Second % 2 == 0;
+
+        Task StartAsync(string node, string expression) =>
+            cluster.StartWithAsync(node, silo => silo.Services.AddSingleton(begun).AddSchedule<Job>("often", expression));
+
+        Task RunsAsync(string when, bool isEven)
+        {
+            var now = DateTimeOffset.UtcNow;
+            return Eventually.IsAsync($"it runs while {when}", () =>
+                Task.FromResult(begun.Any(each => each.Planned > now && IsEven(each) == isEven))
+            );
+        }
+    }
+
+    [Fact(Timeout = 600_000)]
+    public async Task One_silo_with_fewer_attempts_does_not_use_up_an_occurrence()
+    {
+        var begun = new ConcurrentQueue<ScheduledAttempt>();
+        await using var cluster = SiloCluster.Prepare();
+        await Task.WhenAll(cluster.Nodes.Select(node => cluster.StartWithAsync(node, silo => Add(silo, attempts: node == "n1" ? 3 : 1))));
+        var (schedules, token) = (cluster.Services("n2").GetRequiredService<ISchedules>(), TestContext.Current.CancellationToken);
+        var silos = cluster.Services("n2").GetRequiredService<KnownSilos>();
+        await Eventually.IsAsync("n2 knows all", () => Task.FromResult(silos.Current.Silos.Count == 3));
+        await Eventually.IsAsync("all have told of it", async () =>
+            (await cluster.Services("n2").GetRequiredService<ScheduleStore>().ReadAsync(token)).Find("rare")?.Known.Count == 3
+        );
+        Assert.True(await schedules.RunAsync("rare", token));
+        await Eventually.IsAsync("it has failed", async () =>
+            (await schedules.ListAsync(token))[0].Occurrences is [{ State: OccurrenceState.Failed }]
+        );
+        Assert.Equal(3, begun.Count);
+
+        void Add(ISiloBuilder silo, int attempts) =>
+            silo
+                .Services.AddSingleton(begun)
+                .AddSchedule<FailingJob>("rare", "0 0 29 2 *", o =>
+                    (o.Attempts, o.RetryDelay, o.Lease) = (attempts, TimeSpan.Zero, TimeSpan.FromHours(1))
+                );
+    }
+
+    private sealed class FailingJob(ConcurrentQueue<ScheduledAttempt> begun) : IScheduledJob
+    {
+        public Task ExecuteAsync(ScheduledAttempt attempt, CancellationToken lost)
+        {
+            begun.Enqueue(attempt);
+            throw new InvalidOperationException("It always fails.");
+        }
     }
 
     private sealed class Job(ConcurrentQueue<ScheduledAttempt> begun) : IScheduledJob

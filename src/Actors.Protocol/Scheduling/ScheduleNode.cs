@@ -14,16 +14,18 @@ internal sealed class ScheduleNode(string schedule, string node, ICalendar calen
     /// <summary>What to tell the others now; null if they know it.</summary>
     /// <param name="seen">The schedule as this node knows it; null if it knows of none.</param>
     /// <param name="now">The time of day by the clock of this node.</param>
-    /// <param name="all">All nodes of the cluster.</param>
+    /// <param name="all">Those whose clocks count: usually all nodes of the cluster.</param>
     /// <param name="up">Those that are up, as far as this node knows. The clock of a node that is down says nothing.</param>
     public ScheduleCommand? Tell(Schedule? seen, TimeSpan now, IReadOnlyList<string> all, IReadOnlyList<string> up)
     {
         if (!all.Contains(node))
             return null;
         var majority = (all.Count / 2) + 1;
-        if (!IsKnown(seen, now, majority))
-            return new(schedule, node) { Knows = new(calendar.Id, now, new(all, majority)) };
-        if (seen!.Calendar != calendar.Id || seen.IsBusy(mayOverlap))
+        var knows = new ScheduleCommand(schedule, node) { Knows = new(calendar.Id, now, new(all, majority)) };
+        // Once those with another calendar have left, this one may have the majority.
+        if (!IsKnown(seen, now, majority) || (seen!.Calendar != calendar.Id && seen.Apply(knows).Done))
+            return knows;
+        if (seen.Calendar != calendar.Id || seen.IsBusy(mayOverlap))
             return null;
         var (due, clocks) = (DueAt(now, seen.Floor()), new ClockQuorum([.. all.Intersect(up.Append(node))], majority));
         // If its clock was set back, a node takes back what it has said. If enough others have said the same, but did not count because
@@ -32,6 +34,10 @@ internal sealed class ScheduleNode(string schedule, string node, ICalendar calen
             ? null
             : new(schedule, node) { Due = new(calendar.Id, due, clocks, mayOverlap) };
     }
+
+    /// <summary>Whether the calendar of this node counts, and the others know that it has it.</summary>
+    /// <param name="seen">The schedule as this node knows it.</param>
+    public bool IsInForce(Schedule? seen) => seen?.Calendar == calendar.Id && seen.Known.GetValueOrDefault(node)?.Calendar == calendar.Id;
 
     /// <summary>The time at which something is due next by the clock of this node; null if that does not depend on the clock.</summary>
     /// <param name="seen">The schedule as this node knows it.</param>
