@@ -1,7 +1,10 @@
+using System.Collections;
 using System.Globalization;
 using System.Reflection;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using Actors;
 using Actors.Log.Machines;
 using Actors.Server.Hosting;
 using Actors.Testing;
@@ -70,9 +73,42 @@ public sealed partial class ConfigurationTests
     public void Each_option_has_its_meaning_and_default(string name) =>
         ConfigurationPage.Require(
             name,
-            ["option", "default", "meaning"],
+            ["option", "default", "meaning", "between silos"],
             Options[name].GetProperties(BindingFlags.Public | BindingFlags.Instance).Select(option => Row(Options[name], option))
         );
+
+    [Fact]
+    public void What_must_be_the_same_on_all_silos_is_declared_or_refused()
+    {
+        using var host = Build(new AskedSettings(), builder =>
+            builder
+                .UseOrleans(silo => silo.UseWriteOnce(AsNode).AddWriteOnceStreams("events").UseSiloLease())
+                .Services.AddSchedule<Job>("job", "* * * * *")
+                .AddClusterSingleton<Job>("job")
+        );
+        var source = Packages
+            .Select(package => package.GetType("Actors.Protocol.Declarations.FeatureSource"))
+            .Single(type => type is not null)!;
+        var declared = (
+            from Delegate part in host.Services.GetServices(source)
+            from object feature in (IEnumerable)part.DynamicInvoke(host.Services)!
+            let json = JsonSerializer.SerializeToElement(feature)
+            from setting in json.GetProperty("Settings").EnumerateObject()
+            select (json.GetProperty("Kind").GetString(), setting.Name)
+        ).ToList();
+        var tests = Repository.Files("*Tests.cs").Select(File.ReadAllText).ToList();
+        foreach (var ((type, option), answer) in SiloDifferences.All)
+        {
+            Assert.True(Options[type].GetProperty(option) is not null, $"{type} has no {option} any more.");
+            if (answer.Kind is { } kind)
+                Assert.Contains((kind, option), declared);
+            if (answer.Test is { } test)
+                Assert.True(
+                    tests.Exists(text => text.Contains($" {test}(", StringComparison.Ordinal)),
+                    $"{type}.{option}: no test {test}."
+                );
+        }
+    }
 
     [Fact]
     public void Each_limit_is_that_of_the_code()
@@ -129,14 +165,7 @@ public sealed partial class ConfigurationTests
     [Fact]
     public void Each_changed_default_of_Orleans_is_named()
     {
-        using var host = Build(new AskedSettings(), builder => builder.UseOrleans(silo =>
-                silo.UseWriteOnce(options =>
-                {
-                    (options.Node, options.DataDirectory) = ("n1", "data");
-                    for (var node = 1; node <= 3; node++)
-                        options.Nodes[$"n{node}"] = $"127.0.0.1:{7090 + 10 * node}";
-                })
-            ));
+        using var host = Build(new AskedSettings(), builder => builder.UseOrleans(silo => silo.UseWriteOnce(AsNode)));
         var (theirs, ours) = (new ClusterMembershipOptions(), host.Services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value);
         ConfigurationPage.Require(
             "membership",
@@ -146,6 +175,13 @@ public sealed partial class ConfigurationTests
             where !Equals(values.Theirs, values.Ours)
             select new[] { $"`{option.Name}`", Shown(values.Theirs) ?? "null", Shown(values.Ours) ?? "null" }
         );
+    }
+
+    private static void AsNode(WriteOnceNodeOptions options)
+    {
+        (options.Node, options.DataDirectory) = ("n1", "data");
+        for (var node = 1; node <= 3; node++)
+            options.Nodes[$"n{node}"] = $"127.0.0.1:{7090 + 10 * node}";
     }
 
     private static string[] Row(Type type, PropertyInfo option)
@@ -169,6 +205,10 @@ public sealed partial class ConfigurationTests
             inherited is null
                 ? Spaces().Replace(Default().Replace(text, "").Replace("Required.", "", StringComparison.Ordinal), " ").Trim()
                 : $"See `{Name(inherited, type)}`.",
+            SiloDifferences.All.GetValueOrDefault((type.Name, option.Name))?.Text
+                ?? throw new InvalidOperationException(
+                    $"What happens if one silo has another {type.Name}.{option.Name}? Add the answer to {nameof(SiloDifferences)}."
+                ),
         ];
     }
 
@@ -250,4 +290,11 @@ public sealed partial class ConfigurationTests
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Spaces();
+
+    private sealed class Job : IScheduledJob, IClusterSingleton
+    {
+        public Task ExecuteAsync(ScheduledAttempt attempt, CancellationToken lost) => Task.CompletedTask;
+
+        public Task ExecuteAsync(Leadership term, CancellationToken lost) => Task.CompletedTask;
+    }
 }

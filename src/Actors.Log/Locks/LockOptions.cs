@@ -31,7 +31,7 @@ public sealed record LockOptions
     /// <remarks>A node waits that much longer than a lease before it lets another owner take the lock.</remarks>
     public double Drift { get; init; } = DriftDefault;
 
-    /// <summary>The most locks that may be held. Use the same in all processes. Default: <see cref="MachineQuota.Default"/>.</summary>
+    /// <summary>The most locks that may be held. Default: <see cref="MachineQuota.Default"/>.</summary>
     public MachineQuota Quota { get; init; } = MachineQuota.Default;
 
     /// <summary>The options of the state machine that keeps the locks.</summary>
