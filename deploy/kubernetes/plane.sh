@@ -29,7 +29,7 @@ until kubectl get --raw /readyz &> /dev/null; do
 done
 kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 --horizontal-pod-autoscaler-sync-period 2s \
   --controllers "$(printf '%s-controller,' serviceaccount statefulset deployment replicaset disruption horizontal-pod-autoscaler job cronjob \
-    garbage-collector persistentvolume-binder persistentvolumeclaim-protection | sed 's/,$//')" &> "$work/controllers.log" &
+    garbage-collector pod-garbage-collector persistentvolume-binder persistentvolumeclaim-protection | sed 's/,$//')" &> "$work/controllers.log" &
 kube-scheduler --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 &> "$work/scheduler.log" &
 
 # Volumes of the network, which every machine can mount.
