@@ -18,6 +18,7 @@ internal static class DatabaseSettings
     // Values of RocksDB's enumerations.
     private const int AbsoluteConsistency = 1,
         Warnings = 2,
+        PartitionedIndex = 2,
         Uncompressed = 0,
         Lz4 = 4;
 
@@ -53,8 +54,10 @@ internal static class DatabaseSettings
         var cache = rocksdb_cache_create_lru((nint)options.BlockCacheBytes);
         var table = rocksdb_block_based_options_create();
         rocksdb_block_based_options_set_block_cache(table, cache);
-        // Every new key asks the filter of every table, so all filters stay in memory: 2 to 3 bytes a register, with the indexes.
+        // Every new key asks the filter of every table, so all filters stay in memory: 10 bits a register.
         rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 0);
+        // An index has a key for each block of 4 KiB, and so for each large value. In parts, it lies in the cache.
+        rocksdb_block_based_options_set_index_type(table, PartitionedIndex);
         rocksdb_block_based_options_set_filter_policy(table, rocksdb_filterpolicy_create_bloom_full(BloomBitsPerKey));
         var settings = Family(table, (nint)options.WriteBufferBytes, options.Compress ? Lz4 : Uncompressed);
         rocksdb_cache_destroy(cache);

@@ -93,6 +93,9 @@ internal static partial class Native
     internal static partial void rocksdb_block_based_options_set_cache_index_and_filter_blocks(nint table, byte cache);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_block_based_options_set_index_type(nint table, int kind);
+
+    [LibraryImport(Library)]
     internal static partial void rocksdb_block_based_options_set_filter_policy(nint table, nint filter);
 
     [LibraryImport(Library)]

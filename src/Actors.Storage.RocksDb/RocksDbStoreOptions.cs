@@ -2,17 +2,22 @@ namespace Actors.Storage.RocksDb;
 
 /// <summary>How much memory and how many files a <see cref="RocksDbRegisterStore"/> may use. Memory is at most about
 /// <see cref="BlockCacheBytes"/> + 3 × <see cref="WriteBufferBytes"/>, and 2 to 3 bytes for each register.</summary>
+/// <remarks>The defaults shrink if .NET has less than 1,280 MiB, as in a container below 1.7 GiB: together, they take an eighth of
+/// it.</remarks>
 public sealed record RocksDbStoreOptions
 {
     private const long MiB = 1024 * 1024;
 
-    /// <summary>The cache for registers that were read, 1 MiB to 64 GiB. Default: 64 MiB.</summary>
-    public long BlockCacheBytes { get; init; } = 64 * MiB;
+    /// <summary>In a container, three quarters of its limit. RocksDB and the runtime itself share the rest.</summary>
+    private static readonly long Memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    /// <summary>A buffer that gathers writes for a sorted file, 1 MiB to 1 GiB. Default: 32 MiB.</summary>
+    /// <summary>The cache for registers that were read, 1 MiB to 64 GiB. Default: 64 MiB, or less in a small container.</summary>
+    public long BlockCacheBytes { get; init; } = 2 * BufferFor(Memory);
+
+    /// <summary>A buffer that gathers writes for a sorted file, 1 MiB to 1 GiB. Default: 32 MiB, or less in a small container.</summary>
     /// <remarks>There are up to two at a time. The write-ahead log stays below four times this size, which bounds the time of a start after
     /// a crash.</remarks>
-    public long WriteBufferBytes { get; init; } = 32 * MiB;
+    public long WriteBufferBytes { get; init; } = BufferFor(Memory);
 
     /// <summary>The most open files, 32 to 65,536. Default: 512.</summary>
     public int MaxOpenFiles { get; init; } = 512;
@@ -37,6 +42,9 @@ public sealed record RocksDbStoreOptions
         Check(nameof(WriteBufferBytes), WriteBufferBytes, MiB, 1024 * MiB);
         Check(nameof(MaxOpenFiles), MaxOpenFiles, 32, 65_536);
     }
+
+    /// <summary>Cache and buffers take five times this size.</summary>
+    internal static long BufferFor(long memory) => Math.Clamp(memory / 8 / 5 / MiB, 2, 32) * MiB;
 
     private static void Check(string option, long value, long least, long most)
     {
