@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using System.Text.RegularExpressions;
 using Actors.Server.Clustering;
 using Actors.Server.Data;
 using Actors.Server.Diagnostics;
@@ -46,7 +47,7 @@ public sealed class Application : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Http = new HttpClient { BaseAddress = new Uri(Url) };
+        Http = new HttpClient(new ResolvedLinks()) { BaseAddress = new Uri(Url) };
         var builder = WebApplication.CreateBuilder();
         builder.Logging.ClearProviders().AddProvider(Log).AddFilter("Microsoft", LogLevel.Warning);
         builder.WebHost.UseUrls(Url);
@@ -85,6 +86,23 @@ public sealed class Application : IAsyncLifetime
     {
         Http.Dispose();
         await _application!.DisposeAsync();
+    }
+
+    /// <summary>Gives each link of a page the path that a browser would ask for.</summary>
+    private sealed class ResolvedLinks() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var answer = await base.SendAsync(request, cancellationToken);
+            if (answer.Content.Headers.ContentType is { MediaType: "text/html" } type)
+                answer.Content = new StringContent(
+                    Regex.Replace(await answer.Content.ReadAsStringAsync(cancellationToken), "(?<= (href|src|action)=\")\\.[^\"?]*", link =>
+                        new Uri(request.RequestUri!, link.Value).AbsolutePath
+                    ),
+                    type
+                );
+            return answer;
+        }
     }
 
     /// <summary>Comes when the server listens, and the start is not over.</summary>

@@ -180,6 +180,25 @@ public sealed partial class DashboardTests(Application application)
             Assert.Equal(HttpStatusCode.OK, await StatusAsync(address));
     }
 
+    [Theory]
+    [InlineData("/ops/cluster", "")]
+    [InlineData("/ops/cluster", "/")]
+    [InlineData("/ops/cluster", "/registers")]
+    [InlineData("/ops/cluster", "/grains/state/")]
+    [InlineData("/renamed", "/")]
+    public async Task Each_link_leads_through_a_proxy_that_changes_the_path(string outside, string part)
+    {
+        using var proxy = new HttpClient { BaseAddress = _http.BaseAddress };
+        var page = await proxy.GetStringAsync($"/cluster{part}?grain=cart/ada&state=cart&storage=Default");
+        var links = page.All("(?:href|src|action)=\"([^\"#]+)\"");
+        Assert.True(links.Count >= 7);
+        foreach (var link in links.Select(link => new Uri(new Uri($"http://proxy{outside}{part}"), link).PathAndQuery))
+        {
+            Assert.StartsWith(outside, link, StringComparison.Ordinal);
+            Assert.Equal(HttpStatusCode.OK, await StatusAsync($"/cluster{link[outside.Length..]}"));
+        }
+    }
+
     [Fact]
     public void Before_the_silo_has_started_the_page_says_so() =>
         Assert.Contains("data-starting", application.Early, StringComparison.Ordinal);

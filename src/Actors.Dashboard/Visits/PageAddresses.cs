@@ -1,7 +1,7 @@
 namespace Actors.Dashboard.Visits;
 
 /// <summary>The addresses of the pages and their files.</summary>
-/// <param name="Root">Where they are mapped, as the browser sees it.</param>
+/// <param name="Root">Where they are mapped, seen from the page that is shown.</param>
 internal sealed record PageAddresses(string Root)
 {
     /// <summary>The parts after <see cref="Root"/>.</summary>
@@ -19,11 +19,20 @@ internal sealed record PageAddresses(string Root)
         Streams = "/streams",
         Files = "/files/";
 
+    /// <summary>All are relative, because a proxy may have removed or changed the beginning of the path.</summary>
+    /// <param name="path">The path of the page that is shown.</param>
+    /// <param name="part">Its part.</param>
+    public static PageAddresses From(string path, string part)
+    {
+        var depth = part.Count('/') + (path.EndsWith('/') ? 1 : 0);
+        return new(depth == 0 ? $"./{path[(path.LastIndexOf('/') + 1)..]}" : "." + string.Concat(Enumerable.Repeat("/..", depth - 1)));
+    }
+
     /// <summary>A page, with the fields of a query that are not null.</summary>
     public string Of(string part, params IEnumerable<(string Name, string? Value)> query)
     {
         var fields = query.Where(field => field.Value is not null).Select(field => $"{field.Name}={Uri.EscapeDataString(field.Value!)}");
-        return (Root + part is { Length: > 0 } path ? path : "/") + $"?{string.Join('&', fields)}".TrimEnd('?');
+        return Root + part + $"?{string.Join('&', fields)}".TrimEnd('?');
     }
 
     /// <summary>A node with its plots.</summary>

@@ -23,7 +23,7 @@ public sealed class Visit
     internal Visit(HttpContext context, string part, Sources sources, string? whyNoOperator, bool allowsEditing)
     {
         (Context, Part, Sources, WhyNoOperator, _allowsEditing) = (context, part, sources, whyNoOperator, allowsEditing);
-        Addresses = new((context.Request.PathBase + context.Request.Path).ToUriComponent().TrimEnd('/')[..^part.Length]);
+        Addresses = PageAddresses.From((context.Request.PathBase + context.Request.Path).ToUriComponent(), part);
         context.Response.Headers.ContentSecurityPolicy = ContentPolicy;
         context.Response.Headers.XContentTypeOptions = "nosniff";
         context.Response.Headers.CacheControl = "no-store";
