@@ -81,11 +81,9 @@ internal sealed class Churn : IAsyncDisposable
         await ((IAsyncDisposable)_host).DisposeAsync();
     }
 
-    internal interface ISessionGrain : IGrainWithStringKey;
-
     /// <summary>Never activated. With guests, the nodes purge a state only while a silo has its grain class.</summary>
     [GrainType(State)]
-    internal sealed class SessionGrain : Grain, ISessionGrain;
+    internal sealed class SessionGrain : Grain, IGrain;
 
     private sealed class Session(IGrainStorage storage)
     {

@@ -7,7 +7,7 @@ namespace Actors.Bench.Storage;
 internal static class RestartComparison
 {
     /// <summary>How much slower a phase may be, and still count as no step.</summary>
-    private const double StepMax = 1 / 0.9;
+    private const double StepMax = 1 / StorageComparison.Kept;
 
     public static Comparison Comparison { get; } =
         new(

@@ -20,9 +20,11 @@ internal static class StorageComparison
         Killed = "a node killed",
         Slow = "a disk 20 ms slower";
 
-    // What a fault may leave of the speed, and what a write may take beyond its round trip.
-    private const double Kept = 0.9,
-        Slack = 1.15;
+    /// <summary>What a fault may leave of the speed.</summary>
+    public const double Kept = 0.9;
+
+    /// <summary>What a write may take beyond its round trip.</summary>
+    private const double Slack = 1.15;
 
     public static readonly int[] GrainCounts = [1, 100, 1000];
 
