@@ -15,9 +15,15 @@ public abstract class RegisterException(string fact, string advice, Exception? i
     public string Advising(string other) => _fact is null ? Message : $"{_fact} {other}";
 }
 
-/// <summary>Fewer acceptors than a quorum answer: try again, with the same proposal id, when more nodes are up.</summary>
+/// <summary>Fewer acceptors than a quorum answer, or have room on their disks: try again, with the same proposal id, when more nodes
+/// do.</summary>
 [GenerateSerializer, Alias("actors.no-quorum-exception")]
-public sealed class NoQuorumException(string fact, string advice = "", Exception? inner = null) : RegisterException(fact, advice, inner);
+public sealed class NoQuorumException(string fact, string advice = "", Exception? inner = null) : RegisterException(fact, advice, inner)
+{
+    /// <summary>Whether the disks are the cause. Known only in the process that has refused the write.</summary>
+    [field: NonSerialized]
+    internal bool LacksRoom { get; init; }
+}
 
 /// <summary>The deadline passed while the answer was open: ask again, with the same proposal id.</summary>
 [GenerateSerializer, Alias("actors.unknown-outcome-exception")]

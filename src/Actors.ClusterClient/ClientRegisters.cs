@@ -21,6 +21,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
     private readonly ClusterProposers _proposers;
+    private readonly ClusterRoom _room;
 
     /// <param name="client">A connected client, or a silo's grain factory.</param>
     /// <param name="timeout">How long a call may take, at most a day. Default: 15 s.</param>
@@ -34,11 +35,14 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
             ? node => LinkTo(node, services)
             : null;
         _proposers = new ClusterProposers(route => ClientEndpoint.Of(client, route, linkTo), _time);
+        _room = new ClusterRoom(() => GetNodesAsync().WaitAsync(AskMax, _time), _time);
     }
 
     int ILogRegisters.Format => _proposers.Format;
 
     RunningMachines ILogRegisters.Machines { get; } = new();
+
+    ValueTask<string?> ILogRegisters.WhyNoRoomAsync() => _room.WhyNotAsync(isLikely: false);
 
     bool ILogRegisters.IsRelayed(SlotKey slot) => _proposers.Current?.IsRelayed(slot) == true;
 
@@ -46,7 +50,12 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {
         KeySpace.RequireWritable(key);
-        return _proposers.CallAsync(key, proposal, _timeout, cancellationToken);
+        return ClusterRoom.ProposeAsync(
+            this,
+            key,
+            () => _proposers.CallAsync(key, proposal, _timeout, cancellationToken),
+            cancellationToken
+        );
     }
 
     /// <inheritdoc/>

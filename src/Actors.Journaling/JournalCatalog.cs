@@ -23,7 +23,7 @@ internal sealed class JournalCatalog(
         {
             if (await FindItemAsync(id, cancellationToken).ConfigureAwait(false) is not { } item)
                 return null;
-            var entry = JsonSerializer.Deserialize<JournalEntry>(item.Value)!;
+            var entry = JsonSerializer.Deserialize<JournalEntry>(item.Value, ReflectedJson.Default)!;
             if (owners is not null)
                 entry = await owners.InThisClusterAsync(entry, cancellationToken).ConfigureAwait(false);
             var log = LogOf(entry);
@@ -67,7 +67,7 @@ internal sealed class JournalCatalog(
         CancellationToken cancellationToken
     )
     {
-        var value = JsonSerializer.SerializeToUtf8Bytes(entry);
+        var value = JsonSerializer.SerializeToUtf8Bytes(entry, ReflectedJson.Default);
         var result = await UntilKnownAsync(
                 token =>
                     present is null

@@ -25,7 +25,7 @@ internal sealed class WriteOnceJournalStorageProvider : IJournalStorageProvider,
         _catalog = new(() =>
         {
             var registers = services.GetRequiredService<IRegisters>();
-            var time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+            var time = services.OwnClock();
             var service = services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId;
             return new JournalCatalog(
                 registers,

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Actors.Infrastructure;
 using Actors.Protocol.Log;
 
 namespace Actors.Log;
@@ -24,6 +25,7 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
                 $"An entry has at most {SlotBatch.BytesMax} bytes of JSON; this one has {payload.Length}.",
                 nameof(entry)
             );
+        await ClusterRoom.RequireAsync(registers).ConfigureAwait(false);
         var driver = await DriverAsync(cancellationToken).ConfigureAwait(false);
         var applied = await driver.AppendAsync(id, payload, cancellationToken).ConfigureAwait(false);
         return applied.Admission != Admission.Expired

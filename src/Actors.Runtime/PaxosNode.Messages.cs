@@ -1,4 +1,6 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
 
 namespace Actors.Runtime;
 
@@ -13,6 +15,8 @@ internal sealed partial class PaxosNode
     {
         if (_rules.OnRequest(asked) is { } refusal)
             throw new NotVotingException(Name, refusal);
+        if (_settings.WhyFull?.Invoke() is { } full && asked.Messages.Any(TakesRoom))
+            throw new NotVotingException(Name, full);
         try
         {
             return _rules.Answer(asked, await _acceptors.ProcessAsync(asked, goesOnBriefly).ConfigureAwait(false));
@@ -66,6 +70,9 @@ internal sealed partial class PaxosNode
         _proposers.OnAlive(node);
         return true;
     }
+
+    private static bool TakesRoom(RegisterMessage sent) =>
+        sent.Message is Prepare or Accept or Learn && KeySpace.KindOfAny(sent.Key) != KeyKind.Identity;
 
     private Task<AcceptorAnswer> SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>
         _settings.Observer is { IsOn: true } observer

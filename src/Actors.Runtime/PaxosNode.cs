@@ -105,7 +105,8 @@ internal sealed partial class PaxosNode : IDisposable
     public Guid StoreId => _store.StoreId;
 
     /// <summary>Why it does not vote, null if it does.</summary>
-    public string? NotVotingReason => _rules.NotVotingReason(_acceptors.NotVotingReason ?? _store.Failure?.Message);
+    public string? NotVotingReason =>
+        _rules.NotVotingReason(_acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.WhyFull?.Invoke());
 
     /// <summary>
     /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.RollCall"/>), or the node

@@ -16,6 +16,7 @@ namespace Actors.Runtime;
 /// <param name="Measured">Whether it counts what it does, for <see cref="Metrics.WriteOnceMeter"/>.</param>
 /// <param name="Succession">What changes with the epoch of the layout; null if nothing does.</param>
 /// <param name="Observer">Sees its calls and messages; null for none.</param>
+/// <param name="WhyFull">Tells why its disk takes no more votes, or null if it does. Reads and trims go on meanwhile.</param>
 internal sealed record PaxosNodeSettings(
     string Node,
     ClusterLayout Layout,
@@ -26,5 +27,6 @@ internal sealed record PaxosNodeSettings(
     TimeProvider Time,
     bool Measured = false,
     Succession? Succession = null,
-    INodeObserver? Observer = null
+    INodeObserver? Observer = null,
+    Func<string?>? WhyFull = null
 );

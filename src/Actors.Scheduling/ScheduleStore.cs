@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Actors.Log.Locks;
 using Actors.Log.Machines;
@@ -31,7 +30,7 @@ internal sealed class ScheduleStore(
 
     internal static readonly StateMachineOptions Options = new()
     {
-        Json = new(JsonSerializerOptions.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault },
+        Json = new(ReflectedJson.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault },
     };
 
     private readonly Lock _lock = new();

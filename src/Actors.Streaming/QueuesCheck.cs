@@ -1,5 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Actors.Streaming;
 
 /// <summary>Does not let a silo start that has another number of queues than the provider.</summary>
@@ -8,7 +6,7 @@ internal sealed class QueuesCheck(IServiceProvider services, string provider) : 
     /// <summary>Once the nodes answer.</summary>
     public void Participate(ISiloLifecycle lifecycle) =>
         lifecycle.Subscribe(nameof(QueuesCheck), ServiceLifecycleStage.Active, token =>
-            RegisterRetry.UntilKnownAsync(CheckAsync, services.GetRequiredService<TimeProvider>(), token)
+            RegisterRetry.UntilKnownAsync(CheckAsync, services.OwnClock(), token)
         );
 
     private async Task<bool> CheckAsync(CancellationToken cancellationToken)

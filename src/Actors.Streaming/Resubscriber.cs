@@ -20,7 +20,7 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
     private static readonly TimeSpan[] Pauses = [.. new[] { 0.5, 0.5, 4, 16, 64 }.Select(TimeSpan.FromSeconds)];
 
     private readonly ILogger _logger = services.GetRequiredService<ILogger<Resubscriber>>();
-    private readonly TimeProvider _time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+    private readonly TimeProvider _time = services.OwnClock();
     private readonly Channel<bool> _changes = Channel.CreateBounded<bool>(1);
 
     /// <summary>Subscriptions that the last look did not find. One that is just being made looks the same, so it takes two looks.</summary>

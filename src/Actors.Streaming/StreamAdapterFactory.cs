@@ -40,7 +40,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     {
         (_services, Name) = (services, name);
         _options = services.GetRequiredService<IOptionsMonitor<WriteOnceStreamOptions>>().Get(name);
-        _time = services.GetRequiredService<TimeProvider>();
+        _time = services.OwnClock();
         _serializer = services.GetRequiredService<Serializer>();
         _mapper = new HashRingBasedStreamQueueMapper(new HashRingStreamQueueMapperOptions { TotalQueueCount = _options.Queues }, name);
         _subscriptions = new SubscriptionWatch(name, services.GetRequiredService<ILocalSiloDetails>().SiloAddress, SubscriptionsOf);

@@ -3,7 +3,6 @@ using Actors.Infrastructure;
 using Actors.Streaming.Agents;
 using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Streaming;
 
@@ -14,7 +13,7 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
     /// <summary>More streams of a kind are one problem together.</summary>
     private const int StreamsMax = 50;
 
-    private readonly TimeProvider _time = services.GetRequiredService<TimeProvider>();
+    private readonly TimeProvider _time = services.OwnClock();
     private readonly TimeSpan _bound = services.GetOptionsByName<WriteOnceStreamOptions>(provider.Name).DelayedAfter;
     private readonly ConcurrentDictionary<uint, QueueWatch> _watches = new();
 

@@ -1,3 +1,4 @@
+using Actors;
 using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
 using Actors.Server.Declarations;
@@ -91,7 +92,7 @@ public static class WriteOnceStreamsExtensions
                     services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId,
                     services.GetRequiredService<IGrainFactory>(),
                     services.GetRequiredService<Serializer>(),
-                    services.GetService<TimeProvider>() ?? TimeProvider.System
+                    services.OwnClock()
                 ),
             static _ => { }
         );

@@ -16,6 +16,7 @@ internal sealed class WriteOnceStreamsProvider : IProviderBuilder<ISiloBuilder>,
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section)
     {
         SettingWarnings.Add(builder.Services, section, Keys);
+        SettingWarnings.AddTimes(builder.Services, section, typeof(WriteOnceStreamOptions));
         builder.AddWriteOnceStreams(name!, options =>
         {
             options.Queues = section.Number(nameof(options.Queues)) ?? options.Queues;

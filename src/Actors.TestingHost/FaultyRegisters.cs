@@ -17,6 +17,8 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
 
     RunningMachines? ILogRegisters.Machines => real.Machines;
 
+    ValueTask<string?> ILogRegisters.WhyNoRoomAsync() => real.WhyNoRoomAsync();
+
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {
         KeySpace.RequireWritable(key);

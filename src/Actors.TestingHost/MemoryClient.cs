@@ -18,6 +18,7 @@ internal static class MemoryClient
             cluster.List(options.Nodes);
             options.Tls = null;
         });
+        client.Services.AddKeyedSingleton(OwnClockServices.Key, TimeProvider.System);
         // On a busy machine, the first answer of a node may take many seconds, and a client that gets none does not start.
         client.Services.Configure<WriteOnceGatewayOptions>(options => options.Timeout = TimeSpan.FromSeconds(30));
         // A silo is back at its address within the second in which Orleans would fail calls without trying to connect.

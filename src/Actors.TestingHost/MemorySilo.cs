@@ -2,7 +2,6 @@ using System.Net;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Node;
-using Actors.Server.Problems;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -51,6 +50,7 @@ internal sealed class MemorySilo : IHostedLifecycleService, IDisposable
         services.AddOptions<EndpointOptions>().PostConfigure<MemorySilo>((options, own) => own.Configure(options));
         services.AddOptions<SiloOptions>().PostConfigure<MemorySilo>((options, own) => options.SiloName = own.Name);
         ShareMachine(services);
+        services.AddKeyedSingleton(OwnClockServices.Key, TimeProvider.System);
 
         services.Replace(ServiceDescriptor.Singleton<RegisterStoreFactory>(provider => _ => Of(provider)._node!.Disk.Open()));
         // A guest has these settings too, and opens no store.

@@ -52,9 +52,7 @@ public sealed class OpeningTests : IDisposable
         Assert.SkipUnless(File.Exists("/usr/bin/flock"), "Needs flock(1).");
         _directory.Open().Dispose();
         string[] arguments = ["-x", Path.Combine(_directory.Path, "lock"), "sh", "-c", "echo held; exec cat"];
-        using var other = Process.Start(
-            new ProcessStartInfo("/usr/bin/flock", arguments) { RedirectStandardInput = true, RedirectStandardOutput = true }
-        )!;
+        using var other = Programs.Start(new ProcessStartInfo("/usr/bin/flock", arguments) { RedirectStandardInput = true });
         try
         {
             Assert.Equal("held", await other.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken));

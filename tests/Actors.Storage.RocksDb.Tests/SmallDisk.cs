@@ -42,11 +42,7 @@ internal sealed class SmallDisk : IDisposable
 
     private static bool Run(string program, params string[] arguments)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
-        );
-        if (process is null)
-            return false;
+        using var process = Programs.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true });
         process.StandardError.ReadToEnd();
         process.WaitForExit();
         return process.ExitCode == 0;

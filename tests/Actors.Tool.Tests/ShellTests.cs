@@ -133,7 +133,7 @@ public sealed class ShellTests : IAsyncLifetime
                 ["ACTORS_NODE"] = _node.Address,
             },
         };
-        using var shell = Process.Start(start)!;
+        using var shell = Programs.Start(start);
         try
         {
             var printed = await shell.StandardOutput.ReadToEndAsync().WaitAsync(TimeSpan.FromMinutes(1));

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
+using System.Text.RegularExpressions;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Upgrade.Tests.Stored;
@@ -37,7 +38,7 @@ public sealed class FormatTests
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await HoldLocksAsync(nodes, "n1");
             await HoldLocksAsync(nodes, Guest);
-            var waiter = nodes.Own("waiter", Process.Start(Client(nodes, release, "n1-0"))!);
+            var waiter = nodes.Own("waiter", Programs.Start(Client(nodes, release, "n1-0")));
             Assert.Equal("held", await waiter.StandardOutput.ReadLineAsync());
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
             await nodes.AskAsync("n2", HttpMethod.Post, "/format/hold");
@@ -109,13 +110,16 @@ public sealed class FormatTests
         {
             var start = Client(nodes, build);
             start.RedirectStandardError = true;
-            using var client = Process.Start(start)!;
+            using var client = Programs.Start(start);
             var error = client.StandardError.ReadToEndAsync();
             if (await client.StandardOutput.ReadToEndAsync() is { Length: > 0 } answer)
                 return answer;
-            errors += await error;
+            var failure = await error;
+            Assert.True(Regex.IsMatch(failure, "Timeout|UnknownOutcome|NoQuorum|ClusteringException"), $"A client has failed:\n{failure}");
+            TestContext.Current.TestOutputHelper?.WriteLine(failure);
+            errors += failure;
         }
-        throw new InvalidOperationException($"Three clients have ended without an answer:\n{errors}");
+        throw new InvalidOperationException($"Three clients have run out of time:\n{errors}");
     }
 
     private static ProcessStartInfo Client(UpgradeCluster nodes, Build build, params string[] arguments) =>

@@ -55,14 +55,14 @@ public sealed partial class DocumentationTests
         new(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable)
     );
 
-    public static TheoryData<string, int> Blocks =>
-        [
-            .. from file in Repository.Files("*.md")
-            let lines = File.ReadAllLines(file)
-            from line in lines.Index()
-            where line.Item == "```csharp"
-            select (Path.GetRelativePath(Repository.Root, file), line.Index + 1),
-        ];
+    public static TheoryData<string, int> Blocks => [.. Places];
+
+    private static IEnumerable<(string File, int Line)> Places =>
+        from file in Repository.Files("*.md")
+        let lines = File.ReadAllLines(file)
+        from line in lines.Index()
+        where line.Item == "```csharp"
+        select (Path.GetRelativePath(Repository.Root, file), line.Index + 1);
 
     [Fact]
     public void Each_type_of_problem_is_in_the_operations_page()
@@ -102,8 +102,7 @@ public sealed partial class DocumentationTests
     [MemberData(nameof(Blocks))]
     public void A_block_of_code_compiles(string file, int line)
     {
-        var block = string.Join('\n', File.ReadLines(Path.Combine(Repository.Root, file)).Skip(line).TakeWhile(text => text != "```"));
-        var program = CSharpSyntaxTree.ParseText(block);
+        var program = CSharpSyntaxTree.ParseText(BlockAt(file, line));
         var runs = program.GetCompilationUnitRoot().Members.OfType<GlobalStatementSyntax>().Any();
         var compilation = Application
             .AddSyntaxTrees(program)
@@ -140,6 +139,9 @@ public sealed partial class DocumentationTests
                 Assert.Contains(heading, File.ReadLines(target).Where(line => line.StartsWith('#')).Select(Anchor));
         }
     }
+
+    private static string BlockAt(string file, int line) =>
+        string.Join('\n', File.ReadLines(Path.Combine(Repository.Root, file)).Skip(line).TakeWhile(text => text != "```"));
 
     /// <summary>What a heading is called in links: without punctuation, with hyphens for spaces.</summary>
     private static string Anchor(string heading) =>

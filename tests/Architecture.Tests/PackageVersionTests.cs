@@ -162,15 +162,14 @@ public sealed class PackageVersionTests : IDisposable
     /// <summary>Runs git without the settings of this machine, such as a demand to sign.</summary>
     private static string Run(string tree, string time, string[] arguments)
     {
-        using var git = Process.Start(
+        using var git = Programs.Start(
             new ProcessStartInfo("git", arguments)
             {
                 WorkingDirectory = tree,
-                RedirectStandardOutput = true,
                 RedirectStandardError = true,
                 Environment = { ["GIT_COMMITTER_DATE"] = time, ["GIT_CONFIG_GLOBAL"] = Path.Combine(tree, "none") },
             }
-        )!;
+        );
         var (output, error) = (git.StandardOutput.ReadToEnd(), git.StandardError.ReadToEnd());
         git.WaitForExit();
         Assert.True(git.ExitCode == 0, error);

@@ -11,7 +11,7 @@ public sealed partial class PlatformWarningTests
         Without = ["freebsd-x64", "linux-arm", "win-arm64", "win-x86"];
 
     [Fact]
-    public async Task A_platform_without_RocksDB_gets_a_warning_and_one_with_glibc_its_version()
+    public async Task Trimming_and_a_platform_without_RocksDB_get_a_warning_and_one_with_glibc_its_version()
     {
         using var directory = new TempDirectory();
         var project = Path.Combine(directory.Path, "application.proj");
@@ -25,16 +25,19 @@ public sealed partial class PlatformWarningTests
               <Target Name="Publish" DependsOnTargets="PrepareForPublish" />
               <Target Name="All">
                 <MSBuild Projects="application.proj" Targets="Publish" Properties="RuntimeIdentifier=%(Each.Identity)" />
+                <MSBuild Projects="application.proj" Targets="Publish" Properties="RuntimeIdentifier=osx-x64;PublishTrimmed=true" />
+                <MSBuild Projects="application.proj" Targets="Publish" Properties="RuntimeIdentifier=osx-x64;PublishAot=true" />
               </Target>
             </Project>
             """
         );
         string[] arguments = ["msbuild", project, "-t:All", "-m:1", "-nodeReuse:false", "-tl:off"];
-        using var build = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;
+        using var build = Programs.Start(new ProcessStartInfo("dotnet", arguments));
         var said = await build.StandardOutput.ReadToEndAsync();
         await build.WaitForExitAsync();
         Assert.True(build.ExitCode == 0, said);
         Assert.Equal(Without, Warned().Matches(said).Select(warning => warning.Groups[1].Value));
+        Assert.Equal(2, said.Split('\n').Count(line => line.Contains("ACTORS002", StringComparison.Ordinal)));
         Assert.Single(said.Split('\n'), line => line.Contains("glibc 2.34", StringComparison.Ordinal));
     }
 

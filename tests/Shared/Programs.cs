@@ -22,11 +22,18 @@ internal static class Programs
             ? new(Path.ChangeExtension(assembly, ".exe"), arguments)
             : new("dotnet", [assembly, .. arguments]);
 
-    /// <summary>Starts a program, and drops its output. It must not share that of the tests, which carries their results.</summary>
-    public static Process StartSilent(ProcessStartInfo start)
+    /// <summary>Starts a program, whose output the caller reads. It must not share that of the tests, which carries their
+    /// results.</summary>
+    public static Process Start(ProcessStartInfo start)
     {
         start.RedirectStandardOutput = true;
-        var process = Process.Start(start)!;
+        return Process.Start(start)!;
+    }
+
+    /// <summary>Starts a program, and drops its output.</summary>
+    public static Process StartSilent(ProcessStartInfo start)
+    {
+        var process = Start(start);
         process.BeginOutputReadLine();
         return process;
     }

@@ -25,7 +25,7 @@ internal static class Signals
             start.CreateNewProcessGroup = true;
         else
             HearInterrupts();
-        return Process.Start(start)!;
+        return Programs.Start(start);
     }
 
     /// <summary>Stops it as a debugger would: it is there and does nothing, until it is told to go on.</summary>

@@ -33,4 +33,9 @@ public sealed record NodeView(
     [property: Id(2)] string? Problem,
     [property: Id(3)] long? Incarnation,
     [property: Id(4)] Guid? StoreId
-);
+)
+{
+    /// <summary>A sentence if the node's disk has less room than its reserve; otherwise null.</summary>
+    [Id(5)]
+    internal string? DiskAlmostFull { get; init; }
+}

@@ -29,6 +29,9 @@ public interface ILogRegisters : IRegisters
     /// <summary>Where machines tell of their health; null if nothing asks for it.</summary>
     internal RunningMachines? Machines => null;
 
+    /// <inheritdoc cref="ClusterRoom.WhyNotAsync" path="/summary"/>
+    internal ValueTask<string?> WhyNoRoomAsync() => default;
+
     /// <summary>Picks the slots that a search for the end of a log reads. The simulation gives a seeded one.</summary>
     internal Random Random => Random.Shared;
 

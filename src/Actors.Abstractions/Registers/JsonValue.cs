@@ -17,7 +17,7 @@ internal static class JsonValue
 
     /// <exception cref="JsonException">The register holds something that is no <typeparamref name="T"/>.</exception>
     public static T Read<T>(RegisterValue value, JsonSerializerOptions? options) =>
-        JsonSerializer.Deserialize<T>(value.Bytes.Span, options ?? JsonSerializerOptions.Web)!;
+        JsonSerializer.Deserialize<T>(value.Bytes.Span, options ?? ReflectedJson.Web)!;
 }
 
 /// <summary>JSON that preserves all text. The serializer replaces an unpaired surrogate with U+FFFD, so two different texts would become
@@ -28,7 +28,7 @@ internal static class StrictJson
 
     /// <summary>The same options, but strict. Null means camelCase.</summary>
     public static JsonSerializerOptions Of(JsonSerializerOptions? options) =>
-        Known.GetValue(options ?? JsonSerializerOptions.Web, static given =>
+        Known.GetValue(options ?? ReflectedJson.Web, static given =>
             new(given) { Encoder = given.Encoder as StrictEncoder ?? new StrictEncoder(given.Encoder ?? JavaScriptEncoder.Default) }
         );
 }

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Register;
 
 namespace Actors;
@@ -15,6 +16,7 @@ public static class OutcomeExtensions
         {
             OutcomeKind.Decided => outcome.Proposal!,
             OutcomeKind.Undecided => null,
+            OutcomeKind.NoQuorum when outcome.LacksRoom => throw ClusterRoom.Refusal(outcome.Missing!),
             OutcomeKind.NoQuorum => throw new NoQuorumException(
                 $"Register '{key}': too few nodes answered. {outcome.Missing ?? $"{outcome.Answered} acceptors did."}",
                 "Try again with the same proposal id when more nodes are up."

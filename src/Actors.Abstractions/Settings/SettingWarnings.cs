@@ -25,6 +25,17 @@ internal sealed partial class SettingWarnings(IServiceProvider services, IEnumer
         services.AddSingleton(new Provider(section, [.. keys.Prepend("ProviderType").Select(key => $"{section.Path}:{key}")]));
     }
 
+    /// <summary>Has the start warn of times that .NET reads in another unit than people do.</summary>
+    /// <param name="services">Those of the silo or client.</param>
+    /// <param name="section">The section of a provider.</param>
+    /// <param name="options">Its options. Each of their times is a key of the section.</param>
+    public static void AddTimes(IServiceCollection services, IConfigurationSection section, Type options)
+    {
+        foreach (var option in options.GetProperties())
+            if (option.PropertyType == typeof(TimeSpan) || option.PropertyType == typeof(TimeSpan?))
+                services.AddSingleton(new Time(section.GetSection(option.Name)));
+    }
+
     /// <summary>Makes it a service.</summary>
     public static void Add(IServiceCollection services)
     {
@@ -38,6 +49,9 @@ internal sealed partial class SettingWarnings(IServiceProvider services, IEnumer
     {
         foreach (var problem in providers.SelectMany(provider => UnknownKeys.In(provider.Section, provider.Keys, OfAnyProvider)))
             Warn(problem);
+        foreach (var time in services.GetServices<Time>())
+            if (MisreadTime.Problem(time.Setting.Path, time.Setting.Value) is { } problem)
+                Warn(problem);
     }
 
     /// <inheritdoc cref="LiteralPath.Problem" path="/param"/>
@@ -57,4 +71,6 @@ internal sealed partial class SettingWarnings(IServiceProvider services, IEnumer
     private static partial void LogProblem(ILogger logger, string problem);
 
     internal sealed record Provider(IConfigurationSection Section, string[] Keys);
+
+    private sealed record Time(IConfigurationSection Setting);
 }

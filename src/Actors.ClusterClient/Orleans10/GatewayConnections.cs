@@ -32,7 +32,7 @@ internal sealed class GatewayConnections(IServiceProvider services) : ClientLoop
             services.GetRequiredService(connect.DeclaringType!)
         );
         var attempts = new Dictionary<SiloAddress, Attempt>();
-        using var rounds = new PeriodicTimer(Round, services.GetService<TimeProvider>() ?? TimeProvider.System);
+        using var rounds = new PeriodicTimer(Round, services.OwnClock());
         while (await rounds.WaitForNextTickAsync(stopping).ConfigureAwait(false))
         {
             // Without any connection, the client is deaf: then it tries in each round.

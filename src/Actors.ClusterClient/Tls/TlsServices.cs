@@ -18,7 +18,7 @@ internal static class TlsServices
                     options,
                     services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId,
                     services.GetRequiredService<ILogger<ClusterCertificates>>(),
-                    services.GetRequiredService<TimeProvider>()
+                    services.OwnClock()
                 )
                 : null!
         );

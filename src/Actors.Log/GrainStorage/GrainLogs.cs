@@ -6,6 +6,9 @@ namespace Actors.Log.GrainStorage;
 /// <param name="time">The clock.</param>
 internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, TimeProvider time)
 {
+    /// <inheritdoc cref="Infrastructure.ClusterRoom.RequireAsync"/>
+    public ValueTask RequireRoomAsync() => Infrastructure.ClusterRoom.RequireAsync(registers());
+
     /// <summary>The log of a grain's state.</summary>
     /// <exception cref="ArgumentException">A name is not well-formed Unicode.</exception>
     public StateLog StateOf(GrainStateId id, bool keepsName = false) => new(id, Of(GrainLogNames.Of(id)), keepsName);

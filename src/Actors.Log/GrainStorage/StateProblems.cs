@@ -15,7 +15,7 @@ internal enum StateProblem
 
 /// <summary>The states that a silo has lately refused or could not read. It keeps no message of an exception, which may have their
 /// content.</summary>
-internal sealed class StateProblems(TimeProvider time) : IProblemSource
+internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSource
 {
     /// <summary>The grain may never be called again.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromHours(1);

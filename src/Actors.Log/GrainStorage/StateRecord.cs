@@ -96,13 +96,13 @@ internal static class StateRecord
 
     /// <summary>The version for a state with parts.</summary>
     public static RegisterValue List(StateParts parts) =>
-        new((byte[])[.. ListMark, .. JsonSerializer.SerializeToUtf8Bytes(parts)], StateType);
+        new((byte[])[.. ListMark, .. JsonSerializer.SerializeToUtf8Bytes(parts, ReflectedJson.Default)], StateType);
 
     /// <summary>The parts of a state; null if it has none.</summary>
     public static StateParts? PartsOf(RegisterValue version) =>
         version.ContentType == StateType
         && Begins(version.Bytes, ListMark)
-        && TolerantJson.TryRead<StateParts>(version.Bytes.Span[ListMark.Length..], JsonSerializerOptions.Default, out var parts)
+        && TolerantJson.TryRead<StateParts>(version.Bytes.Span[ListMark.Length..], ReflectedJson.Default, out var parts)
             ? parts
             : null;
 

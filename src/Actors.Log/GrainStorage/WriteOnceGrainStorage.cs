@@ -88,6 +88,7 @@ internal sealed class WriteOnceGrainStorage(
             var hasOpenTransaction = HasOpenTransaction(stateName, grainId, grainState.State, caller);
             var log = LogOf(stateName, grainId, grainState);
             log.TrimAtEndOf(caller);
+            await logs.RequireRoomAsync().ConfigureAwait(false);
             var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
             await log.WriteAsync(position, state, hasOpenTransaction).ConfigureAwait(false);
             (grainState.ETag, grainState.RecordExists) = (position.ETag, true);

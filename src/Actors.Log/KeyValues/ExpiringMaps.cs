@@ -34,7 +34,7 @@ internal sealed record ExpiringMap(
     public StateMachineOptions ToOptions() =>
         new()
         {
-            Json = IsPascalCase ? JsonSerializerOptions.Default : JsonSerializerOptions.Web,
+            Json = IsPascalCase ? ReflectedJson.Default : ReflectedJson.Web,
             SnapshotBytesMax = SnapshotBytesMax,
             IsOnlyShown = true,
         };
@@ -55,7 +55,10 @@ internal sealed class ExpiringMaps(IRegisters registers)
         var (maps, slot) = await ReadAsync(cancellationToken).ConfigureAwait(false);
         if (maps.Contains(map))
             return;
-        var own = new Proposal(ProposalId.New(), new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(map), ContentType));
+        var own = new Proposal(
+            ProposalId.New(),
+            new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(map, ReflectedJson.Default), ContentType)
+        );
         while (MapIn(await _slots.DecideAsync(slot, own, cancellationToken).ConfigureAwait(false)) != map)
             slot++;
     }
@@ -89,7 +92,7 @@ internal sealed class ExpiringMaps(IRegisters registers)
     /// <summary>A restore leaves its mark in each log, and a raw client can write anything.</summary>
     private static ExpiringMap? MapIn(Proposal winner) =>
         winner.Value.ContentType == ContentType
-        && TolerantJson.TryRead<ExpiringMap>(winner.Value.Bytes.Span, JsonSerializerOptions.Default, out var map)
+        && TolerantJson.TryRead<ExpiringMap>(winner.Value.Bytes.Span, ReflectedJson.Default, out var map)
         && map is { Name.Length: > 0 }
             ? map
             : null;

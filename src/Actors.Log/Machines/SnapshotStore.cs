@@ -87,7 +87,7 @@ internal sealed class SnapshotStore(
         var inList = chunks.Length > PlacesMax;
         if (inList)
         {
-            var list = JsonSerializer.SerializeToUtf8Bytes(chunks);
+            var list = JsonSerializer.SerializeToUtf8Bytes(chunks, ReflectedJson.Default);
             if (await WriteChunksAsync(chunks[^1] + 1, new(list), cancellationToken).ConfigureAwait(false) is not { } places)
                 return false;
             chunks = places;
@@ -101,7 +101,7 @@ internal sealed class SnapshotStore(
             inList,
             size
         );
-        var last = new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(manifest), ManifestType);
+        var last = new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(manifest, ReflectedJson.Default), ManifestType);
         return await WriteAsync(chunks.Length > 0 ? chunks[^1] + 1 : end, last, cancellationToken).ConfigureAwait(false) is not null;
     }
 
@@ -205,5 +205,5 @@ internal sealed class SnapshotStore(
     }
 
     private static T? ReadJson<T>(ReadOnlySpan<byte> bytes)
-        where T : class => TolerantJson.TryRead<T>(bytes, JsonSerializerOptions.Default, out var value) ? value : null;
+        where T : class => TolerantJson.TryRead<T>(bytes, ReflectedJson.Default, out var value) ? value : null;
 }

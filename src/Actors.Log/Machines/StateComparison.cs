@@ -16,7 +16,10 @@ internal sealed class StateComparison(LogSlots regular, LogSlots early, int dist
     {
         var own = new Proposal(
             ProposalId.New(),
-            new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(new Agreement(next, hash)), StateHashes.ContentType)
+            new RegisterValue(
+                JsonSerializer.SerializeToUtf8Bytes(new Agreement(next, hash), ReflectedJson.Default),
+                StateHashes.ContentType
+            )
         );
         var winner = next % distance == 0 ? await regular.DecideAsync(next / distance, own, cancellationToken).ConfigureAwait(false) : null;
         // A process with another distance may have used or trimmed that slot. Without a second place, no process with this distance would
@@ -35,7 +38,7 @@ internal sealed class StateComparison(LogSlots regular, LogSlots early, int dist
 
     private static string? HashAt(long next, Proposal? winner) =>
         winner?.Value.ContentType == StateHashes.ContentType
-        && TolerantJson.TryRead<Agreement>(winner.Value.Bytes.Span, JsonSerializerOptions.Default, out var agreement)
+        && TolerantJson.TryRead<Agreement>(winner.Value.Bytes.Span, ReflectedJson.Default, out var agreement)
         && agreement?.Next == next
             ? agreement.Hash
             : null;

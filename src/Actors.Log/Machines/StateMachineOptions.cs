@@ -34,7 +34,7 @@ public sealed record StateMachineOptions
     public LogOptions Log { get; init; } = new();
 
     /// <summary>How to serialize states, commands and results. Default: camelCase JSON.</summary>
-    public JsonSerializerOptions Json { get; init; } = JsonSerializerOptions.Web;
+    public JsonSerializerOptions Json { get; init; } = ReflectedJson.Web;
 
     /// <summary>How long the other processes have to object to a version of the rules.</summary>
     internal TimeSpan ObjectionTime { get; init; } = TimeSpan.FromSeconds(5);

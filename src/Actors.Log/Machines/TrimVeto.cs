@@ -23,7 +23,10 @@ internal sealed class TrimVeto(LogSlots slots, int distance)
     public async Task RenewAsync(long next, CancellationToken cancellationToken)
     {
         var least = next + (DistancesMin * distance);
-        var own = new Proposal(ProposalId.New(), new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(least + distance), ContentType));
+        var own = new Proposal(
+            ProposalId.New(),
+            new RegisterValue(JsonSerializer.SerializeToUtf8Bytes(least + distance, ReflectedJson.Default), ContentType)
+        );
         while (await ReadAsync(cancellationToken).ConfigureAwait(false) is var (end, until) && until < least)
             await slots.DecideAsync(end, own, cancellationToken).ConfigureAwait(false);
     }
@@ -35,7 +38,7 @@ internal sealed class TrimVeto(LogSlots slots, int distance)
         return (
             end,
             last?.Value.ContentType == ContentType
-            && TolerantJson.TryRead<long>(last.Value.Bytes.Span, JsonSerializerOptions.Default, out var until)
+            && TolerantJson.TryRead<long>(last.Value.Bytes.Span, ReflectedJson.Default, out var until)
                 ? until
                 : 0
         );

@@ -15,6 +15,9 @@ public sealed record Outcome(OutcomeKind Kind, Proposal? Proposal, int Answered,
     /// runs.</summary>
     internal bool IsContested { get; init; }
 
+    /// <summary>Whether nothing was proposed, because the disks of too many nodes are almost full.</summary>
+    internal bool LacksRoom { get; init; }
+
     /// <summary>Whether a round that was given up may have got votes. It may have won unseen.</summary>
     internal bool WentOn { get; init; }
 

@@ -23,7 +23,7 @@ internal sealed partial class Admission(
     ILocalSiloDetails local,
     IClusterMembershipService members,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILogger<Admission> logger
 ) : IProblemSource
 {

@@ -11,7 +11,7 @@ namespace Actors.Server.Census;
 /// <param name="services">Those of the silo. The admission needs parts that do not exist before the start.</param>
 /// <param name="options">The options of the registers.</param>
 /// <param name="time">The clock.</param>
-internal sealed class AdmissionStart(IServiceProvider services, IOptions<WriteOnceOptions> options, TimeProvider time)
+internal sealed class AdmissionStart(IServiceProvider services, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>,
         IDisposable
 {

@@ -15,7 +15,7 @@ internal sealed class DifferenceProblems(
     ISiloMembership membership,
     IOptions<WriteOnceOptions> options,
     ProblemPatience patience,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     IServiceProvider services
 ) : IProblemSource
 {

@@ -10,7 +10,7 @@ namespace Actors.Server.Census;
 internal sealed partial class RosterKeeper(
     IServiceProvider services,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILogger<RosterKeeper> logger,
     JobHost host
 ) : ServingWork(host)

@@ -13,7 +13,7 @@ namespace Actors.Server.Census;
 /// <summary>Keeps the <see cref="Roster"/> as a grain's state is kept: each version is a slot of a log, and replaces only the one that its
 /// writer has read. No process follows the log.</summary>
 /// <remarks>All calls throw <see cref="RegisterException"/> if there is no answer.</remarks>
-internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions> options, TimeProvider time)
+internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
 {
     /// <summary>Past any wrapper of the application.</summary>
     private readonly GrainLogs _logs = new(() => silo.Host ?? silo.Registers, options.Value.OperationTimeout, time);

@@ -34,7 +34,7 @@ internal sealed class SiloCensus(
     DeclaredSilos declared,
     RegisterHost host,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 )
 {
     private readonly Lock _lock = new();

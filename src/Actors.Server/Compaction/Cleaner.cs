@@ -14,7 +14,7 @@ namespace Actors.Server.Compaction;
 internal sealed class Cleaner(
     Compactor compactor,
     CleanupHealth health,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     JobHost host,
     ISiloMembership? membership = null
 ) : ServingWork(host)

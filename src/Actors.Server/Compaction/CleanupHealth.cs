@@ -7,7 +7,8 @@ using Orleans.Configuration;
 namespace Actors.Server.Compaction;
 
 /// <summary>Logs the progress of a node's cleanup, and lists a problem while it fails or stalls.</summary>
-internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, TimeProvider time, ILogger<Cleaner> logger) : IProblemSource
+internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnClock] TimeProvider time, ILogger<Cleaner> logger)
+    : IProblemSource
 {
     private static readonly TimeSpan StepMax = TimeSpan.FromMinutes(5);
 

@@ -17,7 +17,7 @@ internal sealed class ClusterCompaction(
     CompactionJobs own,
     Sweeper sweeper,
     IServiceProvider services,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 )
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);

@@ -18,7 +18,7 @@ internal sealed partial class Compactor(
     NodeStore store,
     IOptions<WriteOnceOptions> options,
     IOptions<SiloOptions> silo,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     JobHost host,
     ILogger<Compactor> logger
 ) : ServingWork(host), IProblemSource

@@ -5,7 +5,12 @@ namespace Actors.Server.Data;
 
 /// <summary>Ends the activations of a grain whose state was changed behind its back, wherever they are. This silo needs no class.</summary>
 /// <remarks>It sends one message to each silo with the class. A directory would not know of stateless workers or duplicates.</remarks>
-internal sealed partial class ActiveGrains(DataServices services, IGrainFactory grains, TimeProvider time, ILogger<ActiveGrains> logger)
+internal sealed partial class ActiveGrains(
+    DataServices services,
+    IGrainFactory grains,
+    [OwnClock] TimeProvider time,
+    ILogger<ActiveGrains> logger
+)
 {
     /// <summary>A silo may have died. On one of 0.5, the grain may be busy, or be the caller itself.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);

@@ -10,7 +10,7 @@ namespace Actors.Server.Data;
 
 /// <summary>Counts the stored states of the grain types that have no class. Of any other type, it reads one row for each of its
 /// states' names.</summary>
-internal sealed class ClasslessStates(SiloRegisters silo, StateListing states, TimeProvider time)
+internal sealed class ClasslessStates(SiloRegisters silo, StateListing states, [OwnClock] TimeProvider time)
 {
     /// <summary>How long it counts one type, and how long it looks among the hashed names.</summary>
     private static readonly TimeSpan SearchMax = TimeSpan.FromSeconds(5);

@@ -57,7 +57,7 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
 
     private WriteOnceReminderTable Reminders => services.GetRequiredService<WriteOnceReminderTable>();
 
-    private TimeProvider Time => services.GetRequiredService<TimeProvider>();
+    private TimeProvider Time => services.OwnClock();
 
     public Task<StateChangeResult> ChangeAsync(StateChange change) => services.GetRequiredService<StateEditor>().ChangeAsync(change);
 

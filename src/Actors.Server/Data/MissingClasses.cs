@@ -18,7 +18,7 @@ internal sealed class MissingClasses(
     IServiceProvider services,
     IClusterManifestProvider manifests,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     JobHost host
 ) : ServingWork(host), IProblemSource
 {

@@ -15,7 +15,7 @@ internal sealed class StoredReminders(
     IGrainFactory grains,
     ILocalSiloDetails local,
     IClusterManifestProvider manifests,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 )
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);

@@ -9,7 +9,7 @@ namespace Actors.Server.Data;
 
 /// <summary>Tells at once what fills the stores. It counts small stores for each answer. For large ones it gives an estimate, counts in
 /// the background, and then gives that count for some time. No count confirms a row, so none writes.</summary>
-internal sealed class UsageCounter(SiloRegisters silo, TimeProvider time) : IDisposable
+internal sealed class UsageCounter(SiloRegisters silo, [OwnClock] TimeProvider time) : IDisposable
 {
     /// <summary>An answer counts so many pages before it takes samples.</summary>
     private const int ExactPages = 64;

@@ -34,7 +34,7 @@ internal sealed class DeclaredSilos(
     ILocalSiloDetails local,
     IClusterMembershipService members,
     IClusterManifestProvider manifests,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 ) : GrainServiceClient<IDeclarationService>(services)
 {
     private static readonly TimeSpan ManifestPause = TimeSpan.FromMilliseconds(20);

@@ -12,7 +12,7 @@ internal sealed class ClusterFigures(
     LiveNodes nodes,
     IClusterManifestProvider manifests,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 ) : IClusterFigures
 {
     public IReadOnlyList<string> Guests => nodes.GuestsIn(manifests.Current);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Actors.Log;
 using Actors.Log.Machines;
@@ -25,7 +24,7 @@ internal sealed class DirectoryMachine : IAsyncDisposable
 
     public static readonly StateMachineOptions Options = TableQuota.Options with
     {
-        Json = new(JsonSerializerOptions.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault },
+        Json = new(ReflectedJson.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault },
     };
 
     private readonly ReplicatedStateMachine<DirectoryState, IReadOnlyList<DirectoryCommand>, IReadOnlyList<DirectoryEntry?>> _machine;

@@ -11,7 +11,7 @@ namespace Actors.Server.GrainDirectory;
 /// a <see cref="WriteOnceGrainDirectory"/>. Calls are also what reminders, streams and timers make. All other grains pass, so a silo
 /// without a lease can still be probed, and its node still votes.
 /// </summary>
-internal sealed class LeaseGate(IServiceProvider services, TimeProvider time)
+internal sealed class LeaseGate(IServiceProvider services, [OwnClock] TimeProvider time)
     : IIncomingGrainCallFilter,
         IConfigureGrainContextProvider,
         IConfigureGrainContext,

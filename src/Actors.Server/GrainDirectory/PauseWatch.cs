@@ -5,7 +5,7 @@ namespace Actors.Server.GrainDirectory;
 
 /// <summary>Ends a process that wakes from a pause without its lease, if calls still run that began before the pause
 /// (<see cref="SiloLeaseOptions.EndsAfterPause"/>). Otherwise, they would run on beside the calls of the grains' new activations.</summary>
-internal sealed class PauseWatch(SiloLeaseKeeper lease, LeaseGate gate, IOptions<SiloLeaseOptions> options, TimeProvider time)
+internal sealed class PauseWatch(SiloLeaseKeeper lease, LeaseGate gate, IOptions<SiloLeaseOptions> options, [OwnClock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>
 {
     /// <summary>A call that is about to be refused counts for a moment.</summary>

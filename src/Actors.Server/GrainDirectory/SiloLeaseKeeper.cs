@@ -11,7 +11,7 @@ internal sealed partial class SiloLeaseKeeper(
     ISiloMembership membership,
     ILocalSiloDetails silo,
     IOptions<SiloLeaseOptions> options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILogger<SiloLeaseKeeper> logger
 ) : ILifecycleParticipant<ISiloLifecycle>
 {

@@ -35,7 +35,7 @@ internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposabl
         IClusterMembershipService membership,
         ILocalSiloDetails silo,
         IOptions<SiloLeaseOptions> lease,
-        TimeProvider time,
+        [OwnClock] TimeProvider time,
         ILoggerFactory loggers
     )
     {

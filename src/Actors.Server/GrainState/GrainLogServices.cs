@@ -16,7 +16,7 @@ internal static class GrainLogServices
         services.TryAddSingleton(static services => new GrainLogs(
             services.GetRequiredService<IRegisters>,
             services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
-            services.GetRequiredService<TimeProvider>()
+            services.OwnClock()
         ));
         services.TryAddSingleton<StateProblems>();
         services.TryAddEnumerable(

@@ -20,7 +20,7 @@ internal sealed class MoveSource(IGrainStorage other, Task<string?> verdict, Tim
                 other,
                 services.GetRequiredService<OwnDeclaration>().Verdict.Task,
                 services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
-                services.GetRequiredService<TimeProvider>()
+                services.OwnClock()
             );
     }
 

@@ -27,6 +27,7 @@ internal sealed class WriteOnceGrainStorageProvider : IProviderBuilder<ISiloBuil
             nameof(WriteOnceGrainStorageOptions.ExpireAfter),
             SerializerKey
         );
+        SettingWarnings.AddTimes(builder.Services, section, typeof(WriteOnceGrainStorageOptions));
         builder
             .Services.AddOptions<WriteOnceGrainStorageOptions>(name)
             .Configure<IServiceProvider>(

@@ -14,7 +14,7 @@ internal sealed class GuestServing(
     LiveNodes nodes,
     IOptions<SiloOptions> silo,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 ) : IServing
 {
     /// <summary>A node reads this register and never remembers the answer, because the register is never decided.</summary>

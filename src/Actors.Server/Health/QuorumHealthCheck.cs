@@ -5,7 +5,7 @@ namespace Actors.Server.Health;
 
 /// <summary>Checks that the cluster decides: as far as this silo sees, enough acceptors answer for every register to have a classic quorum.
 /// It asks the way decisions do, writes nothing, and asks at most once a second, however often it is called.</summary>
-internal sealed class QuorumHealthCheck(IServing silo, TimeProvider time) : IHealthCheck
+internal sealed class QuorumHealthCheck(IServing silo, [OwnClock] TimeProvider time) : IHealthCheck
 {
     private readonly SharedAnswer<string?> _problem = new(silo.FindQuorumProblemAsync, TimeSpan.FromSeconds(1), time);
 

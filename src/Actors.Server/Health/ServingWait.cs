@@ -7,8 +7,12 @@ namespace Actors.Server.Health;
 
 /// <summary>Delays the end of a silo's start until a majority of the nodes votes, so that registers decide when the application
 /// makes its first call. The log says when that is so.</summary>
-internal sealed partial class ServingWait(IServing silo, IOptions<WriteOnceOptions> options, TimeProvider time, ILogger<ServingWait> logger)
-    : IDisposable
+internal sealed partial class ServingWait(
+    IServing silo,
+    IOptions<WriteOnceOptions> options,
+    [OwnClock] TimeProvider time,
+    ILogger<ServingWait> logger
+) : IDisposable
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
 

@@ -45,7 +45,7 @@ internal sealed class NodeConfiguration(IOptions<WriteOnceNodeOptions> node)
     public void Configure(WriteOnceOptions options)
     {
         (options.Votes, options.Acceptors, options.StartTimeout) = (node.Value.Votes, node.Value.Acceptors, node.Value.StartTimeout);
-        options.CompactWithin = node.Value.CompactWithin;
+        (options.CompactWithin, options.DiskReserveBytes) = (node.Value.CompactWithin, node.Value.DiskReserveBytes);
         (options.DeploymentTime, options.FormerServiceId) = (node.Value.DeploymentTime, node.Value.FormerServiceId);
         foreach (var name in node.Value.Nodes.Keys)
             options.Nodes.Add(name);

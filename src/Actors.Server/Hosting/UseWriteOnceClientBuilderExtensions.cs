@@ -38,6 +38,7 @@ public static class UseWriteOnceClientBuilderExtensions
         if (services.AreAdded())
             return builder;
 
+        services.FitToProcess();
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<IConfigurationValidator, WriteOnceClientOptionsValidator>();
         services.AddOptions<WriteOnceGatewayOptions>().Configure<IOptions<WriteOnceClientOptions>>(AskNodes);
@@ -47,7 +48,7 @@ public static class UseWriteOnceClientBuilderExtensions
         services.AddSingleton(static services => new ClientRegisters(
             services.GetRequiredService<IClusterClient>(),
             services.GetRequiredService<IOptions<WriteOnceClientOptions>>().Value.OperationTimeout,
-            services.GetRequiredService<TimeProvider>()
+            services.OwnClock()
         ));
         services.AddKeyedRegisters();
         LeaderElection.Add(services);

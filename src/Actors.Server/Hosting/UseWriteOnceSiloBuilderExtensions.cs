@@ -43,6 +43,7 @@ public static class UseWriteOnceSiloBuilderExtensions
         if (services.AreAdded())
             return builder;
 
+        services.FitToProcess();
         services.AddSingleton<IValidateOptions<WriteOnceNodeOptions>, WriteOnceNodeOptionsValidator>();
         services.AddSingleton<IConfigurationValidator, SingleNodeValidator>();
         services.ConfigureOptions<NodeConfiguration>();
@@ -68,7 +69,7 @@ public static class UseWriteOnceSiloBuilderExtensions
             node.ConnectionsMax,
             nameof(WriteOnceNodeOptions.ConnectionsMax),
             services.GetRequiredService<ILogger<ConnectionLimit>>(),
-            services.GetRequiredService<TimeProvider>()
+            services.OwnClock()
         );
     }
 

@@ -30,6 +30,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.CompactWithin),
         nameof(WriteOnceNodeOptions.DeploymentTime),
         nameof(WriteOnceNodeOptions.FormerServiceId),
+        nameof(WriteOnceNodeOptions.DiskReserveBytes),
         nameof(WriteOnceNodeOptions.Insecure),
         nameof(WriteOnceClientOptions.OperationTimeout),
         $"Tls:{nameof(ClusterTlsOptions.CaFile)}",
@@ -65,6 +66,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.CompactWithin = section.LongTime(nameof(options.CompactWithin)) ?? options.CompactWithin;
                 options.DeploymentTime = section.LongTime(nameof(options.DeploymentTime)) ?? options.DeploymentTime;
                 options.FormerServiceId = section[nameof(options.FormerServiceId)] ?? options.FormerServiceId;
+                options.DiskReserveBytes = section.Number<long>(nameof(options.DiskReserveBytes)) ?? options.DiskReserveBytes;
                 options.Tls = Tls(section) ?? options.Tls;
                 options.Insecure = section.Flag(nameof(options.Insecure)) ?? options.Insecure;
             }
@@ -89,6 +91,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         where TOptions : class
     {
         SettingWarnings.Add(services, section, Keys);
+        SettingWarnings.AddTimes(services, section, typeof(TOptions));
         services.AddOptions<TOptions>().Configure<SettingWarnings>((_, warnings) => warnings.ValidateConfiguration());
     }
 

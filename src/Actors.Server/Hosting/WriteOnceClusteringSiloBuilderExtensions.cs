@@ -1,3 +1,4 @@
+using Actors;
 using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
@@ -57,14 +58,14 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             .Services.AddOptions<WriteOnceClusteringOptions>()
             .PostConfigure<SettingWarnings, IOptions<WriteOnceNodeOptions>>(CheckPaths);
         builder.Services.TryAddSingleton(TimeProvider.System);
-        SteadyClock.Add(builder.Services, TimeProviderNames.Membership);
-        SteadyClock.Add(builder.Services, TimeProviderNames.SystemTimers);
+        SteadyClock.Add(builder.Services, TimeProviderNames.Membership, isOwn: true);
+        SteadyClock.Add(builder.Services, TimeProviderNames.SystemTimers, isOwn: true);
         builder.Services.AddSingleton<IValidateOptions<WriteOnceClusteringOptions>, WriteOnceClusteringOptionsValidator>();
         builder.Services.AddSingleton(services => new OwnAddress(
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value,
             services.GetRequiredService<ILogger<OwnAddress>>(),
-            services.GetRequiredService<TimeProvider>(),
+            services.OwnClock(),
             services.GetService<HostNames>(),
             services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None
         ));
@@ -102,7 +103,9 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Voting.RegistersGate)
         );
         builder.Services.Replace(ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Cluster.Memory));
-        builder.Services.Replace(ServiceDescriptor.Singleton<ILocalSiloDetails, ClusterSiloDetails>());
+        // The generation comes from the store, which a tool must not open.
+        if (!HostingTool.Runs(builder.Services))
+            builder.Services.Replace(ServiceDescriptor.Singleton<ILocalSiloDetails, ClusterSiloDetails>());
         builder.Services.Configure<ClusterMembershipOptions>(options =>
         {
             // Orleans would declare a silo dead that it has not met, if its generation seems to be an hour old by the clock.

@@ -72,6 +72,13 @@ public sealed class WriteOnceNodeOptions
     /// <remarks>Nothing is deleted. Afterwards, silos with the former ServiceId are refused.</remarks>
     public string? FormerServiceId { get; set; }
 
+    /// <summary>The part of its disk that a node keeps free; 0 for none. Default: null, which is a tenth of the disk, from 128 MiB to
+    /// 1 GiB.</summary>
+    /// <remarks>While two nodes have less, or the only one, new registers, writes of grain state and entries of logs are refused with a
+    /// <see cref="NoQuorumException"/>. A node with less than a quarter of it, and less than 128 MiB, stores no votes. The default takes at
+    /// most half of a disk.</remarks>
+    public long? DiskReserveBytes { get; set; }
+
     /// <summary>The address that all ports listen on, for example <see cref="IPAddress.Any"/> in a container. Default: null, which is the
     /// node's own in <see cref="Nodes"/>.</summary>
     public IPAddress? ListenAddress { get; set; }

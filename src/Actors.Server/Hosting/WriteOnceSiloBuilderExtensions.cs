@@ -77,6 +77,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.TryAddSingleton<VotingGate>();
         builder.Services.TryAddSingleton<StoreMemory>();
         builder.Services.TryAddSingleton<LiveNodes>();
+        builder.Services.AddSingleton<DiskReserve>();
         builder.Services.AddSingleton<RegisterHost>();
         builder.Services.AddSingleton<AcceptorEndpoint>();
         builder.Services.AddSingleton<NodeInspector>();
@@ -133,7 +134,7 @@ public static class WriteOnceSiloBuilderExtensions
         var registers = new ClientRegisters(
             services.GetRequiredService<IClusterClient>(),
             services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
-            services.GetRequiredService<TimeProvider>()
+            services.OwnClock()
         );
         return new SiloRegisters(registers, registers);
     }

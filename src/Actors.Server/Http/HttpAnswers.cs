@@ -11,7 +11,7 @@ namespace Actors.Server.Http;
 internal static class HttpAnswers
 {
     /// <summary>The JSON of requests and answers. No browser takes it for a page, so text stays as it is.</summary>
-    public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    public static readonly JsonSerializerOptions Json = new(ReflectedJson.Web)
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         TypeInfoResolver = new DefaultJsonTypeInfoResolver(),

@@ -45,6 +45,11 @@ public sealed class ProblemException(int status, string type, string title, stri
         return exception switch
         {
             ProblemException problem => problem,
+            NoQuorumException { LacksRoom: true } => New(
+                Status507InsufficientStorage,
+                ProblemTypes.DiskAlmostFull,
+                "The disk is almost full"
+            ),
             NoQuorumException => New(Status503ServiceUnavailable, ProblemTypes.NoQuorum, "Too few nodes answer"),
             UnknownOutcomeException => New(Status504GatewayTimeout, ProblemTypes.UnknownOutcome, "The outcome is unknown"),
             SiloUnavailableException or BadHttpRequestException { StatusCode: >= 500 } => NotReady(exception.Message),

@@ -38,5 +38,6 @@ internal static class ProblemTypes
         LogFull = "log-full",
         VersionPending = "version-pending",
         UnknownOutcome = "unknown-outcome",
+        DiskAlmostFull = "disk-almost-full",
         QuotaExceeded = "quota-exceeded";
 }

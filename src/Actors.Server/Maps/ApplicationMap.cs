@@ -8,7 +8,7 @@ namespace Actors.Server.Maps;
 /// <summary>The map whose items are settings, and which operators see: the service <see cref="KeyValueMap"/> of the application or, if
 /// there is none, the map with the default name. That one is open while it is used, and a minute longer, because to open it costs as much
 /// as to read all of it.</summary>
-internal sealed class ApplicationMap(IServiceProvider services, TimeProvider time) : IAsyncDisposable
+internal sealed class ApplicationMap(IServiceProvider services, [OwnClock] TimeProvider time) : IAsyncDisposable
 {
     private static readonly TimeSpan KeptFor = TimeSpan.FromMinutes(1);
 
@@ -17,7 +17,11 @@ internal sealed class ApplicationMap(IServiceProvider services, TimeProvider tim
     private int _uses;
 
     /// <summary>Adds it to a silo or a client once.</summary>
-    public static void Add(IServiceCollection services) => services.TryAddSingleton<ApplicationMap>();
+    public static void Add(IServiceCollection services)
+    {
+        services.AddOwnClock();
+        services.TryAddSingleton<ApplicationMap>();
+    }
 
     /// <summary>Does something with the map.</summary>
     public async Task UseAsync(Func<KeyValueMap, Task> use)

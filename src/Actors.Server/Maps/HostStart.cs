@@ -9,7 +9,7 @@ internal sealed partial class HostStart(
     SettingsStart start,
     IServiceProvider services,
     IHostApplicationLifetime lifetime,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILogger<HostStart> logger
 ) : IDisposable
 {

@@ -34,7 +34,7 @@ internal sealed partial class MapExpiry(
     IServiceProvider services,
     HostedMaps hosted,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     JobHost host,
     ILoggerFactory loggers
 ) : ServingWork(host)

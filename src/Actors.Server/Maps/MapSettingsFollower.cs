@@ -9,7 +9,7 @@ internal sealed partial class MapSettingsFollower(
     MapSettingsFeed.Cluster cluster,
     ApplicationMap application,
     OptionsCheck options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILogger<MapSettingsFollower> logger
 )
 {

@@ -15,7 +15,7 @@ internal static class PrivateFile
     {
         try
         {
-            return File.Exists(path) ? JsonSerializer.Deserialize<T>(File.ReadAllBytes(path)) : null;
+            return File.Exists(path) ? JsonSerializer.Deserialize<T>(File.ReadAllBytes(path), ReflectedJson.Default) : null;
         }
         catch (Exception exception) when (IsRefusal(exception) || exception is JsonException)
         {
@@ -38,7 +38,7 @@ internal static class PrivateFile
         var file = new FileStream(path, options);
         try
         {
-            JsonSerializer.Serialize(file, content);
+            JsonSerializer.Serialize(file, content, ReflectedJson.Default);
             return file;
         }
         catch

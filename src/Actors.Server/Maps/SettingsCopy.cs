@@ -18,7 +18,9 @@ internal sealed record KeptSettings(
     /// <summary>The same for equal settings.</summary>
     public string Hash() =>
         Convert.ToHexString(
-            SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(Settings.OrderBy(setting => setting.Key, StringComparer.Ordinal)))
+            SHA256.HashData(
+                JsonSerializer.SerializeToUtf8Bytes(Settings.OrderBy(setting => setting.Key, StringComparer.Ordinal), ReflectedJson.Default)
+            )
         );
 
     /// <summary>Whether they are of another cluster: no two clusters on a machine share a port, and a cluster may change its

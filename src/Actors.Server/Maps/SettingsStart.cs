@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
 using Actors.Protocol.Node;
 using Actors.Server.Clustering;
+using Actors.Server.Node;
 
 namespace Actors.Server.Maps;
 
@@ -13,12 +14,17 @@ namespace Actors.Server.Maps;
 /// <remarks>The application may fail before it has a host, so this follows the events of the process.</remarks>
 internal sealed class SettingsStart
 {
+    private const int EarlyExceptionsMax = 256;
+
     /// <summary>By copy. A process may read its configuration several times, and starts once.</summary>
     private static readonly ConcurrentDictionary<string, SettingsStart> Open = new();
 
     private readonly Lock _lock = new();
     private readonly SettingsCopy _goodCopy;
     private readonly string _file;
+
+    /// <summary>The latest exceptions of the process before its host has started.</summary>
+    private readonly ConcurrentQueue<Exception> _early = new();
 
     // Null if there is nothing to note, or no longer.
     private StartNote? _note;
@@ -31,8 +37,8 @@ internal sealed class SettingsStart
         (Copy, _goodCopy, Notes) = (copy, new SettingsCopy($"{copy}.good", copy.Prefix), new StartNotes($"{copy}.starts"));
         (Newest, Good, _file) = (copy.Read(), _goodCopy.Read(), Notes.NewFile());
         Open.GetValueOrDefault($"{copy}")?.End();
-        // Without a copy, a process starts without these settings.
-        if (Newest.Settings.Count == 0 || Newest.Hash() == Good.Hash())
+        // Without a copy, a process starts without these settings. A tool's run says nothing about them.
+        if (HostingTool.OfProcess is not null || Newest.Settings.Count == 0 || Newest.Hash() == Good.Hash())
             return;
         _note = new StartNote(Newest.Hash(), IsFallback: false, IsDoubtful: false);
         Try(() =>
@@ -121,6 +127,10 @@ internal sealed class SettingsStart
         AppDomain.CurrentDomain.UnhandledException -= OnUnhandled;
         AppDomain.CurrentDomain.ProcessExit -= OnExit;
         Open.TryRemove(new($"{Copy}", this));
+        // A program may catch the failure of its host, and start another one or end with 0. No event of the host tells of it.
+        if (!_hasSucceeded && _early.LastOrDefault(HasFailedHost) is { } failure)
+            Fail(failure);
+        _early.Clear();
         lock (_lock)
         {
             Withdraw();
@@ -134,6 +144,9 @@ internal sealed class SettingsStart
         exception is RegisterException or ClusteringException or StoreException or OperationCanceledException
         || exception is SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }
         || (exception is not null && IsOfCluster(exception.InnerException));
+
+    private static bool HasFailedHost(Exception exception) =>
+        exception.StackTrace?.Contains("Microsoft.Extensions.Hosting.Internal.Host.StartAsync", StringComparison.Ordinal) == true;
 
     /// <summary>The process runs whatever is wrong with the files. The log tells when the copy cannot be written.</summary>
     private static bool Try(Action change)
@@ -158,7 +171,16 @@ internal sealed class SettingsStart
         Try(() => File.Delete(_file));
     }
 
-    private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown) => _thrown = thrown.Exception;
+    private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown)
+    {
+        _thrown = thrown.Exception;
+        // A silo that is disposed of cancels much.
+        if (_hasSucceeded || thrown.Exception is OperationCanceledException or ObjectDisposedException)
+            return;
+        _early.Enqueue(thrown.Exception);
+        if (_early.Count > EarlyExceptionsMax)
+            _early.TryDequeue(out _);
+    }
 
     private void OnExit(object? sender, EventArgs exit) => Exit(Environment.ExitCode);
 

@@ -9,7 +9,7 @@ namespace Actors.Server.Membership;
 /// </summary>
 /// <remarks>This is a courtesy, not a lock: only the register of the version decides which change wins. A silo that claims a version and
 /// then stops delays the others by <see cref="Patience"/>. Each claim leaves a small register.</remarks>
-internal sealed class JoinTurns(ISiloMembership membership, TimeProvider time)
+internal sealed class JoinTurns(ISiloMembership membership, [OwnClock] TimeProvider time)
 {
     /// <summary>How long a silo waits for a version that another silo has claimed.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Membership;
 
 /// <summary>Limits how long a silo waits for its membership to start.</summary>
-internal sealed class MembershipWait(ISiloMembership membership, IOptions<WriteOnceClusteringOptions> options, TimeProvider time)
+internal sealed class MembershipWait(ISiloMembership membership, IOptions<WriteOnceClusteringOptions> options, [OwnClock] TimeProvider time)
 {
     /// <exception cref="ClusteringException">The start has taken longer than its timeout.</exception>
     public async Task WaitAsync(Task started, CancellationToken cancellationToken)

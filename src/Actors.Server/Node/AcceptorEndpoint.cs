@@ -21,7 +21,7 @@ internal sealed partial class AcceptorEndpoint(
     RegisterHost host,
     IGrainFactory grains,
     LiveNodes nodes,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILoggerFactory loggers,
     MembershipHost? membership = null,
     INodeObserver? observer = null
@@ -156,7 +156,8 @@ internal sealed partial class AcceptorEndpoint(
         );
     }
 
-    public NodeView Describe() => new(Name, Answers: true, Node.NotVotingReason, Node.Incarnation, Node.StoreId);
+    public NodeView Describe() =>
+        new(Name, Answers: true, Node.NotVotingReason, Node.Incarnation, Node.StoreId) { DiskAlmostFull = host.AlmostFull };
 
     private static async Task<byte[]> AnswerAsync(PaxosNode node, AcceptorRequest request) =>
         BatchCodec.Encode(await node.ProcessAsync(request, goesOnBriefly: true).ConfigureAwait(false));

@@ -5,7 +5,7 @@ namespace Actors.Server.Node;
 
 /// <summary>Pauses the start of a silo that must begin with a backup, until the backup is restored. The stores are open then, and the
 /// application has not begun: after its first decision, the stores would refuse the backup.</summary>
-internal sealed class BackupWait(MembershipHost node, ILoggerFactory loggers, TimeProvider time)
+internal sealed class BackupWait(MembershipHost node, ILoggerFactory loggers, [OwnClock] TimeProvider time)
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(200);
 

@@ -10,7 +10,7 @@ namespace Actors.Server.Node;
 /// <param name="read">Reads the machine.</param>
 /// <param name="options">The options of the registers.</param>
 /// <param name="time">The clock.</param>
-internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<WriteOnceOptions> options, TimeProvider time)
+internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>,
         IDisposable
 {

@@ -11,7 +11,7 @@ internal sealed class NodeInspector(
     IGrainFactory grains,
     LiveNodes nodes,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 ) : IClusterInspector
 {
     public async Task<IReadOnlyList<AcceptorView>> GetAcceptorsAsync(RegisterKey key, CancellationToken cancellationToken = default) =>

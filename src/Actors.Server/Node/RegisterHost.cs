@@ -26,8 +26,9 @@ internal sealed class RegisterHost(
     LiveNodes nodes,
     VotingGate gate,
     StoreMemory memory,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILoggerFactory loggers,
+    DiskReserve disk,
     MembershipHost? membership = null,
     INodeObserver? observer = null
 ) : ILogRegisters, ILogPeers
@@ -65,7 +66,12 @@ internal sealed class RegisterHost(
     /// <summary>Reads the pages of lists.</summary>
     public QuorumRanges Ranges { get; } = new(options, grains, nodes, time);
 
+    /// <inheritdoc cref="DiskReserve.AlmostFull"/>
+    public string? AlmostFull => disk.AlmostFull;
+
     ILogPeers ILogRegisters.Peers => this;
+
+    private ClusterRoom Room => field ??= new(() => new NodeInspector(this, grains, nodes, options, time).GetNodesAsync(), time);
 
     /// <summary>Starts the Paxos node in the present configuration. It votes while its gate is open.</summary>
     /// <exception cref="StoreException">The store cannot be opened, or belongs to another node or layout.</exception>
@@ -85,7 +91,8 @@ internal sealed class RegisterHost(
             time,
             Measured: true,
             succession,
-            observer
+            observer,
+            disk.WhyNoVotes
         );
         var node = _node = PaxosNode.Start(settings, store.Take(), loggers.CreateLogger(LogCategories.Registers), gate, memory);
         Relay = new DecisionRelay(new RelaySource(this, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time);
@@ -101,8 +108,11 @@ internal sealed class RegisterHost(
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {
         KeySpace.RequireWritable(key);
-        return ProposeAnyAsync(key, proposal, cancellationToken);
+        return ClusterRoom.ProposeAsync(this, key, () => ProposeAnyAsync(key, proposal, cancellationToken), cancellationToken);
     }
+
+    /// <summary>The disks of a cluster fill together, so a node with room asks no other.</summary>
+    ValueTask<string?> ILogRegisters.WhyNoRoomAsync() => AlmostFull is null ? default : Room.WhyNotAsync(isLikely: true);
 
     public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
         UnlessStopped(Node.ProposeAsync(key.Key, proposal, cancellationToken, key));

@@ -23,9 +23,10 @@ internal sealed class SteadyClock(TimeProvider time) : TimeProvider
     /// <summary>Gives a part of Orleans this clock, unless the application has given it another one.</summary>
     /// <param name="services">The services of the silo.</param>
     /// <param name="part">The key under which that part looks for its clock.</param>
-    public static void Add(IServiceCollection services, string part) =>
-        services.TryAddKeyedSingleton<TimeProvider>(part, static (services, _) =>
-            new SteadyClock(services.GetRequiredService<TimeProvider>())
+    /// <param name="isOwn">Whether it follows the clock of <see cref="OwnClockAttribute"/>, and not the application's.</param>
+    public static void Add(IServiceCollection services, string part, bool isOwn = false) =>
+        services.TryAddKeyedSingleton<TimeProvider>(part, (services, _) =>
+            new SteadyClock(isOwn ? services.OwnClock() : services.GetRequiredService<TimeProvider>())
         );
 
     public override DateTimeOffset GetUtcNow()

@@ -52,6 +52,9 @@ public sealed class WriteOnceOptions
     /// <inheritdoc cref="WriteOnceNodeOptions.FormerServiceId"/>
     public string? FormerServiceId { get; set; }
 
+    /// <inheritdoc cref="WriteOnceNodeOptions.DiskReserveBytes"/>
+    public long? DiskReserveBytes { get; set; }
+
     /// <summary>The batching, timeouts and failure detection of the proposer.</summary>
     public ProposerOptions Proposer { get; } = new();
 }

@@ -23,6 +23,8 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
             return $"{nameof(options.MessageTimeout)} must be between 10 ms and 10 s; it is {options.MessageTimeout}.";
         if (options.ListBytesPerSecond < 65_536)
             return $"{nameof(options.ListBytesPerSecond)} must be at least 65536; it is {options.ListBytesPerSecond}.";
+        if (options.DiskReserveBytes < 0)
+            return $"{nameof(options.DiskReserveBytes)} must be at least 0; it is {options.DiskReserveBytes}.";
         if (options.SweepInterval < TimeSpan.FromMilliseconds(100) || options.SweepInterval > TimeSpan.FromDays(1))
             return $"{nameof(options.SweepInterval)} must be between 100 ms and 1 day; it is {options.SweepInterval}.";
         if ((StartTimeoutProblem(options.StartTimeout) ?? CompactWithinProblem(options.CompactWithin)) is { } time)

@@ -19,7 +19,7 @@ namespace Actors.Server.Operator;
 /// <param name="services">Those of the silo.</param>
 /// <param name="maps">Has the map.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ApplicationEndpoints(IServiceProvider services, ApplicationMap maps, TimeProvider time)
+internal sealed class ApplicationEndpoints(IServiceProvider services, ApplicationMap maps, [OwnClock] TimeProvider time)
 {
     /// <summary>Operators also write the keys that the application owns.</summary>
     private static readonly KeySpace Keys = new();
@@ -94,7 +94,7 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
         context.Response.ContentType = "application/x-ndjson";
         await foreach (var each in query["follow"] == "true" ? log.TailAsync(from, end) : log.ReadAsync(from, cancellationToken: end))
         {
-            await context.Response.Body.WriteAsync(JsonSerializer.SerializeToUtf8Bytes(each, JsonSerializerOptions.Web), end);
+            await context.Response.Body.WriteAsync(JsonSerializer.SerializeToUtf8Bytes(each, ReflectedJson.Web), end);
             await context.Response.Body.WriteAsync("\n"u8.ToArray(), end);
             await context.Response.Body.FlushAsync(end);
         }

@@ -28,7 +28,7 @@ internal sealed record AuditLine(
     /// <summary>The category of the log.</summary>
     public const string Category = "Actors.Audit";
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    private static readonly JsonSerializerOptions Json = new(ReflectedJson.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };

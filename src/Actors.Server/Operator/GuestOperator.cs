@@ -20,7 +20,7 @@ internal sealed class GuestOperator(
     MembershipGuest guest,
     NodeLists lists,
     IOptions<WriteOnceClusteringOptions> options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ClusterCertificates? certificates = null
 ) : IClusterOperator, IBackupSource, IDisposable
 {

@@ -22,7 +22,7 @@ namespace Actors.Server.Operator;
 /// <param name="problems">Completes a status.</param>
 /// <param name="services">Those of the silo.</param>
 /// <param name="time">The clock.</param>
-internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems, IServiceProvider services, TimeProvider time)
+internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems, IServiceProvider services, [OwnClock] TimeProvider time)
     : IClusterOperator,
         IBackupSource,
         IBackupNode

@@ -20,7 +20,7 @@ internal sealed partial class OperatorEndpoints(
     NodeOperator node,
     ApplicationEndpoints application,
     ILoggerFactory loggers,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 )
 {
     private readonly ClusterHandlers _cluster = new(_ => node);

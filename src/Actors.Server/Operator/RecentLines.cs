@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Server.Operator;
 
 /// <summary>The latest lines of this library in the log, and all errors, for a <see cref="SupportReport"/>.</summary>
-internal sealed class RecentLines(TimeProvider time) : ILoggerProvider
+internal sealed class RecentLines([OwnClock] TimeProvider time) : ILoggerProvider
 {
     private const int LinesMax = 500;
 

@@ -14,7 +14,7 @@ internal sealed class ClusterProblems : ILifecycleParticipant<ISiloLifecycle>
     private readonly DateTimeOffset _began;
     private volatile bool _isMember;
 
-    public ClusterProblems(IServiceProvider services, ISiloMembership membership, NodeLists others, TimeProvider time)
+    public ClusterProblems(IServiceProvider services, ISiloMembership membership, NodeLists others, [OwnClock] TimeProvider time)
     {
         (_node, _others, _began) = (membership.Name, others, time.GetUtcNow());
         // Before the silo is a member, that service would make others too early.

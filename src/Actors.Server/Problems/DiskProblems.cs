@@ -1,20 +1,19 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Node;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
 namespace Actors.Server.Problems;
 
-/// <summary>Tells how many bytes the disk of a directory holds, and how many more this process may write.</summary>
-internal delegate (long Used, long Free) DiskSpace(string directory);
-
-/// <summary>Reports the fullest disk of a node's stores from 80 % on, counted as <c>df</c> does.</summary>
+/// <summary>Reports the fullest disk of a node's stores from 80 % on, counted as <c>df</c> does, or when the reserve has begun.</summary>
 internal sealed class DiskProblems(
     IOptions<WriteOnceClusteringOptions> options,
     IEnumerable<IBoundStore> stores,
     IOptions<SiloOptions> silo,
-    DiskSpace? space = null
+    DiskSpace? space = null,
+    DiskReserve? reserve = null
 ) : IProblemSource
 {
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
@@ -26,23 +25,23 @@ internal sealed class DiskProblems(
             .Select(store => store.Directory)
             .OfType<string>()
             .Append(options.Value.DataDirectory)
-            .Select(directory => (directory, Space: (space ?? SpaceAt)(directory)))
+            .Select(directory => (directory, Space: (space ?? DiskReserve.SpaceAt)(directory)))
             .MaxBy(disk => disk.Space.Used / (disk.Space.Free + 1.0));
-        if (used == 0 || used < 4.0 * free)
+        var almostFull = reserve?.AlmostFull;
+        if (almostFull is null && (used == 0 || used < 4.0 * free))
             return null;
         return new(
             ProblemNames.DiskNearlyFull,
             silo.Value.SiloName,
             FormattableString.Invariant(
                 $"The disk of '{directory}' is {Math.Floor(100.0 * used / (used + free))} % full; {free / 1e6:N0} MB are free."
-            ) + " A node with a full disk does not vote.",
+            )
+                + (
+                    almostFull is null
+                        ? " A node with a full disk does not vote."
+                        : $" {almostFull} At two such nodes, or the only one, new data is refused."
+                ),
             "Give it a larger disk, or delete other files there. Never delete files of the data directory."
         );
-    }
-
-    private static (long Used, long Free) SpaceAt(string directory)
-    {
-        var drive = new DriveInfo(Path.GetFullPath(directory));
-        return (drive.TotalSize - drive.TotalFreeSpace, drive.AvailableFreeSpace);
     }
 }

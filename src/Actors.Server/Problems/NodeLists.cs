@@ -13,7 +13,7 @@ internal sealed class NodeLists(
     ISiloMembership membership,
     IOptions<WriteOnceClusteringOptions> options,
     ProblemPatience patience,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ClusterCertificates? certificates = null
 ) : IDisposable
 {

@@ -20,7 +20,7 @@ internal sealed class ProblemGathering(
     GrainInterfaceTypeResolver interfaces,
     ISiloMembership membership,
     ProblemPatience patience,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 )
 {
     private readonly GrainInterfaceType _service = interfaces.GetGrainInterfaceType(typeof(IProblemService));

@@ -20,12 +20,12 @@ internal sealed class ProblemService(GrainId id, Silo silo, ILoggerFactory logge
     : GrainService(id, silo, loggers),
         IProblemService
 {
-    public async Task<byte[]> FindAsync() => JsonSerializer.SerializeToUtf8Bytes(await problems.FindAsync(), JsonSerializerOptions.Web);
+    public async Task<byte[]> FindAsync() => JsonSerializer.SerializeToUtf8Bytes(await problems.FindAsync(), ReflectedJson.Web);
 }
 
 /// <summary>Calls the <see cref="IProblemService"/> of a silo.</summary>
 internal sealed class ProblemServiceClient(IServiceProvider services) : GrainServiceClient<IProblemService>(services)
 {
     public async Task<ProblemReport> FindAsync(SiloAddress silo) =>
-        JsonSerializer.Deserialize<ProblemReport>(await GetGrainService(silo).FindAsync(), JsonSerializerOptions.Web)!;
+        JsonSerializer.Deserialize<ProblemReport>(await GetGrainService(silo).FindAsync(), ReflectedJson.Web)!;
 }

@@ -18,7 +18,7 @@ internal static class ProblemServices
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetServices<IProblemSource>,
             services.GetRequiredService<ProblemPatience>().OfSource,
-            services.GetRequiredService<TimeProvider>(),
+            services.OwnClock(),
             services.GetRequiredService<ILogger<SiloProblems>>()
         ));
         services.AddGrainService<ProblemService>();
@@ -31,7 +31,7 @@ internal static class ProblemServices
         services.AddSingleton(static services => new WatchedProblems(
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetRequiredService<NodeLists>().FindAsync,
-            services.GetRequiredService<TimeProvider>()
+            services.OwnClock()
         ));
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, ProblemGauge>();
         services.AddSingleton<IProblemSource, DiskProblems>();

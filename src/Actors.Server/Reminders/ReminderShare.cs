@@ -29,7 +29,7 @@ internal sealed class ReminderShare : IDisposable
     private volatile ReminderOwners _owners = new([], "", new HashSet<SiloAddress>(), new());
     private int _isGathering;
 
-    public ReminderShare(IServiceProvider services, KnownSilos silos, ILocalSiloDetails own, TimeProvider time)
+    public ReminderShare(IServiceProvider services, KnownSilos silos, ILocalSiloDetails own, [OwnClock] TimeProvider time)
     {
         (_services, _silos, _own, _time) = (services, silos, own.SiloAddress, time);
         _timer = time.CreateTimer(_ => LookAtWritten(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);

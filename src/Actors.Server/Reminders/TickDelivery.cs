@@ -11,7 +11,7 @@ namespace Actors.Server.Reminders;
 internal sealed partial class TickDelivery(
     WriteOnceReminderTable table,
     IHostApplicationLifetime process,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILogger<TickDelivery> logger
 ) : IOutgoingGrainCallFilter, IIncomingGrainCallFilter
 {

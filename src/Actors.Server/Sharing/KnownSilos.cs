@@ -32,7 +32,7 @@ internal static class RunningSilos
 /// <param name="services">Those of the silo. The silo needs some of these features, so its own parts are looked up later.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">For operators.</param>
-internal sealed partial class KnownSilos(IServiceProvider services, TimeProvider time, ILogger<KnownSilos> logger) : IDisposable
+internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] TimeProvider time, ILogger<KnownSilos> logger) : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5),
         Pause = TimeSpan.FromMilliseconds(200),

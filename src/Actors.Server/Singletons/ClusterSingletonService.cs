@@ -22,7 +22,7 @@ internal sealed partial class ClusterSingletonService<TJob>(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var (value, time) = (options.Get(name), services.GetService<TimeProvider>() ?? TimeProvider.System);
+        var (value, time) = (options.Get(name), services.OwnClock());
         var failed = new LogThrottle(time);
         while (!stoppingToken.IsCancellationRequested)
         {

@@ -49,7 +49,7 @@ internal sealed class LeaderElection(IServiceProvider services, IOptionsMonitor<
             services.GetRequiredService<IRegisters>(),
             LocksNameOf(name),
             services.GetService<ILocalSiloDetails>() is { } silo ? held with { Owner = silo.Name } : held,
-            services.GetService<TimeProvider>(),
+            services.OwnClock(),
             loggers
         );
     }

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Sweeps;
 
 /// <summary>Asks the nodes for the time. The clocks of guests do not count.</summary>
-internal sealed class NodeClocks(IGrainFactory grains, RegisterHost host, IOptions<WriteOnceOptions> options, TimeProvider time)
+internal sealed class NodeClocks(IGrainFactory grains, RegisterHost host, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
 {
     /// <exception cref="NoQuorumException">No majority of the nodes answers.</exception>
     public async Task<AgreedTime> ReadAsync(Count silos)

@@ -18,7 +18,7 @@ internal sealed class Purger(
     IOptions<WriteOnceOptions> options,
     PurgeConsent consent,
     SweepHealth health,
-    TimeProvider time
+    [OwnClock] TimeProvider time
 ) : IClearedLogs, IProblemSource
 {
     /// <summary>Nodes are down for some minutes in each deployment.</summary>

@@ -15,7 +15,8 @@ internal sealed class StateExpiry(
     SweepTurn turn,
     IOptions<WriteOnceOptions> options,
     SweepHealth health,
-    TimeProvider time
+    TimeOfDay now,
+    [OwnClock] TimeProvider time
 )
 {
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
@@ -55,11 +56,12 @@ internal sealed class StateExpiry(
     /// <summary>Ends when no state of the storage expires any more. The rule may change during a pause.</summary>
     private async Task RepeatAsync(string storage, CancellationToken stopping)
     {
-        var (ended, pauseMax) = (time.GetTimestamp(), Settling);
+        var (ended, pauseMax, lead) = (time.GetTimestamp(), Settling, Lead());
         while (census.Latest!.Expiring.TryGetValue(storage, out var shortest))
         {
-            if (time.GetElapsedTime(ended) >= Min(shortest / 16, pauseMax))
+            if (time.GetElapsedTime(ended) + Max(Lead() - lead, TimeSpan.Zero) >= Min(shortest / 16, pauseMax))
             {
+                lead = Lead();
                 pauseMax = await TryRunAsync(storage, stopping) ? PauseMax : RetryMax;
                 ended = time.GetTimestamp();
             }
@@ -67,6 +69,9 @@ internal sealed class StateExpiry(
         }
         health.Forget(SubjectOf(storage));
     }
+
+    /// <summary>Grows when the time of day is set forward, as a test does. That counts as a part of the pause.</summary>
+    private TimeSpan Lead() => now() - DateTimeOffset.UnixEpoch - time.GetElapsedTime(0);
 
     private async Task<bool> TryRunAsync(string storage, CancellationToken stopping)
     {

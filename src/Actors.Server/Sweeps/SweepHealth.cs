@@ -9,7 +9,8 @@ using Orleans.Configuration;
 namespace Actors.Server.Sweeps;
 
 /// <summary>Measures the passes of a silo, and reports those that keep failing or do not end.</summary>
-internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, TimeProvider time, ILogger<SweepHealth> logger) : IProblemSource
+internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock] TimeProvider time, ILogger<SweepHealth> logger)
+    : IProblemSource
 {
     /// <summary>Passes fail for a while when nodes restart.</summary>
     private static readonly TimeSpan FailingMax = TimeSpan.FromMinutes(5),

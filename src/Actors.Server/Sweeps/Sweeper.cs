@@ -14,7 +14,7 @@ internal sealed class Sweeper(
     SweepTurn turn,
     SweepHealth health,
     IOptions<WriteOnceOptions> options,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     Purger purger
 )
 {

@@ -11,7 +11,7 @@ internal static class EventText
 {
     private const int LengthMax = 300;
 
-    private static readonly JsonSerializerOptions Json = new()
+    private static readonly JsonSerializerOptions Json = new(ReflectedJson.Default)
     {
         IncludeFields = true,
         ReferenceHandler = ReferenceHandler.IgnoreCycles,

@@ -7,7 +7,8 @@ namespace Actors.Streaming.Orleans10;
 /// <param name="services">Those of the silo.</param>
 /// <param name="classes">A call waits for a class that has just left.</param>
 /// <param name="time">The clock.</param>
-internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses classes, TimeProvider time) : IOutgoingGrainCallFilter
+internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses classes, [OwnClock] TimeProvider time)
+    : IOutgoingGrainCallFilter
 {
     private const string Deliver = "DeliverBatch",
         Ask = "GetSequenceToken",

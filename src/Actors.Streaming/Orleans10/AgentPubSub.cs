@@ -32,7 +32,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     private readonly SemaphoreSlim _firstAttempts = new(SearchesMax),
         _laterAttempts = new(SearchesMax);
 
-    public AgentPubSub(PullingAgent agent, IServiceProvider services, TimeProvider time, ILogger<AgentPubSub> logger)
+    public AgentPubSub(PullingAgent agent, IServiceProvider services, [OwnClock] TimeProvider time, ILogger<AgentPubSub> logger)
     {
         (_agent, _cache, _time, _logger) = (agent, agent.Cache, time, logger);
         _departures = new(agent, time);

@@ -12,7 +12,7 @@ internal sealed partial class DeadAgents(
     IGrainStates states,
     IClusterMembershipService membership,
     IMembershipTable table,
-    TimeProvider time,
+    [OwnClock] TimeProvider time,
     ILogger<DeadAgents> logger
 )
 {

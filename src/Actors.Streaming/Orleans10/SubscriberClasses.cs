@@ -11,7 +11,7 @@ namespace Actors.Streaming.Orleans10;
 /// Remembers for some time the grain classes that have left with their last silo, which may only restart. Orleans forgets a class at once:
 /// it would pass over the events of its implicit subscriptions, and fail those of the others.
 /// </summary>
-internal sealed class SubscriberClasses(IServiceProvider services, TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed class SubscriberClasses(IServiceProvider services, [OwnClock] TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>
 {
     /// <summary>As long as events wait by default for a subscriber that is stuck.</summary>
     private static readonly TimeSpan AbsenceMax = TimeSpan.FromMinutes(10),

@@ -64,7 +64,9 @@ internal sealed class ProgressLog(LogSlots slots)
             .ConfigureAwait(false)
             is not null;
 
-    private static RegisterValue Encode(QueueProgress progress) => new(JsonSerializer.SerializeToUtf8Bytes(progress), ContentType);
+    private static RegisterValue Encode(QueueProgress progress) =>
+        new(JsonSerializer.SerializeToUtf8Bytes(progress, ReflectedJson.Default), ContentType);
 
-    private static QueueProgress Read(Proposal winner) => JsonSerializer.Deserialize<QueueProgress>(winner.Value.Bytes.Span)!;
+    private static QueueProgress Read(Proposal winner) =>
+        JsonSerializer.Deserialize<QueueProgress>(winner.Value.Bytes.Span, ReflectedJson.Default)!;
 }

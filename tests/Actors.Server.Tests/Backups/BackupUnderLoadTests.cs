@@ -127,8 +127,9 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
     private async Task ProgressAsync()
     {
         var counts = _decided.Select(own => own.Count).ToArray();
-        while (_decided.Zip(counts).Any(own => own.First.Count < own.Second + 10))
-            await Task.Delay(1, Token);
+        await Eventually.IsAsync("each writer has gone on", () =>
+            Task.FromResult(_decided.Zip(counts).All(own => own.First.Count >= own.Second + 10))
+        );
     }
 
     /// <param name="ask">How the node that makes the backup asks the others, and itself.</param>

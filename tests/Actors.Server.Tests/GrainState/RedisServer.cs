@@ -10,12 +10,9 @@ internal sealed class RedisServer : IDisposable
     private readonly Process _process;
 
     private RedisServer(string program) =>
-        _process = Process.Start(
+        _process = Programs.Start(
             new ProcessStartInfo(program, ["--bind", $"{EndPoint.Address}", "--port", $"{EndPoint.Port}", "--save", ""])
-            {
-                RedirectStandardOutput = true,
-            }
-        )!;
+        );
 
     public IPEndPoint EndPoint { get; } = new(IPAddress.Loopback, FreePorts.One());
 

@@ -50,6 +50,26 @@ public sealed class SettingWarningsTests
         Assert.False(_log.Has("secret"));
     }
 
+    [Theory]
+    [InlineData("GrainStorage:carts:ExpireAfter", "3600", "counts as 3,600 days. If you mean seconds, write '01:00:00'.")]
+    [InlineData("GrainStorage:carts:ExpireAfter", "20:00", "20 hours and 0 minutes. If you mean minutes and seconds, write '00:20:00'.")]
+    [InlineData("GrainStorage:carts:ExpireAfter", "48:00:00", "48 days. If you mean hours, write '2.00:00:00'.")]
+    [InlineData("Clustering:CompactWithin", " 1", "1 day. If you mean seconds, write '00:00:01'. Otherwise, write '1.00:00:00'.")]
+    [InlineData("Clustering:StartTimeout", "60", "60 days. If you mean seconds, write '00:01:00'.")]
+    [InlineData("Clustering:StartTimeout", "0", null)]
+    [InlineData("Clustering:StartTimeout", "00:00:30", null)]
+    [InlineData("Clustering:CompactWithin", "30.00:00:00", null)]
+    [InlineData("Clustering:CompactWithin", "2.12:00", null)]
+    public void A_time_that_counts_in_a_larger_unit_is_named(string key, string value, string? warning)
+    {
+        using var silo = Build(new([.. Providers, ($"Orleans:{key}", value)]), builder => builder.UseOrleans());
+        silo.Services.GetRequiredService<SettingWarnings>().ValidateConfiguration();
+        if (warning is null)
+            Assert.Empty(Warnings);
+        else
+            Assert.Contains(warning, Assert.Single(Warnings));
+    }
+
     [Fact]
     public void A_client_names_an_unknown_key_too()
     {

@@ -56,6 +56,27 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
         Assert.Contains("FormatException", Assert.Single(_world.Warnings), StringComparison.Ordinal);
     }
 
+    /// <summary>The program catches the exception, so the process sees none.</summary>
+    [Theory(Timeout = 600_000)]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public async Task A_hosted_service_that_cannot_use_a_value_fails_only_one_start(bool isMade, bool isDisposedOf)
+    {
+        using var host = _world.Build(builder =>
+            builder.Services.Insert(
+                0,
+                ServiceDescriptor.Singleton<IHostedService>(_ =>
+                    isMade ? new Starter(builder.Configuration) : throw new InvalidOperationException("Workers is no number.")
+                )
+            )
+        );
+        await Assert.ThrowsAsync<InvalidOperationException>(() => host.StartAsync(Token));
+        if (isDisposedOf)
+            host.Dispose();
+        Assert.Equal("4", await StartAsync());
+    }
+
     /// <summary>Starts a host that validates its options, and returns the value with which it did.</summary>
     private async Task<string?> StartAsync()
     {
@@ -69,6 +90,13 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
     private sealed class Pool
     {
         public int Workers { get; set; }
+    }
+
+    private sealed class Starter(IConfiguration settings) : IHostedService
+    {
+        public Task StartAsync(CancellationToken cancellationToken) => Task.FromResult(settings.Get<Pool>());
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 
     private sealed class Worker(Task<string> workers) : BackgroundService

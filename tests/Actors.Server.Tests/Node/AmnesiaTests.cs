@@ -84,8 +84,9 @@ public sealed class AmnesiaTests
         await using var nodes = await BareNodes.StartImpatientAsync();
         await nodes.StopAllAsync();
         var waiting = nodes.StartAsync("n1");
-        while (nodes["n1"].NotVotingReason?.Contains("waits for a majority", StringComparison.Ordinal) != true)
-            await Task.Delay(10);
+        await Eventually.IsAsync("n1 waits", () =>
+            Task.FromResult(nodes["n1"].NotVotingReason?.Contains("waits for a majority", StringComparison.Ordinal) == true)
+        );
         await nodes.StopAsync("n1");
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
         var (present, old) = (nodes.DirectoryOf("n1"), nodes.DirectoryOf("old"));

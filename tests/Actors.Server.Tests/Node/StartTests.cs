@@ -25,8 +25,9 @@ public sealed class StartTests
             silo: silo => silo.Services.AddSingleton<ILoggerProvider>(log)
         );
         var first = ProposeAsync(cluster, "n1");
-        while (!first.IsCompleted && !log.Has("Node n1 waits for a majority: 0 of 3 nodes vote, and these do not: n1, n2, n3."))
-            await Task.Delay(10, Token);
+        await Eventually.IsAsync("n1 waits", () =>
+            Task.FromResult(first.IsCompleted || log.Has("Node n1 waits for a majority: 0 of 3 nodes vote, and these do not: n1, n2, n3."))
+        );
         Assert.False(first.IsCompleted);
         var second = ProposeAsync(cluster, "n2");
         Assert.Equal([OutcomeKind.Decided, OutcomeKind.Decided], await Task.WhenAll(first, second));

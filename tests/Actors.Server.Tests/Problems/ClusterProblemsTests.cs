@@ -5,6 +5,7 @@ using Actors.Operations;
 using Actors.Runtime.Metrics;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
+using Actors.Server.Node;
 using Actors.Server.Problems;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -70,7 +71,9 @@ public sealed class ClusterProblemsTests
             // The registers have a disk of their own.
             silo.Services.AddSingleton<IProblemSource>(sources[name])
                 .AddSingleton<DiskSpace>(directory =>
-                    name == "n3" && directory == NodeDirectory.RegistersOf(nodes.DataOf(name)) ? (80, 20) : (79, 21)
+                    name == "n3" && directory == NodeDirectory.RegistersOf(nodes.DataOf(name))
+                        ? (80L << 30, 20L << 30)
+                        : (79L << 30, 21L << 30)
                 );
             return silo;
         }

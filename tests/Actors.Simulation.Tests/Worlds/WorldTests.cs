@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Actors.Simulation.Worlds;
 using Actors.Simulation.Zones;
+using Actors.Testing;
 
 namespace Actors.Simulation.Tests.Worlds;
 
@@ -64,7 +65,7 @@ public class WorldTests
         {
             RedirectStandardOutput = true,
         };
-        using var process = Process.Start(start)!;
+        using var process = Programs.Start(start);
         var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await process.WaitForExitAsync(TestContext.Current.CancellationToken);
         Assert.Equal(0, process.ExitCode);

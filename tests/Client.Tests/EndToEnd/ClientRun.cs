@@ -34,7 +34,7 @@ internal sealed record ClientRun(int ExitCode, string Output, string Error)
         (start.RedirectStandardInput, start.RedirectStandardOutput, start.RedirectStandardError) = (true, true, true);
         (start.StandardOutputEncoding, start.StandardErrorEncoding) = (Encoding.UTF8, Encoding.UTF8);
         start.Environment["ACTORS_CLUSTER"] = cluster;
-        using var process = Process.Start(start)!;
+        using var process = Programs.Start(start);
         var output = process.StandardOutput.ReadToEndAsync();
         var error = process.StandardError.ReadToEndAsync();
         await using (var standardInput = process.StandardInput.BaseStream)

@@ -29,7 +29,7 @@ internal sealed class EarlierBuild(string directory)
     /// <summary>Runs one node until it prints a line with some text, and kills it.</summary>
     public async Task<string> RunNodeUntilAsync(string text, params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo("dotnet", [Silo, .. arguments]) { RedirectStandardOutput = true })!;
+        using var process = Programs.Start(new ProcessStartInfo("dotnet", [Silo, .. arguments]));
         try
         {
             while (await process.StandardOutput.ReadLineAsync() is { } line)

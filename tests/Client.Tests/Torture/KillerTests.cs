@@ -84,8 +84,7 @@ public sealed class KillerTests
         Assert.Equal((program, arguments), (start.FileName, start.Arguments));
     }
 
-    private static Process Sleep() =>
-        Process.Start(new ProcessStartInfo(Sleeps.Split(' ')[0], Sleeps.Split(' ')[1..]) { RedirectStandardOutput = true })!;
+    private static Process Sleep() => Programs.Start(new ProcessStartInfo(Sleeps.Split(' ')[0], Sleeps.Split(' ')[1..]));
 
     private static VictimSpec Spec(string node, Process process, string? command) => new(node, process.Id, command);
 
