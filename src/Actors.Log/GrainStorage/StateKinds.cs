@@ -14,7 +14,7 @@ internal enum StateKind
     /// <summary>A <c>JournaledGrain</c>.</summary>
     Journaled,
 
-    /// <summary>See <see cref="SubscriptionLists"/>.</summary>
+    /// <summary>The grain that knows the subscribers of a stream: see <see cref="SubscriptionLists"/>.</summary>
     Subscriptions,
 }
 

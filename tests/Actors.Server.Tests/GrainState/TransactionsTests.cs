@@ -95,6 +95,8 @@ public sealed class TransactionsTests
         var grains = others[0].ServiceProvider.GetRequiredService<IGrainFactory>();
         await Eventually.IsAsync("the receiver answers", () => TryAsync(grains.GetGrain<IAccountGrain>(1).BalanceAsync));
         var first = await cluster.StartSiloAsync(0, cluster.Options);
+        // From now on, each read meets the vote.
+        await cluster.StopSiloAsync(others[1]);
         await first
             .ServiceProvider.GetRequiredService<GrainLogs>()
             .StateOf(new GrainStateId(sender.GetGrainId(), "balance", "Default"))
