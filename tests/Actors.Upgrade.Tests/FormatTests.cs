@@ -64,6 +64,7 @@ public sealed class FormatTests
             Assert.Equal(Refusal, await RunClientAsync(nodes, release));
             await RefusesAsync(nodes.ChangeAsync(release, Guest));
             await RefusesAsync(nodes.ChangeAsync(release, "n2"));
+            await Eventually.IsAsync("the client that waits has ended", () => Task.FromResult(waiter.HasExited));
             Assert.Equal(Refusal, await waiter.StandardOutput.ReadToEndAsync());
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, "n1"));
         }

@@ -47,14 +47,16 @@ internal static class UpgradeClient
         });
         // A release may go on waiting for a lock when the nodes refuse it. A register tells why.
         var taken = locks.AcquireAsync(name);
-        await Eventually.IsAsync("the nodes refuse this client", async () =>
+        string? end = null;
+        // Without a deadline: a whole upgrade comes first, and the test ends this process.
+        while (end is null)
         {
+            await Task.Delay(TimeSpan.FromMilliseconds(500));
             var decided = taken.IsCompletedSuccessfully ? Task.CompletedTask : DecideAsync(client);
             await decided.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-            var end = taken.IsCompletedSuccessfully ? "taken" : (decided.Exception?.InnerException as InvalidOperationException)?.Message;
-            Console.Write(end);
-            return end is not null;
-        });
+            end = taken.IsCompletedSuccessfully ? "taken" : (decided.Exception?.InnerException as InvalidOperationException)?.Message;
+        }
+        Console.Write(end);
     }
 
     /// <summary>As a program: decides a register, and says how that went.</summary>
