@@ -107,6 +107,9 @@ public static class WriteOnceStreamsExtensions
                 all.GetRequiredService<SubscriberClasses>()
             )
         );
+        // Before Orleans' own, which throws.
+        if (!services.Any(static service => !service.IsKeyedService && service.ImplementationType == typeof(AbsentPredicates)))
+            services.Insert(0, ServiceDescriptor.Singleton<IStreamNamespacePredicateProvider, AbsentPredicates>());
         services.AddSingleton<IGrainPropertiesProvider>(new ProviderProperties(name));
         services.AddKeyedSingleton(name, (all, _) => ActivatorUtilities.CreateInstance<QueueBalancer>(all, name));
         services.TryAddKeyedSingleton(name, QueueBalancer.For);

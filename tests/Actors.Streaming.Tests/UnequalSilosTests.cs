@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Orleans.Metadata;
 
 namespace Actors.Streaming.Tests;
 
@@ -9,13 +10,19 @@ public sealed class UnequalSilosTests
     private const string Provider = "events";
 
     [Fact(Timeout = 600_000)]
-    public async Task A_short_retention_trims_nothing_and_any_gateway_takes_events()
+    public async Task A_short_retention_trims_nothing_and_another_application_is_a_harmless_gateway()
     {
         await using var cluster = SiloCluster.Prepare();
         await Task.WhenAll(
-            cluster.StartWithAsync("n1", silo => silo.AddWriteOnceStreams(Provider, o => o.Retention = TimeSpan.FromHours(1))),
-            cluster.StartWithAsync("n2", silo => silo.AddWriteOnceStreams(Provider)),
-            cluster.StartWithAsync("n3", silo => silo.AddWriteOnceStreams("other"))
+            cluster.StartWithAsync("n1", silo => Without<Numbered>(silo, TimeSpan.FromHours(1))),
+            cluster.StartWithAsync("n2", silo => Without<Numbered>(silo)),
+            cluster.StartWithAsync("n3", silo =>
+                silo.AddWriteOnceStreams("other").Services.AddSingleton<IGrainPropertiesProvider, OwnPredicate>()
+            )
+        );
+        var n1 = cluster.Services("n1").GetRequiredService<SubscriberClasses>();
+        await Eventually.IsAsync("n1 knows of the predicate", () =>
+            Task.FromResult(Record.Exception(() => n1.RequirePredicates("other")) is TypeLoadException)
         );
         var gateway = cluster.Services("n3").GetRequiredService<ILocalSiloDetails>().GatewayAddress.Endpoint;
         using var client = await cluster.ConnectAsync(client => client.AddWriteOnceStreams(Provider).UseStaticClustering(gateway));
@@ -40,8 +47,8 @@ public sealed class UnequalSilosTests
     {
         await using var cluster = SiloCluster.Prepare();
         await Task.WhenAll(
-            cluster.StartWithAsync("n1", silo => WithoutClass(silo)),
-            cluster.StartWithAsync("n2", silo => WithoutClass(silo).Configure<ClusterOptions>(o => o.ServiceId = "other")),
+            cluster.StartWithAsync("n1", silo => Without<ProbeGrain>(silo)),
+            cluster.StartWithAsync("n2", silo => Without<ProbeGrain>(silo).Configure<ClusterOptions>(o => o.ServiceId = "other")),
             cluster.StartWithAsync("n3", silo => silo.AddWriteOnceStreams(Provider))
         );
         var n1 = cluster.Services("n1");
@@ -65,9 +72,9 @@ public sealed class UnequalSilosTests
         ]);
     }
 
-    private static ISiloBuilder WithoutClass(ISiloBuilder silo) =>
-        silo.AddWriteOnceStreams(Provider)
-            .ConfigureServices(services => services.PostConfigure<GrainTypeOptions>(o => o.Classes.Remove(typeof(ProbeGrain))));
+    private static ISiloBuilder Without<TClass>(ISiloBuilder silo, TimeSpan retention = default) =>
+        silo.AddWriteOnceStreams(Provider, o => o.Retention = retention)
+            .ConfigureServices(services => services.PostConfigure<GrainTypeOptions>(o => o.Classes.Remove(typeof(TClass))));
 
     private static List<string> NewKeys() => [.. Enumerable.Range(0, 24).Select(_ => $"{Guid.NewGuid():N}")];
 
@@ -75,4 +82,15 @@ public sealed class UnequalSilosTests
 
     private static Task SendAsync(IServiceProvider from, string key, int number) =>
         StreamCluster.StreamOf<int>(from, Provider, StreamOf(key)).OnNextAsync(number);
+
+    /// <summary>As if the class were in an assembly that only this silo has.</summary>
+    private sealed class OwnPredicate : IGrainPropertiesProvider
+    {
+        public void Populate(Type grainClass, GrainType grainType, Dictionary<string, string> properties)
+        {
+            if (grainClass == typeof(Numbered))
+                properties[properties.Keys.Single(key => key.EndsWith(".pattern", StringComparison.Ordinal))] =
+                    "ctor:Other.Predicate,Other";
+        }
+    }
 }

@@ -26,6 +26,7 @@ internal sealed class ImplicitSubscribers(IServiceProvider services)
         var space = Encoding.UTF8.GetString(stream.StreamId.Namespace.Span);
         if (string.IsNullOrWhiteSpace(space))
             return [];
+        _classes.RequirePredicates(stream.ProviderName);
         var subscribers = In(_table, space)
             .Concat(In(_classes.Table, space).Where(each => _classes.Counts(TypeOfClass.Call<GrainType>(each))));
         return [.. subscribers.DistinctBy(static each => TypeOfClass.Call<GrainType>(each)).Select(each => Find(each, stream))];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Actors.Protocol.Declarations;
+using Actors.Server.Declarations;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Metadata;
@@ -22,6 +23,7 @@ internal sealed class SubscriberClasses(IServiceProvider services, [OwnClock] Ti
     private ImmutableDictionary<GrainType, GrainProperties> _implicit = ImmutableDictionary<GrainType, GrainProperties>.Empty;
     private volatile Lazy<object>? _table;
     private volatile bool _isAnyMissing;
+    private volatile IReadOnlyList<(RunningSilo Silo, GrainType Class)> _withAbsentPredicates = [];
 
     /// <summary>An <see cref="ImplicitSubscribers.Table"/> with the classes that any silo has had; null before the start.</summary>
     public object? Table => _table?.Value;
@@ -39,6 +41,17 @@ internal sealed class SubscriberClasses(IServiceProvider services, [OwnClock] Ti
             services.GetRequiredService<KnownSilos>().Follow(OnChanged);
             return Task.CompletedTask;
         });
+
+    /// <summary>Keeps an agent from passing over the events of a class for which it has only <see cref="AbsentPredicates"/>.</summary>
+    /// <exception cref="TypeLoadException">A silo with the provider has such a class.</exception>
+    public void RequirePredicates(string provider)
+    {
+        foreach (var (silo, type) in _withAbsentPredicates)
+            if (ProviderProperties.Has(silo, provider))
+                throw new TypeLoadException(
+                    $"Class '{type}' on silo {silo.Name} subscribes by a predicate that this silo lacks. Give one silo all such classes."
+                );
+    }
 
     /// <summary>Whether a silo has the class, or had it a short time ago.</summary>
     public bool Counts(GrainType type) =>
@@ -78,6 +91,14 @@ internal sealed class SubscriberClasses(IServiceProvider services, [OwnClock] Ti
                 static type => type,
                 type => present.ContainsKey(type) ? null : (long?)(_left[type] ?? time.GetTimestamp())
             );
+        _withAbsentPredicates =
+        [
+            .. from grain in present
+            where BindingsOf(grain.Value, WellKnownGrainTypeProperties.StreamBindingPatternKey).Any(AbsentPredicates.IsAbsent)
+            from silo in view.Silos
+            where silo.CanHost(grain.Key)
+            select (silo, grain.Key),
+        ];
         _isAnyMissing = _left.Count > present.Count;
         // One class whose code this silo lacks would make the whole table fail.
         var classes = _implicit = _implicit.SetItems(
