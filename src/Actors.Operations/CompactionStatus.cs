@@ -17,7 +17,7 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
     /// <summary>How far it is, for people.</summary>
     public string Progress() =>
         Swept is { } swept
-            ? $"Sweeping old versions: {Amounts.Of(swept, "state")} checked."
+            ? $"Sweeping old versions: {swept:N0} {(swept == 1 ? "state" : "states")} checked."
             : string.Join(
                 "; ",
                 Nodes.Select(node =>
