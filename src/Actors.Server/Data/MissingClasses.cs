@@ -35,11 +35,16 @@ internal sealed class MissingClasses(
     private Task _counting = Task.CompletedTask;
     private long _started;
 
+    // Null before the start. It changes after the times at which classes have left.
+    private volatile HashSet<string>? _classes;
+
     public async Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
     {
-        var (lasting, classes) = (options.Value.DeploymentTime, ClassesOf(manifests.Current));
+        if (_classes is not { } classes)
+            return [];
+        var lasting = options.Value.DeploymentTime;
         var grace = lasting < RestartTime ? lasting : RestartTime;
-        if (Volatile.Read(ref _started) is var started && (started == 0 || time.GetElapsedTime(started) < grace))
+        if (time.GetElapsedTime(_started) < grace)
             return [];
         if (_counting.IsCompleted && (time.GetElapsedTime(_last.At) >= _last.KeptFor || !_last.Classes.IsSubsetOf(classes)))
         {
@@ -52,7 +57,7 @@ internal sealed class MissingClasses(
         [
             .. from type in _last.Types
             where !classes.Contains(type.Name)
-            let since = _leftAt.GetValueOrDefault(type.Name, now - time.GetElapsedTime(started))
+            let since = _leftAt.GetValueOrDefault(type.Name, now - time.GetElapsedTime(_started))
             where now - since >= grace
             select new Finding(
                 now - since >= lasting ? ProblemNames.DataStranded : ProblemNames.ClassMissing,
@@ -67,16 +72,16 @@ internal sealed class MissingClasses(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var before = ClassesOf(manifests.Current);
-        Volatile.Write(ref _started, time.GetTimestamp());
+        _started = time.GetTimestamp();
+        _classes = ClassesOf(manifests.Current);
         try
         {
             await foreach (var manifest in manifests.Updates.WithCancellation(stoppingToken))
             {
                 var classes = ClassesOf(manifest);
-                foreach (var type in before.Except(classes))
+                foreach (var type in _classes.Except(classes))
                     _leftAt[type] = time.GetUtcNow();
-                before = classes;
+                _classes = classes;
             }
         }
         catch (OperationCanceledException)

@@ -7,7 +7,7 @@ using Orleans.Configuration;
 namespace Actors.Server.Tests;
 
 /// <summary>Three nodes and a guest. Only the guest has <see cref="InvoiceGrain"/>, the storage that it moves in, and the wrapped storage
-/// <c>sealed</c>. Node n2 lacks some more classes.</summary>
+/// <c>sealed</c>. Node n2 lacks some more classes, and no silo has <see cref="PramGrain"/>.</summary>
 public sealed class Shop : IAsyncLifetime
 {
     private static readonly Type[] NotOnSecond = [typeof(InvoiceGrain), typeof(KeeperGrain<>), typeof(CopiedGrain), typeof(SlashedGrain)];
@@ -48,7 +48,11 @@ public sealed class Shop : IAsyncLifetime
     internal T Get<T>(string silo = "n1")
         where T : notnull => Nodes.Services(silo).GetRequiredService<T>();
 
-    private static ISiloBuilder Configure(ISiloBuilder silo) => silo.UseWriteOnceReminders().AddWriteOnceGrainStorage("archive");
+    private static ISiloBuilder Configure(ISiloBuilder silo)
+    {
+        silo.Services.PostConfigure<GrainTypeOptions>(o => o.Classes.Remove(typeof(PramGrain)));
+        return silo.UseWriteOnceReminders().AddWriteOnceGrainStorage("archive");
+    }
 }
 
 public interface IShopperGrain : IGrainWithStringKey

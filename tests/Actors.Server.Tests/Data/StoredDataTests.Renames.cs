@@ -146,6 +146,41 @@ public sealed partial class StoredDataTests
             [.. (await source.FindProblemsAsync(End)).Where(each => each.Subject is ['l', 'o', 's', 't', ..] or "Sales" or "trolley")];
     }
 
+    [Fact]
+    public async Task A_class_is_missing_from_when_its_last_silo_leaves_until_its_data_is_renamed()
+    {
+        var time = new FakeTimeProvider();
+        var source = ActivatorUtilities.CreateInstance<MissingClasses>(shop.Nodes.Services("n1"), time);
+        await shop.Nodes.StartGuestAsync("leaving", silo => silo.UseWriteOnceReminders());
+        await HaveSilosAsync(5);
+        await source.StartedAsync(End);
+        await shop.Get<IGrainFactory>().GetGrain<IPramGrain>("pram").SetAsync("tea");
+        time.Advance(TimeSpan.FromDays(1));
+        Assert.Null(await FindAsync());
+
+        await shop.Nodes.StopAsync("leaving");
+        await HaveSilosAsync(4);
+
+        Finding? found = null;
+        await Eventually.IsAsync("it is listed", async () => (found = await FindAsync()) is not null);
+        Assert.Equal(ProblemNames.ClassMissing, found!.Kind);
+        Assert.True(time.GetUtcNow() - found.Since >= TimeSpan.FromSeconds(20));
+        await RenameAsync(new("pram", "trolley"));
+        Assert.Equal("tea", (await Trolley("pram").GetAsync()).Note);
+        await Eventually.IsAsync("it is not listed", async () => await FindAsync() is null);
+
+        async Task<Finding?> FindAsync()
+        {
+            time.Advance(TimeSpan.FromSeconds(2));
+            return (await source.FindProblemsAsync(End)).FirstOrDefault(each => each.Subject == "pram");
+        }
+
+        Task HaveSilosAsync(int count) =>
+            Eventually.IsAsync($"the nodes know {count} silos", () =>
+                Task.FromResult(shop.Nodes.Nodes.Keys.All(silo => shop.Get<IClusterManifestProvider>(silo).Current.Silos.Count == count))
+            );
+    }
+
     private async Task<List<RenameStep>> RenameAsync(TypeRename rename, bool isDryRun = false)
     {
         List<RenameStep> steps = [];
@@ -174,6 +209,20 @@ public sealed partial class StoredDataTests
     }
 
     private ITrolleyGrain Trolley(string key) => shop.Get<IGrainFactory>().GetGrain<ITrolleyGrain>(key);
+}
+
+public interface IPramGrain : IGrainWithStringKey
+{
+    Task SetAsync(string note);
+}
+
+internal sealed class PramGrain([PersistentState("wishes")] IPersistentState<Wishes> wishes) : Grain, IPramGrain
+{
+    public Task SetAsync(string note)
+    {
+        wishes.State.Note = note;
+        return wishes.WriteStateAsync();
+    }
 }
 
 public interface ITrolleyGrain : IGrainWithStringKey
