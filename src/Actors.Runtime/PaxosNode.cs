@@ -105,8 +105,12 @@ internal sealed partial class PaxosNode : IDisposable
     public Guid StoreId => _store.StoreId;
 
     /// <summary>Why it does not vote, null if it does.</summary>
-    public string? NotVotingReason =>
-        _rules.NotVotingReason(_acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.WhyFull?.Invoke());
+    public string? NotVotingReason => _rules.NotVotingReason(StoreProblem);
+
+    /// <summary>Why it would not vote if its start were verified; null if it would.</summary>
+    public string? ProblemBesideStart => _rules.ProblemBesideStart(StoreProblem);
+
+    private string? StoreProblem => _acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.WhyFull?.Invoke();
 
     /// <summary>
     /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.RollCall"/>), or the node

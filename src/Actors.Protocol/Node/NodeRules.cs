@@ -53,6 +53,10 @@ internal sealed class NodeRules
     /// <param name="store">Why its acceptors cannot answer at present; null if they can.</param>
     public string? NotVotingReason(string? store) => _stopped ?? _gate.NotVotingReason ?? store ?? RollCall.Gate.NotVotingReason;
 
+    /// <summary>The same, if the node's start were verified.</summary>
+    /// <inheritdoc cref="NotVotingReason" path="/param"/>
+    public string? ProblemBesideStart(string? store) => _stopped ?? store ?? RollCall.Gate.NotVotingReason;
+
     /// <summary>Whether a request was made in an epoch that the node has left: its sender must move first. Otherwise this node is about
     /// to.</summary>
     /// <param name="fingerprint">That of the sender's layout.</param>

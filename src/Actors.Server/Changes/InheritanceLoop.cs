@@ -73,6 +73,16 @@ internal sealed partial class InheritanceLoop(
         }
     }
 
+    /// <summary>Says why the node cannot go on, and waits until it is cancelled.</summary>
+    /// <param name="name">The name of the store that it cannot inherit.</param>
+    /// <param name="problem">The cause and the remedy.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public Task StallAsync(string name, string problem, CancellationToken cancellationToken)
+    {
+        Say(name, problem);
+        return Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+    }
+
     private async Task InheritAsync(string name, PaxosNode store, CancellationToken cancellationToken)
     {
         // After a failure the store is read back first: it may not hold what was last written.

@@ -10,6 +10,13 @@ namespace Actors.Server.Changes;
 /// <param name="othersMayBeDown">Whether to go on although another node does not vote.</param>
 internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescription> nodes, bool othersMayBeDown)
 {
+    private readonly StoreKinds _kinds = new(
+        nodes
+            .Where(node => members.Nodes.ContainsKey(node.Node) && node.KnownStores is not null)
+            .Where(node => node.NotVotingReason is null || node.IsPaused)
+            .ToDictionary(node => node.Node, node => node.KnownStores!)
+    );
+
     /// <summary>Why the stores of a node cannot take the place of lost ones; null if they can.</summary>
     public string? ProblemOfReplacement(string node)
     {
@@ -19,7 +26,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
         if (found.NotVotingReason is null)
             return $"{node} votes: its stores are not lost.";
         return found.IsFresh
-            ? null
+            ? _kinds.ProblemOfHeir(node, found.KnownStores)
             : $"The stores of {node} are not new, and it does not vote: {found.NotVotingReason} If they are lost for good, stop "
                 + $"it, delete its data directory, start it, and ask again.";
     }
@@ -38,7 +45,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
                 + $"{string.Join(", ", members.Zones.Values.Distinct().Order(StringComparer.Ordinal))}. "
                 + "Start it with Zone or --zone, and ask again.";
         return newcomer.Formats is { } formats
-            ? formats.Refusal(format)
+            ? formats.Refusal(format) ?? _kinds.ProblemOfHeir(node, newcomer.KnownStores)
             : $"{node} runs an earlier version, which cannot follow any change. Install the present version there first.";
     }
 
@@ -50,7 +57,8 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
             : null;
 
     /// <summary>Why a move to zones cannot begin; null if all nodes vote.</summary>
-    public string? ProblemOfMove() => Silent([]) is [_, ..] silent ? $"{DoNotVote(silent)} A move to zones needs all nodes." : null;
+    public string? ProblemOfMove() =>
+        Silent([]) is [_, ..] silent ? $"{DoNotVote(silent)} A move to zones needs all nodes." : _kinds.ProblemOfOthers([]);
 
     /// <summary>Whether a node answers, and votes.</summary>
     public bool Votes(string node) => !Silent([]).Contains(node);
@@ -58,12 +66,13 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
     /// <summary>Whether the stores of a node count as lost: it has new ones, or it is silent and the operator accepts that.</summary>
     public bool IsLost(string node) => ProblemOfReplacement(node) is null || (othersMayBeDown && nodes.All(other => other.Node != node));
 
-    /// <summary>Why nodes that a change does not concern stop it; null if they vote, or may be down.</summary>
+    /// <summary>Why nodes that a change does not concern stop it; null if they vote with all stores, or may be down.</summary>
     public string? ProblemOfOthers(string[] except) =>
-        Silent(except) is [_, ..] silent && !othersMayBeDown
+        othersMayBeDown ? null
+        : Silent(except) is [_, ..] silent
             ? $"{DoNotVote(silent)} Bring all nodes back first: nodes inherit from each other during the change, and if the disk of "
                 + "another one is lost too, what only the lost stores held is lost for good."
-            : null;
+        : _kinds.ProblemOfOthers(except);
 
     /// <summary>The nodes that do not vote.</summary>
     private List<string> Silent(string[] except) =>

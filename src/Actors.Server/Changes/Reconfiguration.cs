@@ -63,11 +63,17 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
     }
 
     /// <summary>The same for a configuration that was just decided. Completes when the stores have moved to it.</summary>
-    public async Task MoveToAsync(ClusterConfiguration decided, CancellationToken cancellationToken)
+    public Task MoveToAsync(ClusterConfiguration decided, CancellationToken cancellationToken)
     {
         OnConfiguration(decided);
+        return ReachAsync(decided.Epoch, cancellationToken);
+    }
+
+    /// <summary>Completes when all stores are in an epoch, or in a later one.</summary>
+    public async Task ReachAsync(long epoch, CancellationToken cancellationToken)
+    {
         // The signal first: the stores may move at any moment.
-        while (Moved is var moved && _present.Epoch < decided.Epoch)
+        while (Moved is var moved && _present.Epoch < epoch)
             await moved.WaitAsync(cancellationToken);
     }
 

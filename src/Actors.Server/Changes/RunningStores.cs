@@ -47,9 +47,11 @@ internal sealed class RunningStores(TimeProvider time)
     }
 
     /// <summary>A part of a store, for a node whose stores are new in the present epoch.</summary>
+    /// <param name="asked">The heir's request.</param>
+    /// <param name="isVouchedFor">See <see cref="StartEngine.MayBeSource"/>.</param>
     /// <exception cref="BadHttpRequestException">The store is not in that epoch, or does not vote: the caller must not rely on
     /// it.</exception>
-    public async Task<StorePage> ReadPageAsync(PageRequest asked)
+    public async Task<StorePage> ReadPageAsync(PageRequest asked, bool isVouchedFor = false)
     {
         var store = Require(asked.Store);
         await store.Epochs.ReachAsync(asked.Epoch);
@@ -59,7 +61,7 @@ internal sealed class RunningStores(TimeProvider time)
         // A store whose last write failed is read back with the next request, and an idle one gets no other.
         if (store.NotVotingReason is not null)
             await store.HearAsync([]);
-        if (store.NotVotingReason is { } refusal)
+        if ((isVouchedFor ? store.ProblemBesideStart : store.NotVotingReason) is { } refusal)
             throw new BadHttpRequestException($"Store '{asked.Store}' does not vote: {refusal}", StatusCodes.Status503ServiceUnavailable);
         var page = store.ReadPage(asked.After is { } after ? new RegisterKey(after) : null, Wire.PageBytesMax);
         if (StoreCleanup.HasDeleted(store.Inspect, asked.Epoch))

@@ -2,6 +2,8 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
+using Actors.Server.Changes;
+using Actors.Server.Clustering;
 using Actors.Server.Membership;
 using Actors.Server.Node;
 using Actors.Server.Singletons;
@@ -75,6 +77,8 @@ internal sealed class Cleaner(
         await Task.WhenAll(pass.Proofs.Select(proof => node.Registers.WaitAsync(proof, cancellationToken)));
         // After a failure, this reads the store back.
         await store.HearAsync([]);
+        if (!pass.ProgressOf(CleanupRecord.Of(store.Inspect)).IsWhole)
+            await RequireStoresAsync(node, configuration, cancellationToken);
         var record = await DeleteAsync(store, pass, cancellationToken);
         health.Forget();
         if (!record.AwaitsCompaction)
@@ -85,6 +89,19 @@ internal sealed class Cleaner(
             return;
         await store.NoteAsync(NodeKeys.OwnCleanup, (record with { AwaitsCompaction = false }).ToProposal());
         health.OnFreed(record.Deleted, before, compactor.SizeBytes);
+    }
+
+    private static async Task RequireStoresAsync(
+        MembershipHost node,
+        ClusterConfiguration configuration,
+        CancellationToken cancellationToken
+    )
+    {
+        var history = new StoreHistory(configuration, node.Identity.Nodes);
+        if (await history.AskAsync(static known => known.NodesWithout(), node.Paxos.Identity, cancellationToken) is [var lacking, ..])
+            throw new ClusteringException(
+                $"{lacking} has never had the store '{StoreIds.Registers}', so it lacks its share. Start it with {StoreKinds.Remedy}."
+            );
     }
 
     private async Task<CleanupRecord> DeleteAsync(PaxosNode store, CleanupPass pass, CancellationToken cancellationToken)

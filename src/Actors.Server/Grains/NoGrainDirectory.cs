@@ -1,4 +1,5 @@
 using Orleans.GrainDirectory;
+using Orleans.Runtime.Hosting;
 
 namespace Actors.Server.Grains;
 
@@ -6,6 +7,14 @@ namespace Actors.Server.Grains;
 internal sealed class NoGrainDirectory : IGrainDirectory
 {
     public const string Name = "actors-none";
+
+    /// <summary>Every silo needs it, also one without registers. Otherwise a message for a grain of the silo that had its address before
+    /// would end its process.</summary>
+    public static void Add(ISiloBuilder silo)
+    {
+        if (!silo.Services.Any(service => service.ServiceType == typeof(IGrainDirectory) && Name.Equals(service.ServiceKey)))
+            silo.AddGrainDirectory(Name, static (_, _) => new NoGrainDirectory());
+    }
 
     public Task<GrainAddress?> Lookup(GrainId grainId) => Task.FromResult<GrainAddress?>(null);
 

@@ -10,6 +10,7 @@ using Actors.Server.Clustering.Hosting;
 using Actors.Server.Compaction;
 using Actors.Server.Declarations;
 using Actors.Server.GrainDirectory;
+using Actors.Server.Grains;
 using Actors.Server.Hosting;
 using Actors.Server.Maps;
 using Actors.Server.Membership;
@@ -98,6 +99,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.AddSingleton<OpenPortsValidator>();
         builder.Services.AddSingleton<IConfigurationValidator>(services => services.GetRequiredService<OpenPortsValidator>());
         builder.UseTlsAtPorts();
+        NoGrainDirectory.Add(builder);
         // What else votes on this silo does so only with the stores that this node has voted with.
         builder.Services.Replace(
             ServiceDescriptor.Singleton(services => services.GetRequiredService<MembershipHost>().Voting.RegistersGate)

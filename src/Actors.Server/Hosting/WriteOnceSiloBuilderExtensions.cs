@@ -25,7 +25,6 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
-using Orleans.Runtime.Hosting;
 using Orleans.Serialization;
 
 namespace Orleans.Hosting;
@@ -116,7 +115,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.Configure<ExceptionSerializationOptions>(static options =>
             options.SupportedNamespacePrefixes.UnionWith(WithoutOrleans)
         );
-        builder.AddGrainDirectory(NoGrainDirectory.Name, static (_, _) => new NoGrainDirectory());
+        NoGrainDirectory.Add(builder);
         return builder;
     }
 

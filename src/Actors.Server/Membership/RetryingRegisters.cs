@@ -43,6 +43,11 @@ internal sealed class RetryingRegisters(
     /// <exception cref="ClusteringException">There was no outcome before the deadline. Or the acceptors contradict each other.</exception>
     public Task<Proposal?> ReadAsync(RegisterKey key, CancellationToken cancellationToken) => UntilKnownAsync(key, null, cancellationToken);
 
+    /// <summary>The same for several registers, in their order.</summary>
+    /// <inheritdoc cref="ReadAsync" path="/exception"/>
+    public Task<Proposal?[]> ReadAllAsync(IEnumerable<RegisterKey> keys, CancellationToken cancellationToken) =>
+        Task.WhenAll(keys.Select(key => ReadAsync(key, cancellationToken)));
+
     /// <summary>Makes this node's acceptor forget the slots of a log below one, all of which must be decided. Never throws, because slots
     /// that it keeps do no harm.</summary>
     public async Task ForgetAsync(SlotKey below)

@@ -56,7 +56,7 @@ internal sealed class KnownCluster
 
     /// <summary>The present nodes, in the form in which a change decides them.</summary>
     public ClusterMembers Members =>
-        Configuration.Members
+        Configuration.Members?.Including(Reconfiguration.Stores.Acceptors)
         ?? new ClusterMembers(
             Nodes.ToDictionary(node => node, node => Peers.AddressOf(node)?.ToString() ?? ""),
             Reconfiguration.Stores.Acceptors

@@ -21,6 +21,9 @@ internal sealed class MembershipStore(MembershipSettings settings, KnownCluster 
     /// <summary>The node's other stores. The first start with a store binds it; with a different store, the node does not vote.</summary>
     public IReadOnlyList<IBoundStore> Others => others;
 
+    /// <summary>The names of all stores of the node, beginning with this one.</summary>
+    public IReadOnlyList<string> Names { get; } = [StoreIds.Clustering, .. others.Select(other => other.Name)];
+
     /// <summary>What the store has recorded about this node and the other nodes.</summary>
     public NodeRecords Records => new(cluster.BoundName, Opened.Read);
 

@@ -154,7 +154,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
         using var share = _bodies.Open();
         var asked = WireJson.Read(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share), WireJson.Default.PageRequest);
         var stores = node.Cluster.Reconfiguration.Stores;
-        var page = await stores.ReadPageAsync(asked);
+        var isVouchedFor = node.Voting.MayBeSource is { } mayBeSource && await mayBeSource(asked, context.RequestAborted);
+        var page = await stores.ReadPageAsync(asked, isVouchedFor);
         if (asked.Heir is { } heir && node.Configuration is var present && present.Epoch == asked.Epoch)
             page = present.SuccessionOf(asked.Store, stores.Require(asked.Store).Layout)?.PageFor(heir, page) ?? page;
         await WriteAsync(context, PageCodec.Encode(page), "application/octet-stream");

@@ -35,6 +35,27 @@ internal sealed class NodeInheritance(
     public Task InheritLostStoresAsync(long replacedIn, CancellationToken cancellationToken) =>
         InheritAsync(cluster.Configuration, replacedIn, progress => voting.Close($"Its stores are new. It {progress}"), cancellationToken);
 
+    /// <summary>Runs until it is cancelled, and fills the store of the clustering only. If another node is down, the registers of a start
+    /// have no quorum without their heir.</summary>
+    public async Task InheritDuringStartAsync(CancellationToken cancellationToken)
+    {
+        var own = cluster.Reconfiguration.Stores.Require(StoreIds.Clustering);
+        while (true)
+        {
+            var (moved, configuration) = (cluster.Reconfiguration.Moved, cluster.Configuration);
+            if (configuration.SuccessionOf(StoreIds.Clustering, own.Layout)?.AwaitedBy(settings.Node, noted: null) is not null)
+                try
+                {
+                    await Begin(configuration, configuration.Epoch, _ => { }).RunAsync(StoreIds.Clustering, own, cancellationToken);
+                }
+                finally
+                {
+                    voting.Inheritance = null;
+                }
+            await moved.WaitAsync(cancellationToken);
+        }
+    }
+
     /// <summary>Runs until it is cancelled. If another node is removed or registers get more acceptors, this node inherits its new share,
     /// and votes on all other registers meanwhile. Before registers get fewer acceptors, all nodes inherit.</summary>
     public async Task InheritSharesAsync(CancellationToken cancellationToken)
@@ -62,14 +83,33 @@ internal sealed class NodeInheritance(
         CancellationToken cancellationToken
     )
     {
+        var loop = Begin(configuration, epoch, onProgress);
+        foreach (var name in store.Names)
+            await loop.RunAsync(name, await cluster.Reconfiguration.Stores.GetAsync(name, cancellationToken), cancellationToken);
+        if (!store.Names.Contains(StoreIds.Registers) && await UntilKnownAsync(() => NeedsRegistersAsync(configuration, cancellationToken)))
+            await loop.StallAsync(
+                StoreIds.Registers,
+                $"The cluster has the store '{StoreIds.Registers}', and this node runs without it. Start it with {StoreKinds.Remedy}.",
+                cancellationToken
+            );
+        voting.Inheritance = null;
+    }
+
+    private InheritanceLoop Begin(ClusterConfiguration configuration, long epoch, Action<InheritanceProgress> onProgress)
+    {
         var logger = settings.Loggers.CreateLogger<InheritanceLoop>();
         var loop = new InheritanceLoop(settings.Node, configuration, epoch, cluster.Peers, onProgress, logger, settings.Time);
         voting.Inheritance = loop;
         onProgress(loop.Progress);
-        foreach (var name in store.Others.Select(other => other.Name).Prepend(StoreIds.Clustering))
-            await loop.RunAsync(name, await cluster.Reconfiguration.Stores.GetAsync(name, cancellationToken), cancellationToken);
-        voting.Inheritance = null;
+        return loop;
     }
+
+    private Task<bool> NeedsRegistersAsync(ClusterConfiguration configuration, CancellationToken cancellationToken) =>
+        new StoreHistory(configuration, cluster.Identity.Nodes).AskAsync(
+            history => history.IsNeededBy(settings.Node),
+            identity,
+            cancellationToken
+        );
 
     /// <summary>Retries a call until a quorum answers.</summary>
     private static async Task<T> UntilKnownAsync<T>(Func<Task<T>> call)

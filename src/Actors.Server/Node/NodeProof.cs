@@ -93,9 +93,11 @@ internal sealed partial class NodeProof(
         var engine = new StartEngine(node, Guid.NewGuid(), cluster.Identity, ids, store.Records, voting.MembershipGate, configuration)
         {
             ReplaceCommand = cluster.CommandOf($"replace {node}"),
+            Inherited = () => store.Others.FirstOrDefault(other => other.Name == StoreIds.Registers)?.Inherited,
         };
         voting.Engine = engine;
-        await new StartLoop(settings, cluster, store, voting, paxos, changes, engine, configuration.Epoch).RunAsync(cancellationToken);
+        var start = new StartLoop(settings, cluster, store, voting, paxos, changes, _inheritance, engine, configuration.Epoch);
+        await start.RunAsync(cancellationToken);
     }
 
     /// <summary>The cluster has replaced this node's stores. New stores must not vote before they hold what the lost stores held.</summary>

@@ -47,7 +47,8 @@ internal sealed class NodeReporter(
             voting.InheritedIn == cluster.Configuration.Epoch,
             asker is null ? FindDetails() : null,
             paxos.IsPaused,
-            settings.Options.NamedZone
+            settings.Options.NamedZone,
+            store.Names
         );
 
     /// <summary>The descriptions of this node, and of the other nodes that answer in time.</summary>

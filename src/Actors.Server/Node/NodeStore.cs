@@ -28,6 +28,8 @@ internal sealed class NodeStore(RegisterStoreFactory open, IOptions<SiloOptions>
 
     public bool HasVoted => Opened().Sequence > 0;
 
+    public InheritanceRecord? Inherited => InheritanceRecord.Of(Opened().Read);
+
     public bool TakesBackup => RestoreRecord.IsMissing(Opened());
 
     /// <summary>Returns the open store, which the caller owns from now on.</summary>

@@ -1,9 +1,9 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
-using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Server.Changes;
 using Actors.Server.Clustering;
+using Actors.Server.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Node;
@@ -17,6 +17,7 @@ internal sealed partial class StartLoop(
     VotingState voting,
     MembershipPaxos paxos,
     AutomaticChanges changes,
+    NodeInheritance inheritance,
     StartEngine engine,
     long epoch
 )
@@ -27,6 +28,7 @@ internal sealed partial class StartLoop(
     private readonly PaxosNode _node = paxos.Node;
     private readonly StartupQuorum _meeting = cluster.Meet(voting.Waits);
     private bool _isRefused;
+    private long _sourceIn = -1;
 
     /// <summary>Ends when the gates are open, or closed until the next start. Retries after disk failures.</summary>
     /// <exception cref="ClusteringException">The other nodes are configured for another cluster, or run an earlier version that cannot work
@@ -36,6 +38,24 @@ internal sealed partial class StartLoop(
         var step = await MeetAsync(cancellationToken);
         if (engine.IsNewcomer)
             LogIsNew(_node.Name);
+        using var starting = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var inheriting = Task.CompletedTask;
+        if (step is StartStep.Decide && engine.MayInherit)
+            (voting.MayBeSource, inheriting) = (MayBeSourceAsync, inheritance.InheritDuringStartAsync(starting.Token));
+        try
+        {
+            await TakeStepsAsync(step, cancellationToken);
+        }
+        finally
+        {
+            voting.MayBeSource = null;
+            await starting.CancelAsync();
+            await inheriting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task TakeStepsAsync(StartStep step, CancellationToken cancellationToken)
+    {
         while (true)
         {
             switch (step)
@@ -52,17 +72,25 @@ internal sealed partial class StartLoop(
                 case StartStep.Decide decide:
                     if (decide.Proposal == ClusterConfiguration.Serving.Proposal)
                         decide = decide with { Proposal = (await changes.FindFirstAsync(cancellationToken)).Proposal };
-                    step = engine.OnDecided(await DecideAsync(decide, cancellationToken));
+                    step = engine.OnDecided(
+                        await UntilKnownAsync(() => paxos.Identity.ProposeAsync(decide.Key, decide.Proposal, cancellationToken))
+                    );
+                    break;
+                case StartStep.Read read:
+                    step = engine.OnRead(await UntilKnownAsync(() => paxos.Identity.ReadAllAsync(read.Keys, cancellationToken)));
                     break;
                 case StartStep.Move next:
                     await cluster.Reconfiguration.MoveToAsync(next.Next, cancellationToken);
                     step = engine.OnMoved();
                     break;
                 case StartStep.Votes:
+                    // No store may vote in an earlier epoch than that in which it was bound: see StoreHistory.
+                    await cluster.Reconfiguration.ReachAsync(_node.Layout.Epoch, cancellationToken);
                     LogVotes(_node.Name, engine.Start.Number);
                     voting.RegistersGate.Open();
                     return;
                 case StartStep.Refuses refuses:
+                    voting.MayBeSource = null;
                     LogRefuses(_node.Name, refuses.Reason);
                     voting.RegistersGate.Close(refuses.Reason);
                     _isRefused = true;
@@ -89,6 +117,22 @@ internal sealed partial class StartLoop(
         return await _node.HearAsync(engine.Stopped.Of(StoreIds.Clustering)) is { } behind ? engine.OnStoreBehind(behind) : step;
     }
 
+    /// <summary>Asks the peers again at each request, until they vouch for the store: one that is needed may start later.</summary>
+    private async Task<bool> MayBeSourceAsync(PageRequest asked, CancellationToken cancellationToken)
+    {
+        var present = cluster.Configuration;
+        if (asked.Store != StoreIds.Clustering || asked.Epoch != present.Epoch || present.Epoch == 0)
+            return false;
+        if (Volatile.Read(ref _sourceIn) == present.Epoch)
+            return true;
+        var answers = await cluster.Peers.DescribeAsync(engine.Start, cancellationToken);
+        var succession = present.SuccessionOf(StoreIds.Clustering, cluster.Identity.ToLayout())!;
+        if (voting.MayBeSource is null || !engine.MayBeSource(succession, answers.Select(answer => answer.ToAnswer())))
+            return false;
+        Volatile.Write(ref _sourceIn, present.Epoch);
+        return true;
+    }
+
     /// <summary>Retries until the record is stored, because the node must not vote before. A store that is behind never
     /// stores a record.</summary>
     private async Task<StartStep> StoreAsync(Func<Task> write, CancellationToken cancellationToken)
@@ -113,16 +157,16 @@ internal sealed partial class StartLoop(
         }
     }
 
-    /// <summary>Retries until a quorum answers, because the start cannot go on without the decision.</summary>
-    private async Task<Proposal> DecideAsync(StartStep.Decide decide, CancellationToken cancellationToken)
+    /// <summary>Retries until a quorum answers, because the start cannot go on without the answer.</summary>
+    private async Task<T> UntilKnownAsync<T>(Func<Task<T>> call)
     {
         while (true)
         {
             try
             {
-                var decided = await paxos.Identity.ProposeAsync(decide.Key, decide.Proposal, cancellationToken);
+                var answer = await call();
                 voting.Waits.End();
-                return decided;
+                return answer;
             }
             catch (ClusteringException exception)
             {

@@ -1,6 +1,7 @@
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Changes;
 using Actors.Server.Membership;
+using Actors.Server.Transport;
 
 namespace Actors.Server.Node;
 
@@ -38,6 +39,10 @@ internal sealed class VotingState
 
     /// <summary>The rules of the latest check of the stores; null before the first check.</summary>
     public StartEngine? Engine { get; set; }
+
+    /// <summary>Finds whether an heir may read a store although the start is not registered yet; null unless the start waits for
+    /// that.</summary>
+    public Func<PageRequest, CancellationToken, Task<bool>>? MayBeSource { get; set; }
 
     /// <summary>The start under which the node's stores vote; null if they do not vote.</summary>
     public StartRecord? Opened => RegistersGate.NotVotingReason is null ? Engine?.Start : null;

@@ -122,6 +122,11 @@ internal static class StatusView
     /// <summary>A node has two stores, and votes with both: for the registers and for the membership.</summary>
     private static string? ProblemOf(NodeView view, MembershipNodeStatus status) =>
         !view.Answers
-            ? status.Problem ?? $"It is up, but its silo does not answer: {view.Problem}"
+            ? status.Problem
+                ?? (
+                    status.Stores?.Contains(StoreIds.Registers) == false
+                        ? $"It runs without the store '{StoreIds.Registers}'. Start it with {StoreKinds.Remedy}."
+                        : $"It is up, but its silo does not answer: {view.Problem}"
+                )
             : view.Problem ?? (status.Problem is { } refusal ? $"Its store of the membership: {refusal}" : null);
 }

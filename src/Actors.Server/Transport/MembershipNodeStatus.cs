@@ -21,6 +21,7 @@ namespace Actors.Server.Transport;
 /// <param name="LastAlive">The last heartbeat of its silo.</param>
 /// <param name="Zone">The zone in its settings; null if they name none, or it did not answer.</param>
 /// <param name="Configuration">The configuration that its stores are in; null if it did not answer.</param>
+/// <param name="Stores">The names of its stores; null if it did not answer, or runs 0.5 or an earlier release.</param>
 internal sealed record MembershipNodeStatus(
     string Node,
     bool Answers,
@@ -37,5 +38,6 @@ internal sealed record MembershipNodeStatus(
     NodeDetails? Details = null,
     DateTimeOffset? LastAlive = null,
     string? Zone = null,
-    ClusterConfiguration? Configuration = null
+    ClusterConfiguration? Configuration = null,
+    IReadOnlyList<string>? Stores = null
 );

@@ -28,6 +28,7 @@ namespace Actors.Server.Transport;
 /// <param name="Details">What only operators want to know; null if another node asks about itself.</param>
 /// <param name="IsPaused">Whether its stores vote, and <paramref name="NotVotingReason"/> only tells why its silo waits.</param>
 /// <param name="Zone">The zone in its settings; null if they name none. Only the decided zone places registers.</param>
+/// <param name="Stores">The names of its stores; null from 0.5 and earlier releases.</param>
 internal sealed record NodeDescription(
     string Node,
     ClusterIdentity Cluster,
@@ -49,9 +50,14 @@ internal sealed record NodeDescription(
     bool HasInherited = true,
     NodeDetails? Details = null,
     bool IsPaused = false,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Zone = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Zone = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Stores = null
 )
 {
+    /// <summary>The names of its stores; null if that is not known. An earlier release shows its registers once they run.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string>? KnownStores => Stores ?? (Details?.Decided is null ? null : [StoreIds.Clustering, StoreIds.Registers]);
+
     /// <summary>Whether all is there that must be: JSON may have null anywhere. What nodes of earlier versions do not tell may be
     /// missing.</summary>
     [JsonIgnore]
@@ -98,7 +104,8 @@ internal sealed record NodeDescription(
             HasInherited,
             Details: Details,
             Zone: Zone,
-            Configuration: Configuration
+            Configuration: Configuration,
+            Stores: Stores
         );
 }
 

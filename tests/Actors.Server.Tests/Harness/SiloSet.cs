@@ -14,14 +14,24 @@ internal sealed class SiloSet : SiloHosts
 {
     private readonly string _root = Directory.CreateTempSubdirectory("silos-").FullName;
     private readonly Dictionary<string, int[]> _ports;
+    private readonly HashSet<string> _joining = [];
 
     public SiloSet(int silos = 3)
     {
         Names = [.. Enumerable.Range(1, silos).Select(number => $"n{number}")];
-        _ports = Names.ToDictionary(name => name, _ => new[] { FreePorts.One(), FreePorts.One(), FreePorts.One() });
+        _ports = Names.ToDictionary(name => name, _ => NewPorts());
     }
 
-    public IReadOnlyList<string> Names { get; }
+    public IReadOnlyList<string> Names { get; private set; }
+
+    /// <summary>Lists one more node, which joins.</summary>
+    public void Extend(string name)
+    {
+        (Names, _ports[name]) = ([.. Names, name], NewPorts());
+        _joining.Add(name);
+    }
+
+    public string TransportOf(string name) => $"127.0.0.1:{_ports[name][2]}";
 
     /// <summary>What else a silo is made of, before it is told of its clustering and after that. Changes what starts from then
     /// on.</summary>
@@ -79,8 +89,9 @@ internal sealed class SiloSet : SiloHosts
                 Before(silo, name);
                 silo.UseWriteOnceClustering(options =>
                 {
-                    foreach (var (node, ports) in _ports)
-                        options.Nodes.Add(node, $"127.0.0.1:{ports[2]}");
+                    foreach (var node in Names)
+                        options.Nodes.Add(node, TransportOf(node));
+                    options.Join = _joining.Contains(name);
                     options.DataDirectory = DirectoryOf(name);
                     options.StartTimeout = TimeSpan.Zero;
                 });
@@ -133,6 +144,8 @@ internal sealed class SiloSet : SiloHosts
         public void OnFatalException(object? sender, string? context, Exception? exception) =>
             log.Log(LogLevel.Critical, default, context, exception, (reason, _) => $"A silo cannot go on: {reason}");
     }
+
+    private static int[] NewPorts() => [FreePorts.One(), FreePorts.One(), FreePorts.One()];
 
     private static void Identify(ClusterOptions options) => options.ClusterId = options.ServiceId = "silos";
 }

@@ -157,6 +157,9 @@ internal sealed record ClusterConfiguration(
     public IReadOnlyList<string> HeirsOf(ClusterLayout first)
     {
         var successions = (Members?.Acceptors.Keys ?? [StoreIds.Clustering]).Select(store => SuccessionOf(store, first)).ToList();
+        // The nodes may have added the registers after this change was planned. Earlier formats have nodes that would never say so.
+        if (Format >= FormatRange.Declarations && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
+            successions.Add(SuccessionOf(StoreIds.Registers, AssumedLayout(first.Nodes)));
         return [.. LayoutOf(StoreIds.Clustering, first).Nodes.Where(node => successions.Any(kind => kind?.Inherits(node) == true))];
     }
 
@@ -191,7 +194,14 @@ internal sealed record ClusterConfiguration(
     /// The name of a node's current stores in the keys of <see cref="NodeKeys"/>: the node's name, plus the generation once that is above
     /// 0. So new stores and replaced stores keep separate start records.
     /// </summary>
-    public string BoundNameOf(string node) => GenerationOf(node) is > 0 and var generation ? $"{node}@{generation}" : node;
+    public string BoundNameOf(string node) => BoundNameIn(node, GenerationOf(node));
+
+    /// <summary>The name of a node's stores of any generation.</summary>
+    public static string BoundNameIn(string node, long generation) => generation > 0 ? $"{node}@{generation}" : node;
+
+    /// <summary>Stands for the initial layout of the application's registers, where only their heirs matter. If a configuration does not
+    /// name their acceptors, it does not change them, and three have every heir that five have.</summary>
+    public static ClusterLayout AssumedLayout(IReadOnlyList<string> nodes) => new(nodes, Math.Min(3, nodes.Count));
 
     private ClusterConfiguration Next() => this with { Epoch = Epoch + 1, Before = null };
 

@@ -33,6 +33,16 @@ internal sealed record ClusterMembers(
     /// <summary>A copy with one more node.</summary>
     public ClusterMembers With(string node, string address) => this with { Nodes = Sorted(Nodes, node, address) };
 
+    /// <summary>A copy that also names the acceptors of stores that were added after the last change.</summary>
+    public ClusterMembers Including(IReadOnlyDictionary<string, int> acceptors) =>
+        this with
+        {
+            Acceptors = new SortedDictionary<string, int>(
+                Acceptors.UnionBy(acceptors, store => store.Key).ToDictionary(),
+                StringComparer.Ordinal
+            ),
+        };
+
     /// <summary>A copy in which a node has another zone, or none.</summary>
     public ClusterMembers Labelling(string node, string? zone) =>
         this with

@@ -17,6 +17,10 @@ internal interface IBoundStore
     /// <summary>Whether the store has ever voted on a register. Read after <see cref="Open"/> and before the node votes with it.</summary>
     bool HasVoted => true;
 
+    /// <summary>How far the store has inherited; null if it never has.</summary>
+    /// <exception cref="StoreException">The store cannot be read.</exception>
+    InheritanceRecord? Inherited => null;
+
     /// <summary>Whether the store accepts a backup: it holds no decision yet, or a restore is in progress.</summary>
     /// <exception cref="StoreException">The store cannot be read.</exception>
     bool TakesBackup => false;

@@ -14,6 +14,10 @@ internal static class NodeKeys
     /// <summary>The id of a store that <see cref="Stores"/> does not name: bound at the first start of the node with it.</summary>
     public static RegisterKey AddedStore(string node, string store) => new($"{Stores(node)}/{store}");
 
+    /// <summary>The first epoch in which such a store may vote: see <see cref="StoreHistory.Since"/>. Decided once the store has passed its
+    /// check, before it is bound.</summary>
+    public static RegisterKey Since(string node, string store) => new($"{Node}{node}/since/{store}");
+
     /// <summary>The random id of the one process that may start under a number.</summary>
     public static RegisterKey Start(string node, long number) => new($"{Node}{node}/start/{number}");
 

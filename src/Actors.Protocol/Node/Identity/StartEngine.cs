@@ -18,7 +18,8 @@ namespace Actors.Protocol.Node.Identity;
 /// <para>
 /// <see cref="NodeKeys.Stores"/> binds the node's stores at its first start. A store that is added later, for example by a new version of
 /// the application, is bound in <see cref="NodeKeys.AddedStore"/> before its first vote. Peers can verify only that it is the store of that
-/// first start. The node also records the added store locally, and refuses to vote if it is missing later.
+/// first start. The node also records the added store locally, and refuses to vote if it is missing later. If the node has been an heir
+/// without it, the store lacks registers, and is refused: see <see cref="StoreHistory"/>.
 /// </para>
 /// <para>
 /// The node's own votes count on these registers, unless it is a newcomer: otherwise there would be no quorum with one of three nodes down.
@@ -31,7 +32,7 @@ namespace Actors.Protocol.Node.Identity;
 /// belong together, but no empty or older data directory. If it must not vote, it stops: no other node could decide for it.
 /// </para>
 /// </remarks>
-internal sealed class StartEngine
+internal sealed partial class StartEngine
 {
     private readonly string _name,
         _node;
@@ -77,7 +78,7 @@ internal sealed class StartEngine
         _nodes = _configuration.LayoutOf(StoreIds.Clustering, identity.ToLayout()).Nodes;
         var last = records.LastStart;
         (Start, IsFresh, _stopped) = (new StartRecord(last + 1, boot), records.IsFresh, records.StopOf(_node, last) ?? StopRecord.Empty);
-        _noted = records.OwnStores;
+        (_noted, _history) = (records.OwnStores, new StoreHistory(_configuration, identity.Nodes));
         gate.Close("It is starting and waits for a majority of the nodes.");
     }
 
@@ -95,6 +96,10 @@ internal sealed class StartEngine
 
     /// <summary>Whether the store is new and the cluster is not. Then only the peers vote on this node's identity.</summary>
     public bool IsNewcomer { get; private set; }
+
+    /// <summary>Whether the store of the clustering may inherit while the start goes on: the registers of this start may be among those
+    /// that it awaits. A new store must stay unused, because it may stand for a lost one.</summary>
+    public bool MayInherit => _isAdmitted && !IsFresh;
 
     /// <summary>How many nodes must be up, including this node.</summary>
     public int Majority => _nodes.Count / 2 + 1;
@@ -149,6 +154,22 @@ internal sealed class StartEngine
             return RefuseStores(difference);
         _isAdmitted = true;
         return Admit(exists: ours.Any(answer => answer.IsBound));
+    }
+
+    /// <summary>
+    /// Whether an heir may read the node's store of the clustering before this start is registered. The registration may need that very
+    /// heir. So the peers take its place: a quorum of each register, in this epoch and the one before, must know of no later start.
+    /// </summary>
+    /// <param name="succession">What changes with the present epoch.</param>
+    /// <param name="answers">What the peers of both epochs answer about <see cref="Start"/>.</param>
+    public bool MayBeSource(Succession succession, IEnumerable<NodeIntroduction> answers)
+    {
+        var ours = answers.Where(answer => answer.Cluster.Fingerprint == _identity.Fingerprint).ToList();
+        string[] heard = [_name, .. ours.Where(answer => answer.IsBound).Select(answer => answer.Node.Split('@')[0])];
+        return MayInherit
+            && !ours.Any(answer => answer.KnowsOpen)
+            && succession.AreEnough(heard.Intersect(succession.Sources))
+            && succession.Present.Covers(heard);
     }
 
     /// <summary>Continues after the write of <see cref="StartStep.Remember"/> or <see cref="StartStep.Note"/>.</summary>
@@ -214,20 +235,8 @@ internal sealed class StartEngine
         if (difference is not null)
             return RefuseStores(difference);
         _binding = binding;
-        return BindAdded(new(_stores.Beyond(bound)));
+        return VerifyAdded();
     }
-
-    private StartStep BindAdded(Queue<(string Name, StoreIds Store)> added) =>
-        added.TryDequeue(out var one)
-            ? Decide(NodeKeys.AddedStore(_node, one.Name), one.Store.Encode(), winner =>
-                one.Store.DifferenceTo(StoreIds.Decode(winner.Value)) is { } difference ? RefuseStores(difference) : BindAdded(added)
-            )
-            : NoteStores();
-
-    private StartStep NoteStores() =>
-        _stores.Beyond(StoreIds.Decode(_binding!.Value)).All(added => _noted.Ids.ContainsKey(added.Name))
-            ? DecideStart()
-            : Note(NodeKeys.OwnStores(_node), Of(NodeKeys.OwnStores(_node), _stores.Encode()), DecideStart);
 
     private StartStep DecideStart() => Decide(NodeKeys.Start(_node, Start.Number), Start.Proposal, OnStart);
 
@@ -270,10 +279,10 @@ internal sealed class StartEngine
     private StartStep LeaveSetup()
     {
         if (_configuration.Epoch > 0)
-            return Open();
+            return AdmitAdded();
         var key = NodeKeys.Configuration(ClusterConfiguration.Serving.Epoch);
         _gate.Close("It waits for a majority of the nodes to begin epoch 1.", other => other == key || NodeKeys.AreOfIdentity(other));
-        return LeaveSetup(Open);
+        return LeaveSetup(AdmitAdded);
     }
 
     private StartStep LeaveSetup(Func<StartStep> then)

@@ -23,6 +23,10 @@ internal abstract record StartStep
     /// <summary>Get this register decided, however long it takes, and pass the winner to <see cref="StartEngine.OnDecided"/>.</summary>
     public sealed record Decide(RegisterKey Key, Proposal Proposal) : StartStep;
 
+    /// <summary>Read these registers from a quorum, however long it takes, and pass the winners to
+    /// <see cref="StartEngine.OnRead"/>.</summary>
+    public sealed record Read(IReadOnlyList<RegisterKey> Keys) : StartStep;
+
     /// <summary>Move all stores of the node to this configuration, then call <see cref="StartEngine.OnMoved"/>.</summary>
     public sealed record Move(ClusterConfiguration Next) : StartStep;
 

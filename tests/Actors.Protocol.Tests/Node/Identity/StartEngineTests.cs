@@ -130,21 +130,23 @@ public sealed class StartEngineTests
 
     /// <summary>The application has begun to use registers, or an earlier version bound only the store of the clustering.</summary>
     [Fact]
-    public void A_store_that_is_added_later_is_bound_before_the_node_shows_its_start()
+    public void A_store_that_is_added_later_is_bound_before_its_first_vote()
     {
         BeBound();
         var (added, binding) = (With("registers"), Given.Proposal() with { Value = _stores.Encode() });
         var engine = Start(added);
-        var step = DecideOwn(engine, Ask(engine, Answer("n2", binding: _stores), Answer("n3")), NodeKeys.Layout("c"));
-        Assert.Equal(NodeKeys.Stores("n1"), Assert.IsType<StartStep.Decide>(step).Key);
-        step = DecideOwn(engine, engine.OnDecided(binding), NodeKeys.AddedStore("n1", "registers"));
+        var step = AfterStart(engine);
+        // Nodes that add the store together read configurations from each other.
+        Assert.True(_gate.Admits(NodeKeys.Configuration(2)));
+        step = DecideOwn(engine, step, NodeKeys.Since("n1", "registers"));
+        step = DecideOwn(engine, step, NodeKeys.AddedStore("n1", "registers"));
         Assert.Equal(NodeKeys.OwnStores("n1"), Assert.IsType<StartStep.Note>(step).Key);
         Assert.False(_gate.Admits(Data));
-        Assert.Equal(NodeKeys.Start("n1", 1), Assert.IsType<StartStep.Decide>(Remember(engine, step)).Key);
+        Assert.IsType<StartStep.Votes>(Remember(engine, step));
 
         // It is noted once, and needed from now on.
         var again = Start(added);
-        Assert.Equal(NodeKeys.Start("n1", 1), Assert.IsType<StartStep.Decide>(AtAdded(again, added.Beyond(_stores).Single().Store)).Key);
+        Assert.Equal(NodeKeys.Start("n1", 2), Assert.IsType<StartStep.Decide>(AtAdded(again, added.Beyond(_stores).Single().Store)).Key);
         var without = Start();
         step = DecideOwn(without, Ask(without, Answer("n2"), Answer("n3")));
         Assert.Contains("store 'registers' is missing, and bound is", Refusal(without.OnDecided(binding)));
@@ -167,6 +169,7 @@ public sealed class StartEngineTests
     public void A_store_that_was_added_and_is_another_now_does_not_vote()
     {
         BeBound();
+        Learn(NodeKeys.OwnStores("n1"), Given.Proposal() with { Value = With("registers").Encode() });
         Assert.Contains(
             "store 'registers' is",
             Refusal(AtAdded(Start(With("registers")), With("registers").Beyond(_stores).Single().Store))
@@ -178,13 +181,34 @@ public sealed class StartEngineTests
     public void Every_store_that_was_added_has_a_register_of_its_own()
     {
         BeBound();
-        var stores = With("registers", "archive");
-        var engine = Start(stores);
-        var step = AtAdded(engine, stores.Beyond(_stores).First().Store, "archive");
+        var engine = Start(With("registers", "archive"));
+        var step = DecideOwn(engine, DecideOwn(engine, AfterStart(engine)), NodeKeys.AddedStore("n1", "archive"));
         Assert.Equal(
             NodeKeys.OwnStores("n1"),
             Assert.IsType<StartStep.Note>(DecideOwn(engine, step, NodeKeys.AddedStore("n1", "registers"))).Key
         );
+    }
+
+    /// <summary>n5 is removed. Each peer is a digit: 1 vouches, 0 is silent, 2 has lost its store, 3 knows of a later start.</summary>
+    [Theory]
+    [InlineData("1111", true)]
+    [InlineData("2111", true)]
+    [InlineData("1110", true)]
+    [InlineData("2110", false)]
+    [InlineData("0011", false)]
+    [InlineData("1113", false)]
+    public void A_starting_node_is_a_source_only_if_quorums_of_both_epochs_know_of_no_later_start(string peers, bool may)
+    {
+        BeBound();
+        var succession = new Succession(Layout, new ClusterLayout(["n1", "n2", "n3", "n4"], 3, epoch: 1), []);
+        var answers = peers
+            .Index()
+            .Where(peer => peer.Item != '0')
+            .Select(peer => Answer($"n{peer.Index + 2}", peer.Item != '2', peer.Item == '3'));
+        var engine = Start();
+        Assert.False(engine.MayBeSource(succession, answers));
+        Ask(engine, Answer("n2"), Answer("n3"));
+        Assert.Equal(may, engine.MayBeSource(succession, answers));
     }
 
     [Fact]
@@ -193,6 +217,7 @@ public sealed class StartEngineTests
         var engine = Start();
         Assert.IsType<StartStep.Decide>(Ask(engine, Answer("n2", isBound: true), Answer("n3")));
         Assert.True(engine.IsNewcomer);
+        Assert.False(engine.MayInherit);
         Assert.True(_gate.Admits(NodeKeys.Start("n2", 1)));
         Assert.False(_gate.Admits(NodeKeys.Stores("n1")));
         Assert.False(_gate.Admits(NodeKeys.Start("n1", 1)));
@@ -394,14 +419,22 @@ public sealed class StartEngineTests
     private StartEngine StartAlone() =>
         new("n1", Guid.NewGuid(), ClusterIdentity.New("c", ["n1"]), _stores, new NodeRecords("n1", _store.Read), _gate);
 
-    /// <summary>Until the register of an added store is decided.</summary>
-    private StartStep AtAdded(StartEngine engine, StoreIds winner, string store = "registers")
+    /// <summary>Until the register of an added store that has voted is decided.</summary>
+    private StartStep AtAdded(StartEngine engine, StoreIds winner)
     {
         var step = DecideOwn(engine, Ask(engine, Answer("n2"), Answer("n3")));
         Assert.Equal(NodeKeys.Stores("n1"), Assert.IsType<StartStep.Decide>(step).Key);
         step = engine.OnDecided(Given.Proposal() with { Value = _stores.Encode() });
-        Assert.Equal(NodeKeys.AddedStore("n1", store), Assert.IsType<StartStep.Decide>(step).Key);
+        Assert.Equal(NodeKeys.AddedStore("n1", "registers"), Assert.IsType<StartStep.Decide>(step).Key);
         return engine.OnDecided(Given.Proposal() with { Value = winner.Encode() });
+    }
+
+    /// <summary>Until the start of a node whose first binding names only the clustering is registered.</summary>
+    private StartStep AfterStart(StartEngine engine)
+    {
+        DecideOwn(engine, Ask(engine, Answer("n2"), Answer("n3")), NodeKeys.Layout("c"));
+        var step = DecideOwn(engine, engine.OnDecided(Given.Proposal() with { Value = _stores.Encode() }), NodeKeys.Start("n1", 1));
+        return LeaveSetup(engine, Remember(engine, DecideOwn(engine, Remember(engine, step), NodeKeys.Open("n1", 1))));
     }
 
     private StoreIds With(params string[] added) =>
