@@ -11,7 +11,9 @@ namespace Actors.ClusterClient;
 
 /// <summary>The registers for an Orleans client. The client is a proposer of its own: it sends its proposals to the acceptors of all nodes
 /// itself. So an uncontended decision takes one round trip, and does not depend on one node that could be slow or down.</summary>
-/// <remarks>Calls made at the same time travel together. The client remembers decided registers, because decisions never change.</remarks>
+/// <remarks>Calls made at the same time travel together. The client remembers decided registers, because decisions never change. If
+/// its cluster is restored or set up anew, it forgets them. If it has used a log, a map or a lock before, all of these throw
+/// <see cref="InvalidOperationException"/> from then on, and held locks are lost: start the process again.</remarks>
 public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposable
 {
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15),
@@ -44,6 +46,8 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     ValueTask<string?> ILogRegisters.WhyNoRoomAsync() => _room.WhyNotAsync(isLikely: false);
 
+    CancellationToken ILogRegisters.Ended => _proposers.Ended;
+
     bool ILogRegisters.IsRelayed(SlotKey slot) => _proposers.Current?.IsRelayed(slot) == true;
 
     /// <inheritdoc/>
@@ -73,7 +77,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     {
         while (true)
         {
-            if (await _proposers.GetAsync(cancellationToken).ConfigureAwait(false) is not { } proposer)
+            if (await _proposers.GetAsync(key, cancellationToken).ConfigureAwait(false) is not { } proposer)
                 continue;
             if (proposer.Find(key) is { } known)
                 return known;
@@ -125,14 +129,23 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         AskAsync(node => node.NodesAsync(), cancellationToken);
 
     /// <inheritdoc/>
-    public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default) =>
-        AskAsync(node => node.TrimAsync(below.Log, below.Slot), cancellationToken);
+    public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default)
+    {
+        return AskAsync(TrimAtAsync, cancellationToken);
+
+        // The request carries no fingerprint, and in another cluster the same slots may be needed.
+        async Task<int> TrimAtAsync(IClientEndpointGrain node)
+        {
+            _proposers.RequireLogsOf(await node.HandshakeAsync().ConfigureAwait(false));
+            return await node.TrimAsync(below.Log, below.Slot).ConfigureAwait(false);
+        }
+    }
 
     /// <summary>Ends the connections of this client to the nodes. Calls under way end with an unknown outcome.</summary>
     public void Dispose() => _proposers.Dispose();
 
     /// <inheritdoc/>
-    public void TrimSoon(SlotKey below) => _proposers.Current?.Trim(below);
+    public void TrimSoon(SlotKey below) => _proposers.OfLogs?.Trim(below);
 
     bool ILogRegisters.AllowsPurges => true;
 
@@ -142,7 +155,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     {
         try
         {
-            return await _proposers.GetAsync(cancellationToken).ConfigureAwait(false) is { Format: >= ReadLast.Format } proposer
+            return await _proposers.GetAsync(log.Key, cancellationToken).ConfigureAwait(false) is { Format: >= ReadLast.Format } proposer
                 ? await proposer.ReadLastAsync(log, _timeout, cancellationToken).ConfigureAwait(false)
                 : Outcome.NoLastSlot;
         }
@@ -153,7 +166,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         }
     }
 
-    void ILogRegisters.TrimRecent(SlotKey below) => _proposers.Current?.TrimRecent(below);
+    void ILogRegisters.TrimRecent(SlotKey below) => _proposers.OfLogs?.TrimRecent(below);
 
     private DirectLink? LinkTo(Handshake node, IServiceProvider services) =>
         NodeAddress.TryParse(node.Direct, out var address)

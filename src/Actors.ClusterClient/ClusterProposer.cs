@@ -20,6 +20,9 @@ internal sealed class ClusterProposer : IDisposable
 
     private static readonly TimeSpan MessageTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>A register that no node writes, so a read of it always asks the nodes, and stores nothing.</summary>
+    private static readonly RegisterKey Probe = new($"{KeySpace.Future}probe");
+
     private readonly Routes _routes;
     private readonly ProposerLoop _proposer;
     private readonly SharedDecisions _decided;
@@ -42,7 +45,7 @@ internal sealed class ClusterProposer : IDisposable
             _relayed = new RelayListener(nodes, _decided, LookAsync, End, time);
         }
         var layout = handshake.ToLayout();
-        (Cluster, Format) = (handshake.Fingerprint.Split('@')[0], handshake.Format);
+        (Cluster, Format) = (ClusterOf(handshake), handshake.Format);
         // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
         var ids = new ProposerIds(_name, incarnation: 1, Random.Shared);
         var engine = new ProposerEngine(layout, ids, new ProposerOptions(), Random.Shared, _decided);
@@ -69,9 +72,12 @@ internal sealed class ClusterProposer : IDisposable
     /// <summary>Whether a node shows the fingerprint of another cluster, or nodes contradict each other.</summary>
     public bool IsOver => _isBroken || _routes.IsOver;
 
-    /// <summary>A known decision, which never changes in this cluster; null if there is none. A cluster that is set up anew gets another
-    /// proposer.</summary>
-    public Proposal? Find(RegisterKey key) => _decided.Find(key);
+    /// <summary>The <see cref="Cluster"/> of a node.</summary>
+    public static string ClusterOf(Handshake node) => node.Fingerprint.Split('@')[0];
+
+    /// <summary>A known decision, which never changes in this cluster; null if there is none, or if the cluster may be gone. One that is
+    /// set up anew gets another proposer.</summary>
+    public Proposal? Find(RegisterKey key) => IsDoubted(key) ? null : _decided.Find(key);
 
     /// <summary>Proposes, or reads if there is no proposal.</summary>
     public Task<Outcome> CallAsync(
@@ -81,13 +87,15 @@ internal sealed class ClusterProposer : IDisposable
         CancellationToken cancellationToken,
         SystemKey? slot = null
     ) =>
-        own is null
-            ? _proposer.ReadAsync(key, timeout, cancellationToken)
-            : _proposer.ProposeAsync(key, own, timeout, cancellationToken, slot);
+        IsDoubted(key) && _decided.Find(key) is { } known ? RecallAsync(known, timeout, cancellationToken)
+        : own is null ? _proposer.ReadAsync(key, timeout, cancellationToken)
+        : _proposer.ProposeAsync(key, own, timeout, cancellationToken, slot);
 
     /// <summary>Completes with the winner as soon as there is one.</summary>
     public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken)
     {
+        if (IsDoubted(key) && _decided.Find(key) is { } known)
+            return RecallAsync(known, cancellationToken);
         if (_relayed is null)
             return LookAsync(key, cancellationToken);
         // A register that is decided already must not wait for a node that has just failed. A follower's next slot hardly ever is.
@@ -121,6 +129,26 @@ internal sealed class ClusterProposer : IDisposable
         await endpoint.HandshakeAsync().ConfigureAwait(false) is var handshake && handshake.Fingerprint == fingerprint
             ? new RelayNode(handshake.Node, request => endpoint.Waits!.RelayAsync(fingerprint, request))
             : null;
+
+    /// <summary>Whether a known decision needs an answer of a node first: an idle client would otherwise never learn that its cluster is
+    /// gone. A log needs none, because its end is never known.</summary>
+    private bool IsDoubted(RegisterKey key) => !_routes.IsHeard && KeySpace.KindOfAny(key) == KeyKind.Free;
+
+    private async Task<Outcome> RecallAsync(Proposal known, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var began = _time.GetTimestamp();
+        var probe = await _proposer.ReadAsync(Probe, timeout, cancellationToken).ConfigureAwait(false);
+        return _routes.HeardAt >= began ? new Outcome(OutcomeKind.Decided, known, 0, 0)
+            : probe.Kind == OutcomeKind.NoQuorum ? probe
+            : Abandoned;
+    }
+
+    private async Task<Proposal> RecallAsync(Proposal known, CancellationToken cancellationToken)
+    {
+        while ((await RecallAsync(known, MessageTimeout, cancellationToken).ConfigureAwait(false)).Proposal is null)
+            await Task.Delay(PauseAfterLoss, _time, cancellationToken).ConfigureAwait(false);
+        return known;
+    }
 
     private void End()
     {

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
@@ -6,6 +7,8 @@ namespace Actors.ClusterClient;
 
 /// <summary>The present <see cref="ClusterProposer"/> of a client. It begins with the handshake of any node. When a node shows the
 /// fingerprint of another cluster, another one begins.</summary>
+/// <remarks>Only single registers go on in a cluster that was set up anew. Logs stay bound to the cluster in which the first of them was
+/// used: what follows a log remembers its slots, and would apply the new cluster's later ones to the old one's state.</remarks>
 /// <param name="routes">Makes the endpoint of a route, by the route's number.</param>
 /// <param name="time">The clock.</param>
 internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimeProvider time) : IDisposable
@@ -18,6 +21,8 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
         BeginMax = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
+    private readonly CancellationTokenSource _ended = new();
+    private string? _ofLogs;
     private ClusterProposer? _current;
     private Task<ClusterProposer?>? _beginning;
     private volatile bool _isDisposed;
@@ -27,6 +32,21 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
 
     /// <summary>The format that the cluster is known to have reached. Asks no node.</summary>
     public int Format => Current?.Format ?? FormatRange.First;
+
+    /// <inheritdoc cref="ILogRegisters.Ended"/>
+    public CancellationToken Ended => _ended.Token;
+
+    /// <summary>The same as <see cref="Current"/>, but null if the logs of this client are those of another cluster.</summary>
+    public ClusterProposer? OfLogs => Current is { } proposer && HasLogs(proposer.Cluster) ? proposer : null;
+
+    /// <summary>The same as <see cref="GetAsync(CancellationToken)"/>, for a call about a register.</summary>
+    /// <exception cref="InvalidOperationException">It is a slot of a log, and the logs of this client are those of another
+    /// cluster.</exception>
+    public async ValueTask<ClusterProposer?> GetAsync(RegisterKey key, CancellationToken cancellationToken) =>
+        Ended.IsCancellationRequested && IsOfLog(key) ? throw EndedCluster.Refusal()
+        : (Current ?? await GetAsync(cancellationToken).ConfigureAwait(false)) is not { } proposer ? null
+        : !IsOfLog(key) || HasLogs(proposer.Cluster) ? proposer
+        : throw EndedCluster.Refusal();
 
     /// <summary>Begins a proposer if there is none. Null if no node answered the handshake within 2 s.</summary>
     /// <exception cref="InvalidOperationException">This build does not read the cluster's format.</exception>
@@ -54,9 +74,16 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
         CancellationToken cancellationToken,
         SystemKey? slot = null
     ) =>
-        Current?.Find(key) is { } known
+        (IsOfLog(key) ? OfLogs : Current)?.Find(key) is { } known
             ? Task.FromResult(new Outcome(OutcomeKind.Decided, known, 0, 0))
             : AskAcceptorsAsync(key, own, slot, timeout, cancellationToken);
+
+    /// <exception cref="InvalidOperationException">The logs of this client are those of another cluster than that of a node.</exception>
+    public void RequireLogsOf(Handshake node)
+    {
+        if (!HasLogs(ClusterProposer.ClusterOf(node)))
+            throw EndedCluster.Refusal();
+    }
 
     public void Dispose()
     {
@@ -76,7 +103,10 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
         string? cluster = null;
         while (timeout - time.GetElapsedTime(started) is var left && left > TimeSpan.Zero)
         {
-            var proposer = Current ?? await GetAsync(cancellationToken).ConfigureAwait(false);
+            // A call that has begun is of unknown outcome, and not refused.
+            var proposer = await (cluster is null ? GetAsync(key, cancellationToken) : new(GetAsync(cancellationToken))).ConfigureAwait(
+                false
+            );
             if (proposer is null)
                 return cluster is null ? ClusterProposer.Unreachable : ClusterProposer.Abandoned;
             // The proposal may have won in the cluster that was there before.
@@ -100,6 +130,16 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
     /// <summary>Whether a call may have been lost, so that another node should be asked.</summary>
     public static bool IsLost(Exception exception) => exception is TimeoutException or OrleansException;
 
+    private static bool IsOfLog(RegisterKey key) => key.Value.StartsWith(KeySpace.Log, StringComparison.Ordinal);
+
+    /// <summary>Whether the logs of this client are those of a cluster. The first call binds them.</summary>
+    private bool HasLogs(string cluster)
+    {
+        if ((Volatile.Read(ref _ofLogs) ?? Interlocked.CompareExchange(ref _ofLogs, cluster, null) ?? cluster) != cluster)
+            _ended.CancelAsync().Ignore();
+        return !_ended.IsCancellationRequested;
+    }
+
     private async Task<ClusterProposer?> BeginAsync()
     {
         var started = time.GetTimestamp();
@@ -116,6 +156,9 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
                 {
                     var proposer = new ClusterProposer(endpoint, handshake, routes, time);
                     Interlocked.Exchange(ref _current, proposer)?.Dispose();
+                    // Ends the logs and leases at once, also if the caller asks about something else.
+                    if (Volatile.Read(ref _ofLogs) is not null)
+                        HasLogs(proposer.Cluster);
                     return proposer;
                 }
             }

@@ -16,6 +16,11 @@ internal sealed class Routes : IDisposable
         PauseMin = TimeSpan.FromMilliseconds(200),
         PauseMax = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long an answer shows that the cluster exists: no cluster is set up anew so soon. A connection that is still open shows
+    /// it for longer, but it also looks open after its machine is lost.</summary>
+    private static readonly TimeSpan HeardFor = TimeSpan.FromSeconds(1),
+        ConnectedFor = TimeSpan.FromSeconds(30);
+
     private readonly Lock _lock = new();
     private readonly Func<long, ClientEndpoint> _routes;
     private readonly ClusterLayout _layout;
@@ -37,6 +42,8 @@ internal sealed class Routes : IDisposable
     private Task _search = Task.CompletedTask;
     private int _tried;
     private volatile bool _isOver;
+    private long _heardAt;
+    private volatile DirectConnection? _heardOver;
 
     /// <param name="routes">Makes the endpoint of a route, by the route's number.</param>
     /// <param name="layout">The nodes.</param>
@@ -54,6 +61,7 @@ internal sealed class Routes : IDisposable
     )
     {
         (_routes, _layout, _fingerprint, _time, _onOver) = (routes, layout, handshake.Fingerprint, time, onOver);
+        _heardAt = time.GetTimestamp();
         var first = new Route(endpoint, handshake.Node);
         _own = new Route?[layout.Nodes.Count];
         _used = [.. layout.Nodes.Select(_ => first)];
@@ -66,15 +74,27 @@ internal sealed class Routes : IDisposable
     /// <summary>Whether a node shows the fingerprint of another cluster.</summary>
     public bool IsOver => _isOver;
 
+    /// <summary>When a node of this cluster has last answered.</summary>
+    public long HeardAt => Volatile.Read(ref _heardAt);
+
+    /// <summary>Whether that was so recently that no other cluster can have taken its place.</summary>
+    public bool IsHeard => _time.GetElapsedTime(HeardAt) < (_heardOver is { HasEnded: false } ? ConnectedFor : HeardFor);
+
     public async Task<AcceptorAnswer> SendAsync(int node, AcceptorRequest request, CancellationToken cancellationToken)
     {
         var batch = BatchCodec.Encode(request, _layout);
-        var answer = Volatile.Read(ref _direct[node])?.Connection is { } direct
+        var direct = Volatile.Read(ref _direct[node])?.Connection;
+        var answer = direct is not null
             ? await direct.ProcessAsync(batch, cancellationToken).ConfigureAwait(false)
             : await CallAsync(node, batch, cancellationToken).ConfigureAwait(false);
         if (answer is null)
+        {
             End();
-        return answer ?? throw new InvalidOperationException($"'{_layout.Nodes[node]}' belongs to another cluster or epoch now.");
+            throw new InvalidOperationException($"'{_layout.Nodes[node]}' belongs to another cluster or epoch now.");
+        }
+        _heardOver = direct;
+        Volatile.Write(ref _heardAt, _time.GetTimestamp());
+        return answer;
     }
 
     private async Task<AcceptorAnswer?> CallAsync(int node, byte[] batch, CancellationToken cancellationToken)

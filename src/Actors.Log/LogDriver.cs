@@ -30,6 +30,7 @@ internal sealed class LogDriver : IAsyncDisposable
     private long _ownMoveAt;
     private readonly AppendBackoff _backoff;
     private readonly AppendGathering _gathering;
+    private readonly CancellationTokenRegistration _ended;
 
     /// <param name="slots">The log.</param>
     /// <param name="replica">Used by this driver only.</param>
@@ -43,6 +44,11 @@ internal sealed class LogDriver : IAsyncDisposable
         _backoff = new AppendBackoff(time, _stopping.Token);
         _gathering = new AppendGathering(Pump);
         _peer = new LogPeer(slots, AppendForPeerAsync, time);
+        _ended = slots.Ended.Register(() =>
+        {
+            Stop(EndedCluster.Refusal());
+            _stopping.CancelAsync().Ignore();
+        });
     }
 
     /// <summary>Starts a driver near the end of a log, far enough below it to recognise repeated entries.</summary>
@@ -193,6 +199,7 @@ internal sealed class LogDriver : IAsyncDisposable
     {
         lock (_lock)
             Break(new ObjectDisposedException(nameof(LogDriver), $"The log '{_slots.Name}' is not used any more."));
+        _ended.Unregister();
         _peer.Dispose();
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _following.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -28,6 +28,9 @@ internal sealed class LogSlots(IRegisters registers, string log, LogLife? life =
     /// <inheritdoc cref="ILogRegisters.Machines"/>
     public RunningMachines? Machines => _registers.Machines;
 
+    /// <inheritdoc cref="ILogRegisters.Ended"/>
+    public CancellationToken Ended => _registers.Ended;
+
     /// <inheritdoc cref="ILogRegisters.ReadsLast"/>
     public bool ReadsLast => _registers.ReadsLast;
 

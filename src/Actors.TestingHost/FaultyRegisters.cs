@@ -19,6 +19,8 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
 
     ValueTask<string?> ILogRegisters.WhyNoRoomAsync() => real.WhyNoRoomAsync();
 
+    CancellationToken ILogRegisters.Ended => real.Ended;
+
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {
         KeySpace.RequireWritable(key);

@@ -159,6 +159,57 @@ public sealed class ClientRegistersTests
         Assert.Equal(cancel, (await AdvanceAsync(Registers.ProposeAsync(Key, cancel, Cancel))).Proposal);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_idle_client_tells_a_known_decision_only_if_its_cluster_still_answers(bool waits)
+    {
+        await FindAllNodesAsync();
+        await Registers.ProposeAsync(Key, Own, Cancel);
+        await AdvanceAsync(Task.Delay(TimeSpan.FromMinutes(1), _time, Cancel).ContinueWith(_ => true, TaskScheduler.Default));
+        _nodes.Gone.UnionWith(["n2", "n3"]);
+        Assert.Equal(Own, await AdvanceAsync(AskAsync()));
+
+        _nodes.Gone.Add("n1");
+        await AdvanceAsync(Task.Delay(TimeSpan.FromSeconds(2), _time, Cancel).ContinueWith(_ => true, TaskScheduler.Default));
+        _nodes.SetUpAnew();
+        _nodes.Gone.Clear();
+        var (asked, cancel) = (AskAsync(), Propose("cancel"));
+        using var other = new ClientRegisters(_nodes.Client, timeProvider: _time);
+        await AdvanceAsync(other.ProposeAsync(Key, cancel, Cancel));
+
+        Assert.NotEqual(Own, await AdvanceAsync(asked));
+        Assert.Equal(cancel, await AdvanceAsync(AskAsync()));
+
+        async Task<Proposal?> AskAsync() =>
+            waits ? await Registers.WaitAsync(Key, Cancel) : (await Registers.ReadAsync(Key, Cancel)).Proposal;
+    }
+
+    [Fact]
+    public async Task The_logs_of_a_client_end_with_their_cluster_and_not_with_an_epoch()
+    {
+        var (logs, slot) = ((Infrastructure.ILogRegisters)Registers, new SlotKey("orders", 0));
+        await Registers.ProposeSystemAsync(new SystemKey(slot), Own, Cancel);
+        _nodes.Move();
+        Assert.Equal(Own, (await AdvanceAsync(Registers.ProposeSystemAsync(new SystemKey(new("orders", 1)), Own, Cancel))).Proposal);
+        Assert.False(logs.Ended.IsCancellationRequested);
+
+        _nodes.SetUpAnew();
+        while ((await AdvanceAsync(Registers.ReadAsync(Key, Cancel))).Kind != OutcomeKind.Undecided) { }
+
+        Assert.True(logs.Ended.IsCancellationRequested);
+        Func<Task>[] calls =
+        [
+            () => Registers.ReadAsync(slot.Key, Cancel),
+            () => Registers.WaitAsync(slot.Key, Cancel),
+            () => Registers.ProposeSystemAsync(new SystemKey(new("orders", 2)), Own, Cancel),
+            () => Registers.TrimAsync(new("orders", 1), Cancel),
+            () => logs.ReadLastAsync(slot, Cancel),
+        ];
+        foreach (var call in calls)
+            Assert.EndsWith("Start the process again.", (await Assert.ThrowsAsync<InvalidOperationException>(call)).Message);
+    }
+
     [Fact]
     public async Task A_node_that_is_met_for_the_first_time_is_not_believed_to_be_of_the_same_cluster()
     {

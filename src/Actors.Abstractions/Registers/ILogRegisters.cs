@@ -32,6 +32,10 @@ public interface ILogRegisters : IRegisters
     /// <inheritdoc cref="ClusterRoom.WhyNotAsync" path="/summary"/>
     internal ValueTask<string?> WhyNoRoomAsync() => default;
 
+    /// <summary>Cancelled once the cluster whose logs this process has used is known to be gone, and another one answers in its place.
+    /// From then on each call about a log throws <see cref="EndedCluster.Refusal"/>. Default: never, as on a node.</summary>
+    internal CancellationToken Ended => CancellationToken.None;
+
     /// <summary>Picks the slots that a search for the end of a log reads. The simulation gives a seeded one.</summary>
     internal Random Random => Random.Shared;
 

@@ -63,7 +63,8 @@ internal sealed class KeyValueKeeper : IAsyncDisposable
                 while (_expiry.TakeDue() is { } due)
                     await _machine.ExecuteAsync(new KeyValueCommand("", null) { Expired = due }, cancellationToken).ConfigureAwait(false);
             }
-            catch (Exception exception) when (exception is VersionUnknownException or StateDivergedException)
+            catch (Exception exception)
+                when (exception is VersionUnknownException or StateDivergedException || _machine.Ended.IsCancellationRequested)
             {
                 _ended(exception);
                 return;

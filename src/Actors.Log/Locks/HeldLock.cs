@@ -11,6 +11,7 @@ public sealed class HeldLock : IAsyncDisposable
     private readonly CancellationTokenSource _lost = new();
     private readonly ITimer _end;
     private readonly Task _keeping;
+    private readonly CancellationTokenRegistration _ended;
     private long _endsAt;
 
     internal HeldLock(LockLeases locks, TimeProvider time, string name, long token, TimeSpan lease, long askedAt)
@@ -18,6 +19,8 @@ public sealed class HeldLock : IAsyncDisposable
         (_locks, _time, Name, Token, Lease) = (locks, time, name, token, lease);
         _end = time.CreateTimer(_ => End(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         Rely(askedAt);
+        // In a restored cluster all locks are free at once.
+        _ended = locks.Ended.Register(Lose);
         _keeping = locks.Keeper.KeepAsync(this, askedAt);
     }
 
@@ -52,6 +55,7 @@ public sealed class HeldLock : IAsyncDisposable
         }
         finally
         {
+            _ended.Unregister();
             await _end.DisposeAsync().ConfigureAwait(false);
             await _keeping.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await ((Task)_locks.ReleaseAsync(Name, Token)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -37,6 +37,9 @@ public sealed class LockLeases
     /// <summary>Renews what <see cref="LockService"/> holds.</summary>
     internal LockKeeper Keeper { get; }
 
+    /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
+    internal CancellationToken Ended => _machine.Ended;
+
     /// <summary>Takes a lock if it is free, or extends the lease if the owner has it already: <see cref="LockResult.Renewed"/> tells which.
     /// An owner must be unique to a process, or to a part of it that holds the lock alone: two that use one name both get the
     /// lock.</summary>

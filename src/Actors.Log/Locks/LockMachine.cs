@@ -28,6 +28,9 @@ internal sealed class LockMachine : IAsyncDisposable
 
     public LeaseWatch Watch { get; }
 
+    /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
+    public CancellationToken Ended => _machine.Ended;
+
     /// <summary>Whether the machine is known to have <see cref="LockAction.RenewGroup"/>. Then it always will.</summary>
     public bool HasGroups => _hasGroups;
 

@@ -121,6 +121,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <summary>The quota that its rules keep. Default: none.</summary>
     internal MachineLimit<TState>? Limit { get; init; }
 
+    /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
+    internal CancellationToken Ended => _registers.Log.Ended;
+
     /// <summary>An id for a command: see <see cref="IReplicatedLog{T}.NewIdAsync"/>.</summary>
     public async Task<EntryId> NewIdAsync(Guid? value = null, CancellationToken cancellationToken = default) =>
         new(value ?? Guid.NewGuid(), (await RunAsync(cancellationToken).ConfigureAwait(false)).Driver.Next);
