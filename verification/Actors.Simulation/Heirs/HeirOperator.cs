@@ -93,7 +93,7 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
     private ClusterConfiguration? NextStep() =>
         Latest.Members is { Remaining: { } remaining } members ? Latest.With(members, remaining)
         : Latest.Members?.PlannedZones is not null ? Latest.NextZone()
-        : !world.IsEarlier && Latest.Format < FormatRange.Declarations ? Latest.In(FormatRange.Declarations)
+        : Latest.Format < ZoneRules.Format ? Latest.In(ZoneRules.Format)
         : null;
 
     private void Replace(HeirNode lost, bool errs)
@@ -109,8 +109,7 @@ internal sealed class HeirOperator(HeirWorld world, SeededRandom random)
 
     private void Change(HeirNode driver, bool isOneWeak)
     {
-        // With 0.5, a driver without registers could plan a move to zones in which they have no heirs. No later check sees that.
-        if (NextStep() is not null || !IsSettled(driver) || (world.IsEarlier && driver.WantsRegisters != UsesRegisters))
+        if (NextStep() is not null || !IsSettled(driver))
             return;
         if (!world.IsEarlier && random.Chance(0.5) && KindsOfVoters().ProblemOfOthers([]) is not null)
             return;

@@ -157,8 +157,8 @@ internal sealed record ClusterConfiguration(
     public IReadOnlyList<string> HeirsOf(ClusterLayout first)
     {
         var successions = (Members?.Acceptors.Keys ?? [StoreIds.Clustering]).Select(store => SuccessionOf(store, first)).ToList();
-        // The nodes may have added the registers after this change was planned. Earlier formats have nodes that would never say so.
-        if (Format >= FormatRange.Declarations && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
+        // The nodes may have added the registers after a move to zones was planned, and these may have heirs where the clustering has none.
+        if (Format >= ZoneRules.Format && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
             successions.Add(SuccessionOf(StoreIds.Registers, AssumedLayout(first.Nodes)));
         return [.. LayoutOf(StoreIds.Clustering, first).Nodes.Where(node => successions.Any(kind => kind?.Inherits(node) == true))];
     }
