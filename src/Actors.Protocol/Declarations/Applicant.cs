@@ -25,13 +25,15 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
     public string? Refusal(Roster roster, IReadOnlyCollection<string> logs, IReadOnlyCollection<SiloId> running) =>
         ServiceIdRefusal(roster, logs) ?? MoveRefusal(roster) ?? DirectoryRefusal(roster, running);
 
-    /// <summary>The roster with it, in place of its earlier start.</summary>
-    public Roster Enter(Roster roster)
+    /// <summary>The roster with it, in place of its earlier start and of the rules that were kept for its classes.</summary>
+    /// <param name="roster">The roster.</param>
+    /// <param name="logs">The names of the logs in its <see cref="NewScopes"/>.</param>
+    public Roster Enter(Roster roster, IReadOnlyCollection<string> logs)
     {
-        var ids = new SortedDictionary<string, string>(roster.ServiceIds.ToDictionary(), StringComparer.Ordinal);
+        var ids = new SortedDictionary<string, IReadOnlyList<string>>(roster.ServiceIds.ToDictionary(), StringComparer.Ordinal);
         foreach (var scope in ServiceScope.Of(Declaration))
-            ids[scope.Name] = Declaration.ServiceId;
-        return roster.Without(silo => Id.Replaces(silo, IsNode)).With(Id, Declaration) with
+            ids[scope.Name] = [.. UsedIn(scope, roster, logs).Where(id => id != FormerServiceId).Union([Declaration.ServiceId])];
+        return roster.Without(silo => Id.Replaces(silo, IsNode)).With(Id, Declaration).CoveredBy([Declaration]) with
         {
             ServiceIds = ids,
             Moves = [.. roster.Moves.UnionBy(Moves(), move => (move.Storage, move.From))],
@@ -44,10 +46,8 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
         var own = Declaration.ServiceId;
         foreach (var scope in ServiceScope.Of(Declaration))
         {
-            List<string> used = roster.ServiceIds.TryGetValue(scope.Name, out var known)
-                ? [known]
-                : [.. logs.Select(log => scope.ServiceIdIn(log, own)).OfType<string>()];
-            if (used.Count == 0 || used.Contains(own) || (FormerServiceId is not null && used.Contains(FormerServiceId)))
+            var used = UsedIn(scope, roster, logs);
+            if (used.Count == 0 || used.Contains(own) || used.Contains(FormerServiceId))
                 continue;
             var others = roster.Silos().Where(silo => silo.Declaration.ServiceId == used[0] && !Id.Replaces(silo.Id, IsNode));
             return $"Its ServiceId is '{own}', and the {scope.Name} of this cluster are stored under '{used[0]}'"
@@ -57,6 +57,11 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
         }
         return null;
     }
+
+    /// <summary>Logs count only once: a silo that is refused after it has joined may leave its own.</summary>
+    private IReadOnlyList<string> UsedIn(ServiceScope scope, Roster roster, IReadOnlyCollection<string> logs) =>
+        roster.ServiceIds.GetValueOrDefault(scope.Name)
+        ?? [.. logs.Select(log => scope.ServiceIdIn(log, Declaration.ServiceId)).OfType<string>().Distinct()];
 
     private IEnumerable<Move> Moves() =>
         from storage in Declaration.Storages()

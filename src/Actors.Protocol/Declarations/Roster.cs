@@ -28,19 +28,20 @@ internal sealed record Move(string Storage, string From, IReadOnlyList<string> P
 /// number of guests that have come.</summary>
 /// <param name="Entries">The silos that count: all nodes, also those that are down, and guests that run or have left recently.</param>
 /// <param name="Kept">The rules of grain types that no running silo has.</param>
-/// <param name="ServiceIds">For each <see cref="ServiceScope"/>, the ServiceId under which it has its data.</param>
+/// <param name="ServiceIds">For each <see cref="ServiceScope"/>, the ServiceIds under which it has data. An earlier
+/// release may have used several.</param>
 /// <param name="Moves">All moves.</param>
 internal sealed record Roster(
     IReadOnlyList<RosterEntry> Entries,
     IReadOnlyList<KeptRule> Kept,
-    IReadOnlyDictionary<string, string> ServiceIds,
+    IReadOnlyDictionary<string, IReadOnlyList<string>> ServiceIds,
     IReadOnlyList<Move> Moves
 )
 {
     /// <summary>Stands for the grain types that no silo has declared.</summary>
     public const string Unknown = "";
 
-    public static Roster Empty { get; } = new([], [], new Dictionary<string, string>(), []);
+    public static Roster Empty { get; } = new([], [], new Dictionary<string, IReadOnlyList<string>>(), []);
 
     /// <summary>All silos that count.</summary>
     public IEnumerable<(SiloId Id, SiloDeclaration Declaration)> Silos() =>
@@ -48,7 +49,7 @@ internal sealed record Roster(
 
     public bool Has(SiloId silo) => Entries.Any(entry => entry.Silos.Contains(silo));
 
-    /// <summary>With one more silo, unless it has it. Its rules replace those that were kept for its classes.</summary>
+    /// <summary>With one more silo, unless it has it.</summary>
     public Roster With(SiloId silo, SiloDeclaration declaration)
     {
         if (Has(silo))
@@ -56,7 +57,7 @@ internal sealed record Roster(
         var bytes = BytesOf(declaration);
         var same = Entries.FirstOrDefault(entry => BytesOf(entry.Declaration).AsSpan().SequenceEqual(bytes));
         RosterEntry joined = new(declaration, [.. same?.Silos ?? [], silo]);
-        return (this with { Entries = [.. Entries.Where(entry => !ReferenceEquals(entry, same)), joined] }).CoveredBy([declaration]);
+        return this with { Entries = [.. Entries.Where(entry => !ReferenceEquals(entry, same)), joined] };
     }
 
     /// <summary>Without some silos. Their rules are kept until <see cref="CoveredBy"/> finds that running silos have the classes.
@@ -85,7 +86,7 @@ internal sealed record Roster(
         Without(gone.Contains).CoveredBy([.. Entries.Where(entry => entry.Silos.Any(running.Contains)).Select(entry => entry.Declaration)]);
 
     /// <summary>Without the kept rules for which running silos have their own.</summary>
-    private Roster CoveredBy(IReadOnlyCollection<SiloDeclaration> running) =>
+    public Roster CoveredBy(IReadOnlyCollection<SiloDeclaration> running) =>
         Kept.Where(rule => !running.Any(silo => silo.HasClass(rule.Type) && silo.FindStorage(rule.Storage) is not null)).ToList()
             is var kept
         && kept.Count < Kept.Count
@@ -96,22 +97,22 @@ internal sealed record Roster(
             : this;
 
     /// <summary>The grain types whose class a silo has ever declared.</summary>
-    public IEnumerable<string> Types() => Entries.SelectMany(entry => entry.Declaration.Classes.Keys).Union(Kept.Select(rule => rule.Type));
+    public IEnumerable<string> Types() => Declared().SelectMany(silo => silo.Classes.Keys).Union(Kept.Select(rule => rule.Type));
 
     /// <summary>The rule for the states of a grain type in a storage: the longest of the silos that have both. No silo can tell whose
-    /// states those of an unknown type are, so there all silos with the storage count.</summary>
+    /// states those of an unknown type are, so there all silos with the storage count. A silo of 0.5 may have any rule.</summary>
     /// <returns>Null if no silo counts. Then nothing expires.</returns>
     public StateRule? RuleOf(string storage, string type)
     {
-        var isKnown =
-            Entries.Any(entry => entry.Declaration.HasClass(type)) || Kept.Any(rule => rule.Type == SiloDeclaration.ClassOf(type));
+        var name = SiloDeclaration.ClassOf(type);
+        var isKnown = Declared().Any(silo => silo.HasClass(name)) || Kept.Any(rule => rule.Type == name);
         var declared =
             from entry in Entries
-            where !isKnown || entry.Declaration.HasClass(type)
+            where !isKnown || entry.Declaration.HasClass(name)
             let feature = entry.Declaration.FindStorage(storage)
-            where feature is not null
-            select StateRule.Of(feature);
-        var kept = Kept.Where(rule => rule.Storage == storage && (!isKnown || rule.Type == SiloDeclaration.ClassOf(type)));
+            where feature is not null || entry.Declaration.IsEarlier()
+            select feature is null ? new(ExpireAfter: null, Moves: false) : StateRule.Of(feature);
+        var kept = Kept.Where(rule => rule.Storage == storage && (!isKnown || rule.Type == name));
         return StateRule.Longest(declared.Concat(kept.Select(rule => rule.Rule)));
     }
 
@@ -147,6 +148,8 @@ internal sealed record Roster(
             }
             : this;
     }
+
+    private IEnumerable<SiloDeclaration> Declared() => Entries.Select(entry => entry.Declaration).Where(silo => !silo.IsEarlier());
 
     private static byte[] BytesOf(SiloDeclaration declaration) =>
         JsonSerializer.SerializeToUtf8Bytes(declaration, DeclarationJson.Default.SiloDeclaration);

@@ -16,6 +16,12 @@ internal sealed record SiloDeclaration(
     IReadOnlyList<Feature> Features
 )
 {
+    /// <summary>Stands for a silo of 0.5, of which only the classes are known.</summary>
+    public static SiloDeclaration OfEarlier(IReadOnlyDictionary<string, string> classes) => new("0.5", 0, "", classes, []);
+
+    /// <summary>Whether it is <see cref="OfEarlier"/>.</summary>
+    public bool IsEarlier() => Format == 0;
+
     /// <summary>Null if the silo lacks it.</summary>
     public Feature? Find(string kind, string name = "") => Features.FirstOrDefault(feature => feature.Kind == kind && feature.Name == name);
 

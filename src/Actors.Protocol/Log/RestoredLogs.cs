@@ -50,8 +50,8 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
         if (isLast)
         {
             EndRuns(null, registers);
-            if (_roster is not null)
-                registers.Add(new(RestoredRoster, _roster));
+            // Without one, what the new cluster's silos have declared so far must not count for the backup's data either.
+            registers.Add(_roster is null ? Of(RestoredRoster, RosterLogs.NameOf($"restore-{least}")) : new(RestoredRoster, _roster));
             registers.Add(Of(RestoreMark.Key, RestoreMark.At(0, least)));
             registers.Add(Of(RestoreHistory.Key, RestoreHistory.Encode([.. _earlier, Number])));
         }

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Actors.Protocol.Register;
 
 /// <summary>Where a cluster keeps what its silos have declared. Each cluster draws a name for that log. So the silos of a new cluster may
@@ -12,6 +14,12 @@ internal static class RosterLogs
 
     /// <summary>Its only slot has the name that a backup has brought, which counts instead.</summary>
     public const string Restored = Prefix + "restored";
+
+    /// <summary>The value that names a log.</summary>
+    public static RegisterValue NameOf(string drawn) => new(Encoding.UTF8.GetBytes($"of-{drawn}"), "text/plain");
+
+    /// <summary>The log that a value names.</summary>
+    public static string LogOf(RegisterValue name) => Prefix + Encoding.UTF8.GetString(name.Bytes.Span);
 
     /// <summary>Whether a register is a slot or the floor of one of these logs.</summary>
     public static bool Have(RegisterKey key) =>

@@ -32,9 +32,6 @@ internal sealed partial class Admission(
     public Applicant Applicant =>
         field ??= new(new(local.Name, local.SiloAddress.ToParsableString()), options.Value.Votes, own.Value, options.Value.FormerServiceId);
 
-    /// <summary>Why this silo is refused; null if it is not, or not yet.</summary>
-    public string? Refusal { get; private set; }
-
     /// <summary>Asks until the cluster answers, and never fails.</summary>
     /// <param name="onFailure">Is called after each attempt without an answer.</param>
     /// <param name="stopping">Ends it.</param>
@@ -63,11 +60,10 @@ internal sealed partial class Admission(
             throw new NoQuorumException("No node is a member of the cluster.", "Start the nodes.");
         string? refusal = null;
         await store.ChangeAsync(EnterAsync, cancellationToken);
-        var before = Refusal;
-        Refusal = refusal is null ? null : $"The cluster refuses silo {local.Name}. {refusal}";
-        if (Refusal is not null && before is null)
-            LogRefused(Refusal);
-        own.Verdict.TrySetResult(Refusal);
+        refusal = refusal is null ? null : $"The cluster refuses silo {local.Name}. {refusal}";
+        if (refusal is not null && own.Refusal is null)
+            LogRefused(refusal);
+        own.OnVerdict(refusal);
 
         async Task<Roster> EnterAsync(Roster roster)
         {
@@ -76,14 +72,14 @@ internal sealed partial class Admission(
                 return roster;
             var logs = await ListLogsAsync(Applicant.NewScopes(roster), cancellationToken);
             refusal = Applicant.Refusal(roster, logs, await RunningAsync([.. Applicant.Rivals(roster)], cancellationToken));
-            return refusal is null ? Applicant.Enter(roster) : roster;
+            return refusal is null ? Applicant.Enter(roster, logs) : roster;
         }
     }
 
     /// <summary>A silo that has started without a quorum learns of its refusal too late to fail its start.</summary>
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Finding>>(
-            Refusal is { } refusal ? [new(ProblemNames.SiloRefused, local.Name, refusal, "Correct the silo, and restart it.")] : []
+            own.Refusal is { } refusal ? [new(ProblemNames.SiloRefused, local.Name, refusal, "Correct the silo, and restart it.")] : []
         );
 
     private async Task<List<string>> ListLogsAsync(List<ServiceScope> scopes, CancellationToken cancellationToken)

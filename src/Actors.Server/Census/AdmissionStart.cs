@@ -1,4 +1,5 @@
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Declarations;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Microsoft.Extensions.DependencyInjection;
@@ -49,7 +50,7 @@ internal sealed class AdmissionStart(IServiceProvider services, IOptions<WriteOn
     {
         await answer.WaitAsync(patience, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellationToken.ThrowIfCancellationRequested();
-        if (Admission.Refusal is { } refusal)
+        if (services.GetRequiredService<OwnDeclaration>().Refusal is { } refusal)
             throw new OrleansConfigurationException(refusal);
     }
 }

@@ -16,6 +16,7 @@ internal static class CensusServices
     {
         services.Declare(static services => [Registers(services)]);
         services.AddSingleton<RosterStore>();
+        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<RosterStore>());
         services.AddSingleton<Admission>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, AdmissionStart>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Admission>());

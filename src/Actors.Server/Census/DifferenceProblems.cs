@@ -80,7 +80,7 @@ internal sealed class DifferenceProblems(
         {
             SettingNames.ExpireAfter => " A state expires by the longest value of the silos with its class, and none means never.",
             SettingNames.MoveFrom => " The ids of cleared states stay while any silo moves.",
-            Earlier => " States of the classes on a silo of 0.5 do not expire until it is upgraded.",
+            Earlier => " States of the classes on a silo of 0.5 do not expire.",
             _ => "",
         };
 

@@ -6,7 +6,8 @@ using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Census;
 
-/// <summary>Has a node count the silos whenever the membership has changed, or the time of a guest that has left is over.</summary>
+/// <summary>Has a node count the silos whenever the membership has changed, or the time of a guest that has left is over. A
+/// guest only makes sure that it is still on the roster.</summary>
 internal sealed partial class RosterKeeper(
     IServiceProvider services,
     IOptions<WriteOnceOptions> options,
@@ -22,22 +23,23 @@ internal sealed partial class RosterKeeper(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!options.Value.Votes)
-            return;
-        var (census, members) = (services.GetRequiredService<SiloCensus>(), services.GetRequiredService<IClusterMembershipService>());
+        var members = services.GetRequiredService<IClusterMembershipService>();
+        var census = options.Value.Votes ? services.GetRequiredService<SiloCensus>() : null;
         for (var (counted, at) = (MembershipVersion.MinValue, 0L); ; await Task.Delay(Pause, time, stoppingToken))
         {
-            var version = members.CurrentSnapshot.Version;
-            if (version == counted && !census.IsDue && time.GetElapsedTime(at) < AgeMax)
+            var version = census is null ? default : members.CurrentSnapshot.Version;
+            if (version == counted && census?.IsDue != true && time.GetElapsedTime(at) < AgeMax)
                 continue;
             try
             {
-                if ((await census.TakeAsync(stoppingToken)).Running.All(silo => silo.HasAnswered))
+                if (census is null)
+                    await services.GetRequiredService<Admission>().AskAsync(stoppingToken).WaitAsync(stoppingToken);
+                if (census is null || (await census.TakeAsync(stoppingToken)).Running.All(silo => silo.HasAnswered))
                     (counted, at) = (version, time.GetTimestamp());
             }
             catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
             {
-                // Until it succeeds, silos only count for longer. A sweep counts by itself, and reports a failure.
+                // Until it succeeds, silos only count for longer. The store reports a failure that lasts.
                 LogFailed(exception.Message);
             }
         }

@@ -1,5 +1,5 @@
-using System.Text;
 using System.Text.Json;
+using Actors.Infrastructure;
 using Actors.Log.GrainStorage;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
@@ -13,8 +13,13 @@ namespace Actors.Server.Census;
 /// <summary>Keeps the <see cref="Roster"/> as a grain's state is kept: each version is a slot of a log, and replaces only the one that its
 /// writer has read. No process follows the log.</summary>
 /// <remarks>All calls throw <see cref="RegisterException"/> if there is no answer.</remarks>
-internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
+internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time) : IProblemSource
 {
+    /// <summary>Calls fail for a while when nodes restart.</summary>
+    private static readonly TimeSpan FailingMax = TimeSpan.FromMinutes(5);
+
+    private volatile Failure? _failure;
+
     /// <summary>Past any wrapper of the application.</summary>
     private readonly GrainLogs _logs = new(() => silo.Host ?? silo.Registers, options.Value.OperationTimeout, time);
 
@@ -22,6 +27,37 @@ internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions>
     /// <param name="change">Returns its argument if there is nothing to write. It is called again if another writer was first.</param>
     /// <param name="cancellationToken">Ends the repetitions.</param>
     public async Task<Roster> ChangeAsync(Func<Roster, Task<Roster>> change, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var roster = await RepeatAsync(change, cancellationToken);
+            _failure = null;
+            return roster;
+        }
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            _failure = new(_failure?.Since ?? time.GetTimestamp(), exception.Message);
+            throw;
+        }
+    }
+
+    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<Finding>>(
+            _failure is { } failure && time.GetElapsedTime(failure.Since) is var age && age >= FailingMax
+                ?
+                [
+                    new(
+                        ProblemNames.SweepBehind,
+                        "roster",
+                        $"The roster of silos cannot be read or changed, so no state expires or moves in. {failure.Reason}",
+                        "Remove that cause; 'actors status' shows the nodes. The silo tries again by itself.",
+                        time.GetUtcNow() - age
+                    ),
+                ]
+                : []
+        );
+
+    private async Task<Roster> RepeatAsync(Func<Roster, Task<Roster>> change, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -50,8 +86,10 @@ internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions>
     private async Task<string> FindNameAsync()
     {
         var name = await _logs.Of(RosterLogs.Restored).ReadAsync(0) ?? await _logs.Of(RosterLogs.Drawn).DecideAsync(0, Draw());
-        return RosterLogs.Prefix + Encoding.UTF8.GetString(name.Value.Bytes.Span);
+        return RosterLogs.LogOf(name.Value);
 
-        static Proposal Draw() => new(ProposalId.New(), new(Encoding.UTF8.GetBytes($"of-{Guid.NewGuid():N}"), "text/plain"));
+        static Proposal Draw() => new(ProposalId.New(), RosterLogs.NameOf($"{Guid.NewGuid():N}"));
     }
+
+    private sealed record Failure(long Since, string Reason);
 }

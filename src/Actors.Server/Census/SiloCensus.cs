@@ -8,7 +8,7 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Census;
 
 /// <summary>The silos that count, at one moment.</summary>
-/// <param name="Roster">It has all running silos that declare anything.</param>
+/// <param name="Roster">With all running silos, also those that are not admitted.</param>
 /// <param name="Running">The active silos.</param>
 /// <param name="Unknown">The silos whose settings and classes are unknown: they are active and do not answer, or are nodes that are down
 /// and have never declared.</param>
@@ -16,9 +16,6 @@ internal sealed record Count(Roster Roster, IReadOnlyList<RunningSilo> Running, 
 {
     /// <inheritdoc cref="Roster.Expiring"/>
     public IReadOnlyDictionary<string, TimeSpan> Expiring => field ??= Roster.Expiring();
-
-    /// <summary>The running silos of 0.5.</summary>
-    public IEnumerable<RunningSilo> Earlier => Running.Where(silo => silo.IsEarlier);
 
     /// <summary>The types that a stored grain may have, of those whose class a silo has or has declared. Mostly there is one.</summary>
     public List<string> TypesOf(GrainId grain) => [.. GrainTypes.ClassesOf(grain.ToString()).Where(Types.Contains)];
@@ -68,15 +65,26 @@ internal sealed class SiloCensus(
         return _latest = new(all, running, UnknownOf(all, running));
     }
 
+    /// <summary>This can only lengthen a rule.</summary>
     private static Roster With(Roster roster, IEnumerable<RunningSilo> silos) =>
-        silos.Where(silo => silo.Declaration is not null).Aggregate(roster, (some, silo) => some.With(silo.Id, silo.Declaration!));
+        silos.Aggregate(roster, (some, silo) => DeclarationOf(silo) is { } declaration ? some.With(silo.Id, declaration) : some);
 
-    /// <summary>A node is only entered by itself, and counts as running only then: an earlier start of it may still be listed as
-    /// active.</summary>
+    private static SiloDeclaration? DeclarationOf(RunningSilo silo) =>
+        silo.IsEarlier
+            ? SiloDeclaration.OfEarlier(
+                new SortedDictionary<string, string>(
+                    silo.Manifest!.Grains.ToDictionary(grain => $"{grain.Key}", grain => OwnDeclaration.DirectoryOf(grain.Value)),
+                    StringComparer.Ordinal
+                )
+            )
+            : silo.Declaration;
+
+    /// <summary>A silo is only entered by itself, because it may be refused. The exception is a guest of 0.5, which stops for its
+    /// upgrade.</summary>
     private Roster Tidied(Roster stored, RunningSilo[] running)
     {
         var (nodes, active) = (host.Node.Layout.Nodes, running.Select(silo => silo.Id).ToHashSet());
-        var roster = With(stored, running.Where(silo => !nodes.Contains(silo.Name)));
+        var roster = With(stored, running.Where(silo => silo.IsEarlier && !nodes.Contains(silo.Name)));
         var missed = roster.Silos().Select(silo => silo.Id).Where(silo => !nodes.Contains(silo.Name)).Except(active);
         lock (_lock)
             _missed = missed.ToDictionary(silo => silo, silo => _missed.GetValueOrDefault(silo, time.GetTimestamp()));

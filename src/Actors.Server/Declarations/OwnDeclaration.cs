@@ -17,10 +17,26 @@ internal sealed class OwnDeclaration(IServiceProvider services)
         ?.InformationalVersion.Split('+')[0]
         ?? "unknown";
 
+    private readonly TaskCompletionSource _decided = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     public SiloDeclaration Value => field ??= Gather();
 
-    /// <summary>Ends when the cluster has decided on it: with the reason why the silo is refused, or with null.</summary>
-    public TaskCompletionSource<string?> Verdict { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    /// <summary>Ends when the cluster has first decided whether to admit the silo.</summary>
+    public Task Decided => _decided.Task;
+
+    /// <summary>Why the cluster refuses the silo; null if it does not, or not yet.</summary>
+    public string? Refusal { get; private set; }
+
+    /// <summary>The directory of a grain class in the manifest of a silo.</summary>
+    public static string DirectoryOf(GrainProperties grain) =>
+        grain.Properties.GetValueOrDefault(WellKnownGrainTypeProperties.GrainDirectory) ?? "default";
+
+    /// <summary>The cluster has decided. After a restore it does again.</summary>
+    public void OnVerdict(string? refusal)
+    {
+        Refusal = refusal;
+        _decided.TrySetResult();
+    }
 
     /// <summary>The classes of Orleans and of this library differ between nodes and guests, and no setting of a storage is meant for
     /// them.</summary>
@@ -33,10 +49,10 @@ internal sealed class OwnDeclaration(IServiceProvider services)
         var types = services.GetRequiredService<GrainTypeResolver>();
         var grains = services.GetRequiredService<IClusterManifestProvider>().LocalGrainManifest.Grains;
         var classes = services.GetRequiredService<IOptions<GrainTypeOptions>>().Value.Classes.Where(grain => !IsOfRuntime(grain));
-        return new(classes.Select(types.GetGrainType).ToDictionary(type => type.ToString()!, DirectoryOf), StringComparer.Ordinal);
-
-        string DirectoryOf(GrainType type) =>
-            grains[type].Properties.GetValueOrDefault(WellKnownGrainTypeProperties.GrainDirectory) ?? "default";
+        return new(
+            classes.Select(types.GetGrainType).ToDictionary(type => type.ToString()!, type => DirectoryOf(grains[type])),
+            StringComparer.Ordinal
+        );
     }
 
     private SiloDeclaration Gather() =>

@@ -9,7 +9,7 @@ namespace Actors.Server.GrainState;
 
 /// <summary>The storage that states move from. Nothing is read from it until the cluster has admitted this silo: a silo may start without
 /// a quorum, and the move may have ended while it was down.</summary>
-internal sealed class MoveSource(IGrainStorage other, Task<string?> verdict, TimeSpan timeout, TimeProvider time) : IGrainStorage
+internal sealed class MoveSource(IGrainStorage other, OwnDeclaration own, TimeSpan timeout, TimeProvider time) : IGrainStorage
 {
     public static IGrainStorage Of(IServiceProvider services, string name)
     {
@@ -18,7 +18,7 @@ internal sealed class MoveSource(IGrainStorage other, Task<string?> verdict, Tim
             ? other
             : new MoveSource(
                 other,
-                services.GetRequiredService<OwnDeclaration>().Verdict.Task,
+                services.GetRequiredService<OwnDeclaration>(),
                 services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
                 services.OwnClock()
             );
@@ -26,7 +26,8 @@ internal sealed class MoveSource(IGrainStorage other, Task<string?> verdict, Tim
 
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
-        if (await verdict.WaitAsync(timeout, time) is { } refusal)
+        await own.Decided.WaitAsync(timeout, time);
+        if (own.Refusal is { } refusal)
             throw new OrleansConfigurationException(refusal);
         await other.ReadStateAsync(stateName, grainId, grainState);
     }

@@ -83,7 +83,7 @@ internal sealed class ExpiryPass(
 
     private async Task ClearAsync(GrainStateId id, ExpiryNote note, ExpiryTerms terms)
     {
-        if (terms.Hindrance(id.Grain) is { } hindrance)
+        if (terms.Hindrance is { } hindrance)
         {
             pass.Fail(hindrance);
             return;

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Actors.Log.GrainStorage;
 using Actors.Protocol.Declarations;
 using Actors.Server.Census;
-using Actors.Server.Data;
 
 namespace Actors.Server.Sweeps;
 
@@ -22,16 +21,11 @@ internal sealed class ExpiryTerms(string storage, Count silos, AgreedTime now)
 
     public bool IsDue(ExpiryNote note, TimeSpan rule) => now.Earliest - note.SeenAt >= rule;
 
-    /// <summary>Why the states of a grain must stay although they are due; null if they may go.</summary>
-    public string? Hindrance(GrainId grain)
-    {
-        if (silos.Unknown.Count > 0)
-            return $"No state expires until {Names.Of(silos.Unknown)} can tell whether it may. Start or remove these silos.";
-        var earlier = silos.Earlier.Where(silo => silo.Manifest!.HasClassOf($"{grain}") || silos.TypesOf(grain).Count == 0);
-        return Names.Of(earlier.Select(silo => silo.Name)) is { Length: > 0 } names
-            ? $"No state of '{grain.Type}' expires until {names} can tell whether it may. Upgrade these silos."
+    /// <summary>Why states must stay although they are due; null if they may go.</summary>
+    public string? Hindrance =>
+        silos.Unknown.Count > 0
+            ? $"No state expires until {Names.Of(silos.Unknown)} can tell whether it may. Start or remove these silos."
             : null;
-    }
 
     private StateRule? RuleOf(string type) => _rules.GetOrAdd(type, each => silos.Roster.RuleOf(storage, each));
 }

@@ -28,6 +28,11 @@ public sealed class RosterTests
     [InlineData("n1 Default=none; g1 cart Default=2; g1 gone", 2)]
     [InlineData("g1 cart Default=30; g2 cart Default=2; g1 gone; g2 gone", 30)]
     [InlineData("g1 cart Default=30; g1 gone; g2 cart Default=2", 2)]
+    // A silo of 0.5 may have any rule.
+    [InlineData("n1 cart Default=2; g1 cart #0.5", null)]
+    [InlineData("n1 Default=2; g1 cart #0.5", null)]
+    [InlineData("n1 cart Default=2; g1 other #0.5", 2)]
+    [InlineData("n1 cart Default=2; g1 cart #0.5; g1 gone", 2)]
     // A type that none has ever had may be of any.
     [InlineData("n1 Default=30; g1 other Default=2", 30)]
     [InlineData("n1 Default=none; g1 other Default=2", null)]
@@ -77,6 +82,23 @@ public sealed class RosterTests
     {
         var (roster, applicant) = (Silos.Roster(history), Silos.Parse(silo, start: 99));
         AssertRefusal(refusal, applicant.Refusal(roster, logs: [], [.. applicant.Rivals(roster)]));
+    }
+
+    [Fact]
+    public void A_silo_that_is_not_admitted_shortens_no_kept_rule()
+    {
+        var refused = Silos.Parse("g2 cart Default=2");
+        var roster = Silos.Roster("g1 cart Default=30; g1 gone").With(refused.Id, refused.Declaration);
+        Assert.Equal(TimeSpan.FromSeconds(30), roster.RuleOf("Default", "cart")?.ExpireAfter);
+    }
+
+    [Theory]
+    [InlineData("b", null)]
+    [InlineData("c", "stored under 'a'")]
+    public void All_ServiceIds_of_an_earlier_release_go_on_and_a_later_log_adds_none(string id, string? refusal)
+    {
+        var roster = Silos.Parse("g1 reminders @a").Enter(Roster.Empty, ["reminders/a", "reminders/b"]);
+        AssertRefusal(refusal, Silos.Parse($"g2 reminders @{id}").ServiceIdRefusal(roster, [$"reminders/{id}"]));
     }
 
     [Fact]
@@ -146,7 +168,7 @@ public sealed class RosterTests
             {"entries":[{"declaration":{"release":"0.6","format":11,"serviceId":"shop","classes":{"cart":"default"},"features":[
             {"kind":"reminders","name":"","settings":{}}]},"silos":[{"name":"n1","address":"n1:1@2"}]}],
             "kept":[{"storage":"S","type":"old","rule":{"expireAfter":"00:00:09","moves":false}}],
-            "serviceIds":{"reminders":"shop"},"moves":[{"storage":"S","from":"x","purged":["old"]}]}
+            "serviceIds":{"reminders":["shop"]},"moves":[{"storage":"S","from":"x","purged":["old"]}]}
             """;
         var roster = Silos.Roster("n1 old S=<x; n1 old S=9; n1 cart reminders @shop").Purging([("S", "old")]);
         Assert.Equal(stored.ReplaceLineEndings(""), JsonOf(roster));

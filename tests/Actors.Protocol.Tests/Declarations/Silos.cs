@@ -3,7 +3,8 @@ namespace Actors.Protocol.Declarations.Tests;
 /// <summary>Silos in a few words: <c>n1 cart Default=30 reminders @shop</c> is node n1 with the class <c>cart</c>, 30 s of
 /// <c>ExpireAfter</c> in the storage <c>Default</c>, reminders, and the ServiceId <c>shop</c>.</summary>
 /// <remarks>A storage may also be <c>=none</c>, <c>=redis</c>, or <c>=&lt;old</c> if it moves. <c>cart:strong</c> has a directory,
-/// <c>~events</c> is a stream provider, and <c>-shop</c> the former ServiceId. Names with <c>n</c> are nodes.</remarks>
+/// <c>~events</c> is a stream provider, <c>#0.5</c> a release, and <c>-shop</c> the
+/// former ServiceId. Names with <c>n</c> are nodes.</remarks>
 internal static class Silos
 {
     public static Applicant Parse(string text, int start = 0)
@@ -19,6 +20,8 @@ internal static class Silos
             classes.ToDictionary(type => type[0], type => type.ElementAtOrDefault(1) ?? "default"),
             [.. words.Select(FeatureOf).OfType<Feature>()]
         );
+        if (Marked('#') == "0.5")
+            declaration = SiloDeclaration.OfEarlier(declaration.Classes);
         return new(new(name, $"{name}:1@{start}"), name[0] == 'n', declaration, Marked('-'));
 
         string? Marked(char mark) => Array.Find(words, word => word[0] == mark)?[1..];
@@ -30,7 +33,7 @@ internal static class Silos
             .Split("; ", StringSplitOptions.RemoveEmptyEntries)
             .Select(Parse)
             .Aggregate(Declarations.Roster.Empty, (roster, silo) =>
-                silo.Declaration.HasClass("gone") ? roster.Without(each => each.Name == silo.Id.Name) : silo.Enter(roster)
+                silo.Declaration.HasClass("gone") ? roster.Without(each => each.Name == silo.Id.Name) : silo.Enter(roster, logs: [])
             );
 
     private static Feature? FeatureOf(string word) =>

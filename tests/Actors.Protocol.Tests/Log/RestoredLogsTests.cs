@@ -60,7 +60,7 @@ public sealed class RestoredLogsTests
     public void Each_restore_writes_its_mark_into_a_register()
     {
         var first = new RestoredLogs(_ => 0, Least - 1).Take([], isLast: true);
-        var second = new RestoredLogs(_ => 0, Least).Take(first, isLast: true);
+        var second = new RestoredLogs(_ => 0, Least).Take(first, isLast: true).Where(IsNoRoster).ToList();
         Assert.Equal([RestoreMark.Key, RestoreHistory.Key], second.Select(register => register.Key));
         Assert.Equal(Least, MarkOf(second[0].Value.Chosen!));
         Assert.Equal([Least - 1, Least], RestoreHistory.Decode(second[1].Value.Chosen));
@@ -83,6 +83,22 @@ public sealed class RestoredLogsTests
         Assert.False(SlotKey.TryParse(RestoreHistory.EndKey(new string('a', SlotKey.LogBytesMax), SlotKey.SlotMax), out _));
     }
 
+    [Theory]
+    [InlineData(new[] { RosterLogs.Drawn }, "0")]
+    [InlineData(new[] { RosterLogs.Drawn, RosterLogs.Restored }, "1")]
+    [InlineData(new string[0], "restore-1000")]
+    public void The_roster_that_counted_in_the_backup_takes_over_or_else_an_empty_one(string[] logs, string expected)
+    {
+        var names = logs.Select(
+            (log, i) =>
+                KeyValuePair.Create(new SlotKey(log, 0).Key, AcceptorState.Initial with { Chosen = Proposal(RosterLogs.NameOf($"{i}")) })
+        );
+        var (key, state) = Assert.Single(new RestoredLogs(_ => 0, Least).Take([.. names], isLast: true), each => !IsNoRoster(each));
+        Assert.Equal((new SlotKey(RosterLogs.Restored, 0).Key, RosterLogs.NameOf(expected)), (key, state.Chosen!.Value));
+    }
+
+    private static bool IsNoRoster(KeyValuePair<RegisterKey, AcceptorState> register) => !RosterLogs.Have(register.Key);
+
     private static Dictionary<SlotKey, Proposal> Restore(long floor, params (string Log, long Slot)[] slots)
     {
         var logs = new RestoredLogs(_ => floor, Least);
@@ -93,7 +109,7 @@ public sealed class RestoredLogsTests
             .SelectMany(key => logs.Take([new(key, batch)], isLast: false))
             .ToList()
             .Concat(logs.Take([], isLast: true))
-            .Where(register => register.Key != RestoreMark.Key && register.Key != RestoreHistory.Key)
+            .Where(register => register.Key != RestoreMark.Key && register.Key != RestoreHistory.Key && IsNoRoster(register))
             .ToDictionary(
                 register => SlotKey.TryParse(register.Key, out var slot) ? slot : throw new InvalidOperationException(),
                 register => register.Value.Chosen!

@@ -10,8 +10,7 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Stage">The stage that the store has reached.</param>
 internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Stage)
 {
-    /// <summary>More than a new store holds, which is only its identity and the roster.</summary>
-    private const int UseBytesMax = 1 << 20;
+    private const int PageBytes = 1 << 20;
 
     private const string ContentType = "application/vnd.actors.restore+json";
 
@@ -25,11 +24,19 @@ internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Sta
         Of(store.Read) is { } record ? record.Stage != RestoreStage.Open : FirstUse(store) is null;
 
     /// <summary>The first register in the store that an application has caused; null if the store is new.</summary>
-    internal static RegisterKey? FirstUse(IRegisterStore store) =>
-        store
-            .ReadPage(null, UseBytesMax)
-            .Registers.Select(register => (RegisterKey?)register.Key)
-            .FirstOrDefault(key => KeySpace.KindOfAny(key!.Value) != KeyKind.Identity && !RosterLogs.Have(key.Value));
+    internal static RegisterKey? FirstUse(IRegisterStore store)
+    {
+        RegisterKey? after = null;
+        do
+        {
+            var page = store.ReadPage(after, PageBytes);
+            foreach (var (key, _) in page.Registers)
+                if (KeySpace.KindOfAny(key) != KeyKind.Identity && !RosterLogs.Have(key))
+                    return key;
+            after = page.Upto;
+        } while (after is not null);
+        return null;
+    }
 
     /// <summary>The record as a state of the store.</summary>
     internal AcceptorState ToState() =>
