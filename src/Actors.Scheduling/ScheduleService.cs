@@ -128,7 +128,7 @@ internal sealed partial class ScheduleService(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Schedule '{Schedule}' does not run by '{Calendar}': {Count} of {Nodes} silos have it so, and more than half must. "
+        Message = "Schedule '{Schedule}' does not run by '{Calendar}': {Count} of {Nodes} silos have this one, and more than half must. "
             + "Give it the same expression and time zone everywhere."
     )]
     private static partial void LogOutvoted(ILogger logger, string schedule, string calendar, int count, int nodes);

@@ -56,7 +56,7 @@ internal sealed class StreamAppender : Grain, IStreamAppender
     private StreamAdapterFactory Queues =>
         Here
         ?? throw new OrleansException(
-            $"This silo has no stream provider '{Provider}', and knows of none that has. Call silo.AddWriteOnceStreams with this name."
+            $"This silo has no stream provider '{Provider}', and knows no silo with it. Call silo.AddWriteOnceStreams with this name."
         );
 
     public async Task<long> NextAsync(StreamId stream) =>

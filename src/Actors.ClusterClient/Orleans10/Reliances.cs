@@ -11,7 +11,13 @@ internal static class Reliances
     /// <summary>Of each silo with the clustering or the registers.</summary>
     public static Reliance[] OfSilo { get; } =
     [
-        new("FailedStart", GuardsData: false, "a silo whose start fails may keep its ports and a core", Runtime, FailedStart.Parts),
+        new(
+            "FailedStart",
+            GuardsData: false,
+            "a silo whose start fails may keep its ports open and a core busy",
+            Runtime,
+            FailedStart.Parts
+        ),
         new(
             "CommitDeadline",
             GuardsData: false,

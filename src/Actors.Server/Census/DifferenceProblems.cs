@@ -78,8 +78,8 @@ internal sealed class DifferenceProblems(
     private static string EffectOf(Difference difference) =>
         difference.Subject.Split(": ")[^1] switch
         {
-            SettingNames.ExpireAfter => " A state expires by the longest value of the silos with its class, and none means never.",
-            SettingNames.MoveFrom => " The ids of cleared states stay while any silo moves.",
+            SettingNames.ExpireAfter => " A state expires by the longest value of the silos with its class, and never if one has none.",
+            SettingNames.MoveFrom => " The ids of cleared states stay while any silo has MoveFrom.",
             Earlier => " States of the classes on a silo of 0.5 do not expire.",
             _ => "",
         };

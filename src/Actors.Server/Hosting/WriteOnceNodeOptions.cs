@@ -67,8 +67,8 @@ public sealed class WriteOnceNodeOptions
     /// <remarks>The longest value of all silos counts.</remarks>
     public TimeSpan DeploymentTime { get; set; } = TimeSpan.FromMinutes(15);
 
-    /// <summary>The ServiceId whose reminders, events, schedules and journals this silo may leave behind. Default: null, and a silo with
-    /// another ServiceId than theirs does not start.</summary>
+    /// <summary>The ServiceId whose reminders, events, schedules and journals this silo may leave behind. Default: null, which is
+    /// none.</summary>
     /// <remarks>Nothing is deleted. Afterwards, silos with the former ServiceId are refused.</remarks>
     public string? FormerServiceId { get; set; }
 

@@ -56,8 +56,7 @@ internal sealed class DiskReserve(
             // Without the free bytes: each change of a node's reason is logged.
             var fact = $"The disk of node '{silo.Value.SiloName}' has less than {Size(reserve)} free (DiskReserveBytes).";
             var last = Math.Min(reserve / 4, 128 * MiB);
-            var full =
-                $"Its disk has less than {Size(last)} free (disk-almost-full). Free space on it, or give it more: it goes on by itself.";
+            var full = $"Its disk has less than {Size(last)} free (disk-almost-full). Free or add space; the node then goes on by itself.";
             return room with { AlmostFull = fact, WhyNoVotes = free < last ? full : null };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)

@@ -39,7 +39,7 @@ internal sealed class DiskProblems(
                 + (
                     almostFull is null
                         ? " A node with a full disk does not vote."
-                        : $" {almostFull} At two such nodes, or the only one, new data is refused."
+                        : $" {almostFull} New data is refused once two nodes are that full, or a single node."
                 ),
             "Give it a larger disk, or delete other files there. Never delete files of the data directory."
         );

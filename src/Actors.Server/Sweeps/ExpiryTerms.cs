@@ -24,7 +24,7 @@ internal sealed class ExpiryTerms(string storage, Count silos, AgreedTime now)
     /// <summary>Why states must stay although they are due; null if they may go.</summary>
     public string? Hindrance =>
         silos.Unknown.Count > 0
-            ? $"No state expires until {Names.Of(silos.Unknown)} can tell whether it may. Start or remove these silos."
+            ? $"No state expires while the ExpireAfter of {Names.Of(silos.Unknown)} is unknown. Start or remove these silos."
             : null;
 
     private StateRule? RuleOf(string type) => _rules.GetOrAdd(type, each => silos.Roster.RuleOf(storage, each));

@@ -24,7 +24,7 @@ internal static class FormatCommands
         var begin = new ToolCommand(
             "begin",
             "Lift the hold. The next format begins once all nodes, guests and connected clients read it, which closes the way back. "
-                + "Waits for that if they do already; otherwise names those that do not.",
+                + "If all do, waits until the format begins; otherwise names the others.",
             $"{program.Prefix}format begin",
             $"{program.Prefix}format begin --despite-clients"
         )
@@ -52,7 +52,7 @@ internal static class FormatCommands
         Func<OperatorClient, ParseResult, CancellationToken, Task<string?>> order
     )
     {
-        command.Advice = $"The order may count or not: '{program.CommandOf("status")}' shows it.";
+        command.Advice = $"It may have taken effect: '{program.CommandOf("status")}' shows it.";
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);

@@ -27,7 +27,7 @@ internal static class StateRenameCommand
         var command = new ToolCommand(
             "rename",
             "Move the states and reminders of a grain type to another type, after its class was renamed. All is checked first. Exit code "
-                + "1, and nothing is changed, if a silo has the old class, the new class cannot read a state, or the new type has another.",
+                + "1, and nothing is changed, if a silo has the old class, the new class cannot read a state, or a target state differs.",
             "state rename cart basket --dry-run",
             "state rename cart basket",
             "state rename ledger book --state Bank.LedgerGrain=Bank.BookGrain"
