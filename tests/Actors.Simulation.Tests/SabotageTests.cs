@@ -9,8 +9,8 @@ public class SabotageTests
     /// searched.</summary>
     private static readonly Dictionary<(string Name, int Acceptors), long> Rare = new()
     {
-        [("accept-any-store", 3)] = 204,
-        [("accept-any-store", 5)] = 470,
+        [("accept-any-store", 3)] = 189,
+        [("accept-any-store", 5)] = 189,
         [("back-up-against-owner", 3)] = 230,
         [("back-up-against-owner", 5)] = 230,
         [("ballot-below-owner", 3)] = 55,
@@ -50,7 +50,7 @@ public class SabotageTests
         [("label-without-heirs", 5)] = 7,
         [("last-slot-without-floor", 5)] = 967,
         [("match-replies-by-round", 3)] = 58,
-        [("match-replies-by-round", 5)] = 373,
+        [("match-replies-by-round", 5)] = 278,
         [("owner-among-five", 3)] = 235,
         [("owner-among-five", 5)] = 235,
         [("owner-over-fast", 3)] = 554,
@@ -66,7 +66,7 @@ public class SabotageTests
         [("start-as-if-alone", 5)] = 632,
         [("take-lowest-ballot", 3)] = 53,
         [("vote-before-bound", 3)] = 244,
-        [("vote-before-bound", 5)] = 56,
+        [("vote-before-bound", 5)] = 2763,
     };
 
     public static MatrixTheoryData<string, int> All => new(Sabotage.All.Select(sabotage => sabotage.Name), [3, 5]);

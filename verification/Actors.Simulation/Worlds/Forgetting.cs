@@ -51,10 +51,12 @@ internal sealed class Forgetting(World world)
     /// <summary>A node has voted on a register that is not of identity.</summary>
     /// <param name="node">The node.</param>
     /// <param name="start">The number of the node's start.</param>
-    public void OnVoted(SimulatedNode node, long start)
+    /// <param name="messages">What it has answered. Configurations lie in the store of the clustering, so a vote on them uses no added
+    /// store.</param>
+    public void OnVoted(SimulatedNode node, long start, IReadOnlyList<RegisterMessage> messages)
     {
         _voted[node] = Math.Max(start, _voted.GetValueOrDefault(node));
-        if (node.AddedStore is not null)
+        if (node.AddedStore is not null && messages.Any(message => KeySpace.KindOfAny(message.Key) != KeyKind.Identity))
             _votedWithAdded.Add(node);
     }
 

@@ -55,7 +55,7 @@ internal sealed class StartHost
     public void OnAnswered(IReadOnlyList<RegisterMessage> messages)
     {
         if (_engine is not null && messages.Any(message => !NodeKeys.AreOfIdentity(message.Key)))
-            _world.Forgetting.OnVoted(_node, _engine.Start.Number);
+            _world.Forgetting.OnVoted(_node, _engine.Start.Number, messages);
     }
 
     /// <summary>The node is about to be stopped: it has recorded what it knows of all stores.</summary>
