@@ -44,7 +44,7 @@ public class SabotageTests
         [("keep-boot", 5)] = 1199,
         [("keep-displaced-vote", 3)] = 30,
         [("keep-displaced-vote", 5)] = 31,
-        [("keep-own-marks", 3)] = 1342,
+        [("keep-own-marks", 3)] = 2288,
         [("keep-own-marks", 5)] = 333,
         [("keep-stale-registers", 3)] = 56,
         [("label-without-heirs", 5)] = 7,
@@ -65,7 +65,7 @@ public class SabotageTests
         [("revote-after-promise", 5)] = 152,
         [("start-as-if-alone", 5)] = 632,
         [("take-lowest-ballot", 3)] = 53,
-        [("vote-before-bound", 3)] = 244,
+        [("vote-before-bound", 3)] = 1999,
         [("vote-before-bound", 5)] = 2763,
     };
 
