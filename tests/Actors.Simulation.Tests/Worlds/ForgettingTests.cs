@@ -54,11 +54,22 @@ public class ForgettingTests
     [Fact]
     public void What_nodes_have_only_in_memory_does_not_outlast_their_upgrade() => RunAsItIs(65207);
 
+    /// <summary>A node binds an added store last. So it must finish a start and get a call between two crashes.</summary>
+    private static void LeaveTimeToVote(WorldPlan plan)
+    {
+        foreach (var fault in Enum.GetValues<Fault>().Except([Fault.LoseUnsynced]))
+            plan.SetProbability(fault, plan.Probability(fault) / 10);
+        plan.SetProbability(Fault.Crash, 0.02);
+        (plan.Keys, plan.KeyLife, plan.FaultsEnd) = (32, TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(8));
+    }
+
     private static World Run(long seed, bool clustered, params Fault[] kinds)
     {
         var plan = new WorldPlan(seed) { Clustered = clustered };
         plan.SetProbability(Fault.Crash, 0.05);
         plan.AddsStores = kinds.Contains(Fault.LostAddedStore);
+        if (plan.AddsStores)
+            LeaveTimeToVote(plan);
         foreach (var kind in Disks)
             plan.SetProbability(kind, kinds.Length == 0 || kinds.Contains(kind) ? 0.3 : 0);
         var world = new World(plan).Run();

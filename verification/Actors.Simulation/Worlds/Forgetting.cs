@@ -33,7 +33,7 @@ internal sealed class Forgetting(World world)
     /// <summary>Whether a node may have forgotten what its answer to these messages rests on. If only an added store was lost, the node
     /// still knows all about identity, which is in another store.</summary>
     public bool MustNotAnswer(SimulatedNode node, IReadOnlyList<RegisterMessage> messages) =>
-        Forgot(node) && !(_keptIdentity && messages.All(message => NodeKeys.AreOfIdentity(message.Key)));
+        Forgot(node) && !(_keptIdentity && messages.All(message => IsOfClustering(message.Key)));
 
     /// <summary>Now and then an operator copies a node's disk, whether the node votes, waits or is stopped.</summary>
     public void Tick(SeededRandom random)
@@ -56,7 +56,8 @@ internal sealed class Forgetting(World world)
     public void OnVoted(SimulatedNode node, long start, IReadOnlyList<RegisterMessage> messages)
     {
         _voted[node] = Math.Max(start, _voted.GetValueOrDefault(node));
-        if (node.AddedStore is not null && messages.Any(message => KeySpace.KindOfAny(message.Key) != KeyKind.Identity))
+        // A build without epochs binds no added store.
+        if (node is { AddedStore: not null, IsEarlier: false } && !messages.All(message => IsOfClustering(message.Key)))
             _votedWithAdded.Add(node);
     }
 
@@ -133,12 +134,15 @@ internal sealed class Forgetting(World world)
         if (!_votedWithAdded.Contains(node) || !world.Gate.Happens(Fault.LostAddedStore))
             return false;
         var present = node.Disk.Backup();
-        node.Disk.Restore(present with { States = present.States.Where(state => NodeKeys.AreOfIdentity(state.Key)).ToDictionary() });
+        node.Disk.Restore(present with { States = present.States.Where(state => IsOfClustering(state.Key)).ToDictionary() });
         (node.AddedStore, _keptIdentity) = (_stores.NextGuid(), true);
         _forgetful.Add(node);
         world.Trace?.Add(world.Now, node.Index, $"{Fault.LostAddedStore}: its registers are gone");
         return true;
     }
+
+    /// <summary>Whether a node of the product keeps a register in the store of its clustering.</summary>
+    private static bool IsOfClustering(RegisterKey key) => KeySpace.KindOfAny(key) == KeyKind.Identity;
 
     private DiskImage? ImageOf(Fault kind, SimulatedNode node, SeededRandom random)
     {

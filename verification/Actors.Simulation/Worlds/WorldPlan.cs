@@ -68,7 +68,7 @@ internal sealed class WorldPlan
     public int Calls => Keys * CallsPerKey;
 
     /// <summary>How long after the first of a key's callers the last one may come.</summary>
-    public TimeSpan KeyLife { get; private set; }
+    public TimeSpan KeyLife { get; set; }
 
     /// <summary>When faults stop and everything heals.</summary>
     public TimeSpan FaultsEnd { get; set; }
