@@ -54,7 +54,7 @@ public sealed partial class ConfigurationTests
         ("keys in a transaction of the map", "Actors.Log.KeyValues.KeyValueTransaction.KeysMax", ""),
         ("name of a lock", "Actors.Log.Locks.LockService.NameMax", "characters"),
         ("name of a job that runs once", "Actors.Log.Locks.LockService.RunNameMax", "characters"),
-        ("state of a grain, with `StateBytesMax` raised", "Actors.Log.GrainStorage.StateLog.StateBytesMax", "bytes"),
+        ("state of a grain, with `StateBytesMax` raised", "Actors.GrainState.Versions.StateLog.StateBytesMax", "bytes"),
     ];
 
     /// <summary>Limits of what nodes accept from each other and from clients.</summary>

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Actors.Dashboard.Visits;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Operations;
 using Microsoft.AspNetCore.Components;
 

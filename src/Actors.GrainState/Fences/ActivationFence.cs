@@ -1,6 +1,6 @@
 using Orleans.Storage;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Fences;
 
 /// <summary>The fence of one activation. Starts before the activation reads its states.</summary>
 internal sealed class ActivationFence(FenceLog log) : IActivationFence, ILifecycleObserver

@@ -1,8 +1,9 @@
 using System.Buffers.Binary;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Fences;
 
 /// <summary>The fencing tokens of one grain. Each has a slot of its own and is greater than the one before.</summary>
 /// <remarks>Tokens are entries of a log, so a restored backup continues with greater ones than any before: see

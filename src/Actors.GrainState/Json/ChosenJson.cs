@@ -1,7 +1,7 @@
 using Newtonsoft.Json;
 using Orleans.Storage;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>Json.NET alone, for an application that has chosen how it writes or reads. Only a state that it cannot read is
 /// refused.</summary>

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>Makes the collections of one class, by its constructors or by the static methods of immutable and frozen collections.</summary>
 internal sealed class CollectionFactory<T>

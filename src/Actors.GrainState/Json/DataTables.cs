@@ -1,7 +1,7 @@
 using System.Collections;
 using System.Data;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>Json.NET stores only the rows of a table, and guesses its columns from them: an <c>int</c> becomes a <c>long</c>, a
 /// <c>decimal</c> a <c>double</c>, and a table without rows has none.</summary>

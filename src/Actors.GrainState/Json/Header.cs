@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>The names that Json.NET reserves at the beginning of an object.</summary>
 internal static class Metadata

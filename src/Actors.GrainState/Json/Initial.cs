@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>What the initializers give a place, as two samples of its class show it. Nothing changes the samples.</summary>
 /// <param name="one">The value in one sample; null if it has none, or if no sample can be made.</param>

@@ -4,7 +4,7 @@ using System.Globalization;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>The keys of a dictionary as names in JSON, the way Json.NET writes them. Common types take a faster way.</summary>
 internal sealed class KeyShape

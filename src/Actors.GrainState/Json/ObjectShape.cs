@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>A class or struct that is stored member by member.</summary>
 internal sealed class ObjectShape : Shape

@@ -1,6 +1,6 @@
 using Newtonsoft.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>The place of a value in a state: a member, an item, or the state itself.</summary>
 /// <param name="type">Its declared type.</param>

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Newtonsoft.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>Releases 0.3 and 0.4 stored a key that they could not convert as its <c>ToString</c>.</summary>
 internal static class PrintedKeys

@@ -1,10 +1,10 @@
 using System.Reflection.Metadata;
-using Actors.Log.GrainStorage.Json;
+using Actors.GrainState.Json;
 using Orleans.Storage;
 
 [assembly: MetadataUpdateHandler(typeof(ReloadedJson))]
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>A serializer that is made anew after each hot reload, as by <c>dotnet watch</c>. It remembers the members of each class, and
 /// would not store one that is added.</summary>

@@ -5,7 +5,7 @@ using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>A type that is stored as a number, a boolean or a string.</summary>
 /// <param name="type">The type.</param>

@@ -6,7 +6,7 @@ using Newtonsoft.Json;
 using Newtonsoft.Json.Converters;
 using Newtonsoft.Json.Serialization;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>How the values of each type are stored. Json.NET's contracts decide it, so its attributes and converters apply.</summary>
 /// <param name="settings">The settings of Json.NET.</param>

@@ -2,7 +2,7 @@ using System.Reflection;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Serialization;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>
 /// A member such as <c>IReadOnlyList&lt;Line&gt;</c> may hold a list, an array, or what the compiler makes of <c>[line]</c>. Where no silo

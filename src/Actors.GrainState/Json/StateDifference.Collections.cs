@@ -1,4 +1,4 @@
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 internal sealed partial class StateDifference
 {

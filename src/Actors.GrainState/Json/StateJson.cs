@@ -6,7 +6,7 @@ using Newtonsoft.Json;
 using Orleans.Storage;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>
 /// States as JSON that reads back equal. Json.NET knows the members, attributes and converters; <see cref="StateWriter"/> and
@@ -54,7 +54,7 @@ internal sealed class StateJson : IGrainStorageSerializer
         JsonSerializerSettings orleans,
         IDictionary<string, Type> formerNames,
         int bytesMax,
-        ILogger<StateJson> logger
+        ILogger logger
     ) =>
         new ReloadedJson(isReload =>
         {

@@ -3,7 +3,7 @@ using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using Newtonsoft.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>Where a walk through a state is, such as <c>Lines[3].Sku</c>. After an exception it shows where that was thrown.</summary>
 internal sealed class StatePath

@@ -1,7 +1,7 @@
 using System.Dynamic;
 using System.Text.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 internal sealed partial class StateReader
 {

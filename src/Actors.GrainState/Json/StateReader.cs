@@ -3,7 +3,7 @@ using System.Text.Json;
 using Newtonsoft.Json;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>Reads one state, of <see cref="StateWriter"/> or of an earlier release.</summary>
 internal sealed partial class StateReader

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>Says what a class loses in a storage: each member once, and those of a class in one line.</summary>
 /// <param name="storage">The name of the storage.</param>

@@ -1,6 +1,6 @@
 using Newtonsoft.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 internal sealed partial class StateWriter
 {

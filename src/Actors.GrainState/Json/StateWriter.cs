@@ -1,6 +1,6 @@
 using Newtonsoft.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>
 /// Writes one state. The JSON is that of Json.NET with Orleans' settings, and has what that leaves out: defaults, marked private members,

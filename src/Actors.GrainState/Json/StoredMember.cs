@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>A property of a stored object, and how far a reader has come with it.</summary>
 /// <param name="Name">Its name.</param>

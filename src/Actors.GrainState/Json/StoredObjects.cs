@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using IReferenceResolver = Newtonsoft.Json.Serialization.IReferenceResolver;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>The objects of a state that is being read, by their ids.</summary>
 /// <param name="root">The state.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Newtonsoft.Json.Serialization;
 
-namespace Actors.Log.GrainStorage.Json;
+namespace Actors.GrainState.Json;
 
 /// <summary>
 /// The ids of the objects in a state that is being written, from 0 on. An object that occurs again is a reference to its id. But Json.NET

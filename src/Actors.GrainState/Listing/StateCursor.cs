@@ -1,9 +1,10 @@
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage.Listing;
+namespace Actors.GrainState.Listing;
 
 /// <summary>
 /// Where a list of states stands, and what it reads next. The keys of one state name in one storage are a <i>section</i>, and all hashed

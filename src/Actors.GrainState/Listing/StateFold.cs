@@ -1,6 +1,8 @@
+using Actors.GrainState.Versions;
+using Actors.Log;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage.Listing;
+namespace Actors.GrainState.Listing;
 
 /// <summary>Finds the latest version of a state among the slots of its log, for a reader that gets them in order and cannot ask for
 /// others. It keeps only the parts that the version may need.</summary>

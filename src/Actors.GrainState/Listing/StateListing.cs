@@ -1,7 +1,8 @@
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage.Listing;
+namespace Actors.GrainState.Listing;
 
 /// <summary>
 /// Reads the states of grains without their activations. The last slot that a quorum shows of a log is at least the one that was last when

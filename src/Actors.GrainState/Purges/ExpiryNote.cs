@@ -1,8 +1,9 @@
 using System.Buffers.Binary;
 using System.Text;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Purges;
 
 /// <summary>
 /// Says when a version of a state was first seen. It follows that version in the state's own log, as a part that no version lists. So

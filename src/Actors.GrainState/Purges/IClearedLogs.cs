@@ -1,6 +1,6 @@
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Purges;
 
 /// <summary>Gets the logs of cleared states that a pass of the sweep has seen. Two nodes may sweep at the same time.</summary>
 internal interface IClearedLogs

@@ -1,6 +1,8 @@
+using Actors.GrainState.Versions;
+using Actors.Log;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Purges;
 
 /// <summary>
 /// Purges the logs of cleared states, one <see cref="PurgeList"/> after the other. For each, it closes the logs that it has read one
@@ -16,9 +18,6 @@ internal sealed class PurgeCollector(
     TimeProvider time
 )
 {
-    /// <summary>The time between two lists. A writer that is refused knows its outcome unless two of them were decided meanwhile.</summary>
-    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
-
     private const int AtOnceMax = 128,
         AttemptsMax = 6,
         LooksMax = 100;
@@ -65,7 +64,7 @@ internal sealed class PurgeCollector(
     private async Task DecideListAsync(CancellationToken cancellationToken)
     {
         var next = await EachAsync(TakeFitting(), ReadAsync, cancellationToken).ConfigureAwait(false);
-        if (_listedAt is { } at && Interval - time.GetElapsedTime(at) is var left && left > TimeSpan.Zero)
+        if (_listedAt is { } at && PurgeList.Interval - time.GetElapsedTime(at) is var left && left > TimeSpan.Zero)
             await Task.Delay(left, time, cancellationToken).ConfigureAwait(false);
         // After the reads: no version of these logs was sent in a later generation than this one.
         var present = await SettleAsync(cancellationToken).ConfigureAwait(false);
@@ -164,19 +163,4 @@ internal sealed class PurgeCollector(
 
     /// <summary>A log whose state was cleared, with its last version once that is read.</summary>
     private sealed record Candidate(string Name, int Attempts, StateVersion? Version = null);
-}
-
-/// <summary>Nothing can be purged at present.</summary>
-/// <param name="what">For what it waits.</param>
-/// <param name="remedy">What an operator can do.</param>
-[GenerateSerializer, Alias("actors.purge-waits-exception")]
-internal sealed class PurgeWaitsException(string what, string remedy)
-    : Exception($"The ids of cleared states stay on all nodes, because purges wait for {what}.")
-{
-    /// <summary>Some nodes are down, inherit, or have a store that cannot purge.</summary>
-    public static PurgeWaitsException For(IEnumerable<string> nodes) =>
-        new(string.Join(", ", nodes), "Start the node. If it is lost, replace or remove it. A store of your own cannot purge.");
-
-    [Id(0)]
-    public string Remedy { get; } = remedy;
 }

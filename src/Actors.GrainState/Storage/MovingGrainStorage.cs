@@ -1,8 +1,8 @@
-using Actors.Log.GrainStorage;
+using Actors.Log.Moves;
 using Microsoft.Extensions.Logging;
 using Orleans.Storage;
 
-namespace Actors.Log.Moves;
+namespace Actors.GrainState.Storage;
 
 /// <summary>
 /// Grain state in registers, while it moves there from another storage. A state moves before the first call that uses it: its first version
@@ -11,8 +11,8 @@ namespace Actors.Log.Moves;
 /// </summary>
 /// <param name="here">The storage in registers.</param>
 /// <param name="other">The storage that the states come from.</param>
-/// <param name="logger">Logs the copies that failed.</param>
-internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStorage other, ILogger<MovingGrainStorage> logger)
+/// <param name="loggers">Log the copies that failed.</param>
+internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStorage other, ILoggerFactory loggers)
     : IGrainStorage,
         IGrainStorageMove
 {
@@ -25,6 +25,8 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
         "State '{State}' of grain {Grain} may differ between the registers and the storage that it moves from. The next write or sweep "
             + "copies it again."
     );
+
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Move);
 
     private enum Change
     {
@@ -124,7 +126,7 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
         }
         catch (Exception exception)
         {
-            NotCopied(logger, stateName, grainId, exception);
+            NotCopied(_logger, stateName, grainId, exception);
             return Change.Failed;
         }
     }

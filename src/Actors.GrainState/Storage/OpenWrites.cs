@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
+using Actors.GrainState.Versions;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>
 /// Says which reads must settle the open writes of their state. A write with unknown outcome may have left a vote on a node that a read

@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
-using Actors.Log.GrainStorage.Json;
+using Actors.GrainState.Json;
+using Actors.GrainState.Transactions;
 using Microsoft.Extensions.Logging;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>
 /// Turns the states of one storage into bytes and back, with any serializer. It logs what it refuses, because a <c>JournaledGrain</c>
@@ -16,7 +17,7 @@ namespace Actors.Log.GrainStorage;
 /// <param name="activators">Makes the state of a grain that has none.</param>
 /// <param name="problems">Keeps what is wrong with states, for the list of problems.</param>
 /// <param name="time">The clock.</param>
-/// <param name="logger">Hears of states that are refused, unreadable or nearly too large.</param>
+/// <param name="loggers">Hear of states that are refused, unreadable or nearly too large.</param>
 internal sealed class StateCodec(
     string storage,
     IGrainStorageSerializer serializer,
@@ -24,7 +25,7 @@ internal sealed class StateCodec(
     IActivatorProvider activators,
     StateProblems problems,
     TimeProvider time,
-    ILogger<StateCodec> logger
+    ILoggerFactory loggers
 )
 {
     private const string SizeRemedy = "Raise StateBytesMax in its options, or split the state.",
@@ -36,6 +37,7 @@ internal sealed class StateCodec(
 
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Codec);
     private readonly SubscriptionLists _lists = new(bytesMax);
     private readonly ConcurrentDictionary<Type, bool> _readable = new();
     private readonly ConcurrentDictionary<(StateProblem, string State, GrainId Grain), long> _said = new();
@@ -173,7 +175,7 @@ internal sealed class StateCodec(
         {
             _said[(problem, stateName, grainId)] = time.GetTimestamp();
             var level = problem is StateProblem.NearlyTooLarge ? LogLevel.Warning : LogLevel.Error;
-            logger.Log(
+            _logger.Log(
                 level,
                 new((int)problem, problem.ToString()),
                 cause,

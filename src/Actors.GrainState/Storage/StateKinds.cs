@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using Actors.GrainState.Transactions;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>Who keeps a state: the application, or a protocol of Orleans.</summary>
 internal enum StateKind

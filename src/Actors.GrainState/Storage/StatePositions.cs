@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
+using Actors.GrainState.Versions;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>The position of each state object that a storage has seen, for as long as the object is in use.</summary>
 /// <remarks>Every garbage collection visits all entries of a weak table, which takes milliseconds for 100,000 activations. So objects that

@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>What can be wrong with a state. The numbers are ids of events in the log.</summary>
 internal enum StateProblem

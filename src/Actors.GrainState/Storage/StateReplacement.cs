@@ -1,6 +1,7 @@
+using Actors.GrainState.Versions;
 using Orleans.Storage;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>Makes a <see cref="StateChange"/> in the log of its state. It appends a version as an activation does, so the next write of
 /// every activation that has read an earlier one is refused.</summary>

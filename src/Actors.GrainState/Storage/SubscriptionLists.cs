@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
+using Actors.GrainState.Versions;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>Orleans keeps the subscriptions of a stream in one state, together with the agent that delivers to them. If new subscriptions
 /// could fill it, no agent could enter it, and the stream would stop. So only they are held to the limit of the storage.</summary>

@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Transactions;
+using Actors.GrainState.Versions;
 using Orleans.Storage;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Storage;
 
 /// <summary>
 /// Grain state in registers: each version of a grain's state has a slot in a log of its own (<see cref="StateLog"/>), and names the

@@ -1,4 +1,4 @@
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Transactions;
 
 /// <summary>
 /// Aborts the transactions whose prepared state the storage refuses, and gives their callers the cause. Orleans takes every failed write

@@ -1,6 +1,6 @@
 using System.Collections;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Transactions;
 
 /// <summary>Reads what Orleans stores for a transactional state: the committed state, those that transactions have prepared, and the commit
 /// records of the transactions that it manages. By reflection, because only some applications have the package.</summary>

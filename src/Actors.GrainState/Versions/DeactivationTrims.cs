@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>The logs that an activation writes. When it has ended, each keeps only its latest version.</summary>
 internal sealed class DeactivationTrims

@@ -1,7 +1,8 @@
 using System.Buffers;
+using Actors.Log;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>A log that belongs to a grain. It has no gaps and keeps few slots, because only the latest one counts. All calls retry until
 /// there is an answer, so a restart of nodes delays callers but causes no error.</summary>

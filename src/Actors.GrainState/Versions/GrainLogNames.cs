@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Unicode;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>
 /// The names of the logs that belong to grains. That of a state is <c>grains/{storage}/{state}/{grain}</c>, each part percent-encoded. A

@@ -1,4 +1,6 @@
-namespace Actors.Log.GrainStorage;
+using Actors.Log;
+
+namespace Actors.GrainState.Versions;
 
 /// <summary>Makes the nodes forget the old slots of a grain's log, for one writer. A trim that is lost costs only space: the next one
 /// includes its slots.</summary>

@@ -1,4 +1,6 @@
-namespace Actors.Log.GrainStorage;
+using Actors.Log;
+
+namespace Actors.GrainState.Versions;
 
 /// <summary>The logs that belong to grains: see <see cref="GrainLogNames"/>.</summary>
 /// <param name="registers">Returns the registers of this silo. Called when they are needed.</param>

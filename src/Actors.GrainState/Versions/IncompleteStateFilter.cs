@@ -1,6 +1,7 @@
+using Actors.Log;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>
 /// Ends the log of each grain's state with its last whole version, after a majority of the nodes was lost. A later version that lacks a

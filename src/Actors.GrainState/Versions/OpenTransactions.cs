@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Actors.GrainState.Transactions;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>
 /// Finds the states that an unfinished transaction needs. Without its commit record, the other participants would undo a transaction that

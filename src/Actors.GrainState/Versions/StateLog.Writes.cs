@@ -1,13 +1,14 @@
+using Actors.Log;
 using Actors.Protocol.Register;
 using Orleans.Storage;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 internal sealed partial class StateLog
 {
     /// <summary>A writer that has known for so long that there is no state reads again first. Otherwise two generations may have passed,
     /// and a refusal would leave its outcome unknown.</summary>
-    private static readonly TimeSpan AbsentMax = PurgeCollector.Interval / 2;
+    private static readonly TimeSpan AbsentMax = PurgeList.Interval / 2;
 
     private RegisterValue Tombstone => keepsName ? StateRecord.Kept : StateRecord.Cleared;
 

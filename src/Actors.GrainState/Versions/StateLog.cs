@@ -1,8 +1,9 @@
 using System.Buffers;
+using Actors.Log;
 using Actors.Protocol.Register;
 using Orleans.Storage;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>
 /// The versions of one grain's state. A writer starts behind the version that it has read, and proposes slot by slot until it wins one or

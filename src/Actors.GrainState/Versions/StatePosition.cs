@@ -1,8 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
+using Actors.Log;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>Where an activation stands in the log of its state.</summary>
 internal sealed class StatePosition

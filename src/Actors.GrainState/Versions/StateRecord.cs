@@ -2,9 +2,10 @@ using System.Buffers.Binary;
 using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
+using Actors.Log;
 using Actors.Protocol.Register;
 
-namespace Actors.Log.GrainStorage;
+namespace Actors.GrainState.Versions;
 
 /// <summary>
 /// The values in the log of a state. A version is a state, or says that the state was cleared. A state that does not fit into a register

@@ -1,6 +1,6 @@
+using Actors.GrainState.Listing;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
-using Actors.Log.GrainStorage.Listing;
 using Actors.Protocol.Register;
 
 namespace Actors.Operations;

@@ -1,5 +1,5 @@
-using Actors.Log.GrainStorage;
-using Actors.Log.GrainStorage.Listing;
+using Actors.GrainState.Listing;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 
 namespace Actors.Operations;

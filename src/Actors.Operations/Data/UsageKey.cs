@@ -1,5 +1,5 @@
 using System.Text;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 

@@ -20,6 +20,9 @@ internal static class PurgeList
     /// <summary>The most logs in a list. The acceptors answer nothing while they purge them.</summary>
     public const int LogsMax = 2048;
 
+    /// <summary>The time between two lists. A writer that is refused knows its outcome unless two of them were decided meanwhile.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
     private const string ContentType = "application/vnd.actors.purge-list",
         Slots = KeySpace.Log + Log + "/",
         States = KeySpace.Log + GrainLogKinds.States;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Log;
 using Actors.Protocol.Node;

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;

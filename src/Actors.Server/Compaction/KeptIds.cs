@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Listing;

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
+using Actors.GrainState.Listing;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
-using Actors.Log.GrainStorage.Listing;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Node;

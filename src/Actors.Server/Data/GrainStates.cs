@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Actors.GrainState.Listing;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage.Listing;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;

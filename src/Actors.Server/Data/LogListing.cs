@@ -1,5 +1,5 @@
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;

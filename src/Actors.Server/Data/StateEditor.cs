@@ -1,6 +1,5 @@
 using System.Reflection;
-using Actors.Log.GrainStorage;
-using Actors.Log.Moves;
+using Actors.GrainState.Storage;
 using Actors.Server.GrainState;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;

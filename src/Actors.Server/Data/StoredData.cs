@@ -1,5 +1,5 @@
+using Actors.GrainState.Listing;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage.Listing;
 using Actors.Operations;
 using Actors.Server.Node;
 using Actors.Server.Singletons;

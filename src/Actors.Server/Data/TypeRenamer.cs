@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Listing;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
-using Actors.Log.GrainStorage.Listing;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Listing;

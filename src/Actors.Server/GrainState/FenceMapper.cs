@@ -1,5 +1,6 @@
 using System.Reflection;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Versions;
 
 namespace Actors.Server.GrainState;
 

@@ -1,5 +1,6 @@
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;

@@ -1,5 +1,7 @@
 using Actors.ClusterClient.Orleans10;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Log.Moves;
 using Actors.Server.GrainState;
 using Actors.Server.Hosting;

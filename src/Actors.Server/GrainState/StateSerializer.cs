@@ -1,4 +1,5 @@
-using Actors.Log.GrainStorage.Json;
+using Actors.GrainState;
+using Actors.GrainState.Json;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -21,6 +22,7 @@ internal sealed class StateSerializer(IServiceProvider services) : IPostConfigur
         if (shared.GetType() != typeof(JsonGrainStorageSerializer))
             return shared;
         var settings = services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings;
-        return StateJson.For(name, settings, options.FormerNames, options.StateBytesMax, services.GetRequiredService<ILogger<StateJson>>());
+        var logger = services.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategories.Json);
+        return StateJson.For(name, settings, options.FormerNames, options.StateBytesMax, logger);
     }
 }

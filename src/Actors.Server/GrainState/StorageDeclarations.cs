@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage.Json;
+using Actors.GrainState.Json;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Server.Data;
 using Actors.Server.Http;

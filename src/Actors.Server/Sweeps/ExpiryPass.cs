@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
+using Actors.GrainState.Purges;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Log;
-using Actors.Log.GrainStorage;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Census;

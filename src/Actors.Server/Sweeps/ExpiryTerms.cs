@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Purges;
 using Actors.Protocol.Declarations;
 using Actors.Server.Census;
 

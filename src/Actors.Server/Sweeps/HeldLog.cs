@@ -1,4 +1,5 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Purges;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 

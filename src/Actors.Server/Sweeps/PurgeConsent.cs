@@ -1,5 +1,6 @@
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
+using Actors.Log;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
 using Actors.Server.Census;

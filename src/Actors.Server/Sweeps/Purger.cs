@@ -1,5 +1,7 @@
+using Actors.GrainState.Purges;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
+using Actors.Log;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Transport;

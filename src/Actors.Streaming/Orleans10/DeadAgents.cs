@@ -1,6 +1,6 @@
 using System.Collections;
 using System.Reflection;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Streaming.Orleans10;

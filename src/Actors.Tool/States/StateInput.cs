@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Operations;
 
 namespace Actors.Tool;

@@ -1,5 +1,7 @@
 using System.Text.Json;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans.Serialization;
@@ -34,7 +36,7 @@ internal sealed class CartStorage(IRegisters registers, TimeProvider? time = nul
         new(
             name,
             Logs,
-            new(name, new JsonStates(), stateBytesMax, Activators, Problems, TimeProvider.System, NullLogger<StateCodec>.Instance),
+            new(name, new JsonStates(), stateBytesMax, Activators, Problems, TimeProvider.System, NullLoggerFactory.Instance),
             () => fence
         )
         {

@@ -1,5 +1,5 @@
 using System.Text;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;

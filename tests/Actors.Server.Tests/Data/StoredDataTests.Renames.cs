@@ -1,5 +1,6 @@
+using Actors.GrainState.Fences;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Operations;
 using Actors.Server.Data;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;

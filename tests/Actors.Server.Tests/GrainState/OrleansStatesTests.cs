@@ -1,4 +1,5 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;

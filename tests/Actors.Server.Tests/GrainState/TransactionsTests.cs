@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 using Actors.Server.GrainState;
 using Microsoft.Extensions.DependencyInjection;

@@ -14,7 +14,7 @@ public sealed class ExceptionTests(ClusterFixture fixture)
 {
     /// <summary>All of the packages: an internal one may travel between nodes.</summary>
     private static IEnumerable<Type> Ours =>
-        new[] { "Abstractions", "ClusterClient", "Log", "Protocol", "Runtime", "Server", "Storage.RocksDb" }
+        new[] { "Abstractions", "ClusterClient", "GrainState", "Log", "Protocol", "Runtime", "Server", "Storage.RocksDb" }
             .SelectMany(name => Assembly.Load($"Actors.{name}").GetTypes())
             .Where(type => typeof(Exception).IsAssignableFrom(type) && !type.IsAbstract);
 

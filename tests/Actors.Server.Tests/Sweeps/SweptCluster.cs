@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 using Actors.Server.Sweeps;
 using Microsoft.Extensions.DependencyInjection;

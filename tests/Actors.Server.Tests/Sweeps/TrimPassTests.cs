@@ -1,6 +1,7 @@
 using System.Text;
+using Actors.GrainState.Purges;
+using Actors.GrainState.Versions;
 using Actors.Log;
-using Actors.Log.GrainStorage;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Simulation.Worlds;
 using Orleans.Storage;
 

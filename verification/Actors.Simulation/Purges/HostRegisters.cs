@@ -1,5 +1,5 @@
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using Actors.Simulation.Worlds;

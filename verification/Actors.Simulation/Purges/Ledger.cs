@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using Actors.Simulation.Checkers;

@@ -1,4 +1,6 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Purges;
+using Actors.GrainState.Versions;
+using Actors.Log;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Simulation.Worlds;
@@ -25,7 +27,7 @@ internal sealed class PurgeWorkload
     public PurgeWorkload(World world, Workload workload)
     {
         (_world, _workload, _random, Ledger) = (world, workload, world.Plan.Stream("purges"), new Ledger(world));
-        Haste = PurgeCollector.Interval / _random.Spread(world.Plan.FaultsEnd / 200, world.Plan.FaultsEnd / 30);
+        Haste = PurgeList.Interval / _random.Spread(world.Plan.FaultsEnd / 200, world.Plan.FaultsEnd / 30);
         // A long key has a hash for a name, and a second log for the key.
         string[] keys = ["a", "b", new('c', GrainLogNames.LengthMax)];
         _states = [.. keys.Take(_random.Next(1, 4)).Select(key => new GrainStateId(GrainId.Create("g", key), "s", "d"))];
@@ -161,7 +163,7 @@ internal sealed class PurgeWorkload
             {
                 _world.Count("purges that wait");
             }
-            await Task.Delay(PurgeCollector.Interval, new MachineTime(host.Node, Haste));
+            await Task.Delay(PurgeList.Interval, new MachineTime(host.Node, Haste));
         }
     }
 

@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Node.Identity;
 using Actors.Simulation.Purges;
 using Actors.Simulation.Worlds;

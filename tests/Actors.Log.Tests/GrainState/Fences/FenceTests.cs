@@ -1,4 +1,6 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Orleans.Storage;

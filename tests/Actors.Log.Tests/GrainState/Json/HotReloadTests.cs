@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Reflection.Metadata;
-using Actors.Log.GrainStorage.Json;
+using Actors.GrainState.Json;
 using Newtonsoft.Json.Converters;
 using Newtonsoft.Json.Serialization;
 using static Actors.Log.Tests.OddStates;

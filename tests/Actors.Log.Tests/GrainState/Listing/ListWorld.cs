@@ -1,7 +1,7 @@
 using System.Text;
+using Actors.GrainState.Listing;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
-using Actors.Log.GrainStorage.Listing;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;

@@ -1,6 +1,7 @@
 using System.Text;
-using Actors.Log.GrainStorage;
-using Actors.Log.GrainStorage.Listing;
+using Actors.GrainState.Listing;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 
 namespace Actors.Log.Tests;

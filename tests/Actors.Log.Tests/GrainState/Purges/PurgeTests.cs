@@ -1,4 +1,7 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Purges;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
@@ -47,7 +50,7 @@ public sealed class PurgeTests
         await cart.ClearAsync();
         await PurgeAsync();
         // A collector takes longer than this for two lists.
-        _time.Advance(PurgeCollector.Interval);
+        _time.Advance(PurgeList.Interval);
         if (isLater)
             _nodes.Restart();
         _nodes.Down = down;
@@ -239,7 +242,7 @@ public sealed class PurgeTests
         });
 
         Assert.Equal((1, 4), (purged, _nodes.Generations["n1"]));
-        _time.Advance(PurgeCollector.Interval);
+        _time.Advance(PurgeList.Interval);
         await cart.WriteAsync("again");
     }
 
@@ -284,7 +287,7 @@ public sealed class PurgeTests
         _grain = GrainId.Create("cart", new string('k', 500));
         var cart = await WriteAndClearAsync();
         await PurgeAsync();
-        _time.Advance(PurgeCollector.Interval);
+        _time.Advance(PurgeList.Interval);
 
         await cart.WriteAsync("again");
 
@@ -311,7 +314,7 @@ public sealed class PurgeTests
         // As an operator does, who knows of no fence.
         await (await ActivateAsync("n1")).ClearAsync();
         Assert.Equal(1, await PurgeAsync());
-        _time.Advance(PurgeCollector.Interval);
+        _time.Advance(PurgeList.Interval);
 
         await Assert.ThrowsAsync<InconsistentStateException>(() => deposed.WriteAsync("deposed"));
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
 using Orleans.Storage;

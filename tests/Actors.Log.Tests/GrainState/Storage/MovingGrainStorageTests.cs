@@ -1,4 +1,5 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Fences;
+using Actors.GrainState.Storage;
 using Actors.Log.Moves;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans.Storage;
@@ -157,7 +158,7 @@ public sealed class MovingGrainStorageTests
     }
 
     private static MovingGrainStorage Moving(MemoryRegisters registers, OtherStorage other, ActivationFence? fence = null) =>
-        new(new CartStorage(registers).Open(fence: fence), other, NullLogger<MovingGrainStorage>.Instance);
+        new(new CartStorage(registers).Open(fence: fence), other, NullLoggerFactory.Instance);
 
     private static Task<MoveCounts> SweepAsync(MovingGrainStorage storage) =>
         storage.SweepAsync<Cart>("cart", new[] { Grain }.ToAsyncEnumerable(), cancellationToken: Token);

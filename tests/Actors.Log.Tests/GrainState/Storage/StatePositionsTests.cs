@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 
 namespace Actors.Log.Tests;
 

@@ -1,5 +1,6 @@
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Log.GrainStorage;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.Time.Testing;
 

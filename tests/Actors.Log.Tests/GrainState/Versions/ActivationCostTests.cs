@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Fences;
 using Orleans.Storage;
 
 namespace Actors.Log.Tests;

@@ -1,4 +1,4 @@
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 

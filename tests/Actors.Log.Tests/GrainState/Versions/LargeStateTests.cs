@@ -1,5 +1,6 @@
 using System.Text;
-using Actors.Log.GrainStorage;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 using Orleans.Storage;
 
