@@ -1,6 +1,6 @@
 namespace Actors.Streaming.Tests;
 
-/// <summary>The recipe of docs/orleans.md for an effect that happens once: <see cref="Total"/>.</summary>
+/// <summary>The recipe of docs/streams.md for an effect that happens once: <see cref="Total"/>.</summary>
 [Collection<OnStreamCluster>]
 public sealed class EffectOnceTests(StreamCluster cluster)
 {

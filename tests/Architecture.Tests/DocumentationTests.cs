@@ -65,9 +65,11 @@ public sealed partial class DocumentationTests
         select (Path.GetRelativePath(Repository.Root, file), line.Index + 1);
 
     [Fact]
-    public void Each_type_of_problem_is_in_the_operations_page()
+    public void Each_type_of_problem_is_in_the_pages_of_HTTP()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "http.md"));
+        var page =
+            File.ReadAllText(Path.Combine(Repository.Root, "docs", "http.md"))
+            + File.ReadAllText(Path.Combine(Repository.Root, "Silo", "README.md"));
         var types = string.Concat(
             new[] { "Silo/Http/Problems/DemoProblems.cs", "src/Actors.Server/Http/ProblemTypes.cs" }.Select(file =>
                 File.ReadAllText(Path.Combine(Repository.Root, file))
@@ -113,7 +115,7 @@ public sealed partial class DocumentationTests
     /// <summary>A grain that compiles need not work.</summary>
     [Theory]
     [InlineData("src/Actors.Journaling/README.md", "tests/Actors.Server.Tests/GrainState/Basket.cs", "public interface")]
-    [InlineData("docs/orleans.md", "tests/Actors.Streaming.Tests/Total.cs", "[ImplicitStreamSubscription")]
+    [InlineData("docs/streams.md", "tests/Actors.Streaming.Tests/Total.cs", "[ImplicitStreamSubscription")]
     public void The_grain_of_a_page_is_the_one_that_a_test_runs(string page, string file, string from)
     {
         var tested = File.ReadAllText(Path.Combine(Repository.Root, file));
