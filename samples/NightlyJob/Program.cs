@@ -12,7 +12,7 @@ builder.UseOrleans(silo =>
         for (var n = 1; n <= 3; n++)
             o.Nodes[$"n{n}"] = $"127.0.0.1:{7290 + 10 * n}";
         o.DataDirectory = $"data/{node}";
-        // After the loss of all disks: see docs/recovery.md.
+        // After the loss of all disks: see docs/backup.md.
         o.Restore = args.Contains("--restore");
     })
 );
