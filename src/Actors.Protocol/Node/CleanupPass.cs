@@ -38,19 +38,6 @@ internal sealed class CleanupPass
         return new(layout, layout.IndexOf(node), [.. configuration.ProofsOf(configuration.HeirsOf(first)).Select(proof => proof.Key)]);
     }
 
-    /// <summary>
-    /// Whether a node keeps a row. Every node keeps every floor: it may be an acceptor of any slot below, which would otherwise be open
-    /// again. It reads identity registers and its own records alone, when it starts, and passes lists of purges on to nodes that lag.
-    /// </summary>
-    /// <param name="layout">The present layout.</param>
-    /// <param name="node">The index of the node in it.</param>
-    /// <param name="key">The key of the row.</param>
-    public static bool Keeps(ClusterLayout layout, int node, RegisterKey key) =>
-        SlotKey.IsFloor(key)
-        || KeySpace.KindOfAny(key) == KeyKind.Identity
-        || PurgeList.GenerationOf(key) is not null
-        || layout.AcceptorsOf(key).Contains(node);
-
     /// <summary>How far a store has come in this pass. What it has kept in an earlier epoch may be stale in this one.</summary>
     /// <param name="noted">The record of the store; null if it has none.</param>
     public CleanupRecord ProgressOf(CleanupRecord? noted) =>
@@ -65,7 +52,7 @@ internal sealed class CleanupPass
         if (record.IsWhole)
             return null;
         var page = store.ReadPage(record.After is { } after ? new RegisterKey(after) : null, bytesMax);
-        RegisterKey[] stale = [.. page.Registers.Select(row => row.Key).Where(key => !Keeps(_layout, _node, key))];
+        RegisterKey[] stale = [.. page.Registers.Select(row => row.Key).Where(key => !_layout.Keeps(_node, key))];
         var next = record with
         {
             After = page.Upto?.Value,

@@ -41,7 +41,7 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
             .. next.Nodes.Select(
                 (name, index) =>
                     known.TryGetValue(name, out var peer)
-                        ? peer.Move(index, key => CleanupPass.Keeps(next, index, key))
+                        ? peer.Move(index, key => next.Keeps(index, key))
                         : new Peer(name, index, options)
             ),
         ];

@@ -30,7 +30,7 @@ internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCl
     private async Task<ClusterIdentity> FindAsync(CancellationToken cancellationToken)
     {
         if (NodeRecords.ClusterOf(store.Opened, _node) is not { } own)
-            return await cluster.Meet(voting.Waits).FindAsync(FindAmong, settings.Options.Join, cancellationToken);
+            return await new StartupQuorum(settings, cluster, voting.Waits).FindAsync(FindAmong, settings.Options.Join, cancellationToken);
         var found = _configured.Joined([new NodeIntroduction(_node, own, IsBound: false, KnowsOpen: false, Binding: null)]) ?? _configured;
         return found.Fingerprint != own.Fingerprint && await HasChangedNodesAsync(own, cancellationToken) ? own : found;
     }

@@ -2,7 +2,6 @@ using Actors.ClusterClient.Direct;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Changes;
-using Actors.Server.Membership;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -80,12 +79,4 @@ internal sealed class KnownCluster
     /// <param name="at">The node to ask; null for this node.</param>
     public string CommandOf(string command, string? at = null) =>
         $"'actors {command}{(AddressOf(at ?? _settings.Node) is { } address ? $" --node {address}" : "")}'";
-
-    /// <summary>Prepares a wait for a majority of the present nodes.</summary>
-    public StartupQuorum Meet(WaitLog waits)
-    {
-        // Only a node of the cluster can add this one.
-        var add = CommandOf($"add {_settings.Node}={AddressOf(_settings.Node)}", Peers.Others.FirstOrDefault());
-        return new StartupQuorum(_settings.Node, Identity, Nodes, Peers, add, waits, _settings.Time);
-    }
 }

@@ -26,7 +26,7 @@ internal sealed partial class StartLoop(
 
     private readonly ILogger _logger = settings.Loggers.CreateLogger(LogCategories.Start);
     private readonly PaxosNode _node = paxos.Node;
-    private readonly StartupQuorum _meeting = cluster.Meet(voting.Waits);
+    private readonly StartupQuorum _meeting = new(settings, cluster, voting.Waits);
     private bool _isRefused;
     private long _sourceIn = -1;
 

@@ -5,17 +5,18 @@ using Actors.Server.Transport;
 namespace Actors.Server.Node;
 
 /// <summary>Waits until a majority of the nodes of one cluster is up, and logs which nodes are missing.</summary>
-internal sealed class StartupQuorum(
-    string self,
-    ClusterIdentity identity,
-    IReadOnlyList<string> nodes,
-    PeerClient peers,
-    string addCommand,
-    WaitLog waits,
-    TimeProvider time
-)
+internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cluster, WaitLog waits)
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
+
+    private readonly ClusterIdentity _identity = cluster.Identity;
+    private readonly int _nodes = cluster.Nodes.Count;
+
+    /// <summary>Only a node of the cluster can add this one.</summary>
+    private readonly string _addCommand = cluster.CommandOf(
+        $"add {settings.Node}={cluster.AddressOf(settings.Node)}",
+        cluster.Peers.Others.FirstOrDefault()
+    );
 
     /// <summary>Asks the other nodes until enough of them answer, and returns the engine's next step.</summary>
     /// <param name="engine">Judges the answers.</param>
@@ -42,7 +43,7 @@ internal sealed class StartupQuorum(
             find,
             answers =>
                 joins
-                    ? $"waits until the cluster adds it: {addCommand}. "
+                    ? $"waits until the cluster adds it: {_addCommand}. "
                         + (
                             answers.Count == 0
                                 ? "No other node answers."
@@ -62,25 +63,25 @@ internal sealed class StartupQuorum(
     {
         while (true)
         {
-            var answers = await peers.DescribeAsync(start(), cancellationToken);
+            var answers = await cluster.Peers.DescribeAsync(start(), cancellationToken);
             if (judge(answers) is { } enough)
             {
                 waits.End();
                 return enough;
             }
             waits.Wait(wait(answers));
-            await Task.Delay(AskInterval, time, cancellationToken);
+            await Task.Delay(AskInterval, settings.Time, cancellationToken);
         }
     }
 
     private string Missing(IReadOnlyList<NodeDescription> answers)
     {
-        var states = peers.Others.Select(node =>
-            answers.FirstOrDefault(answer => answer.Node == node) is not { } answer ? peers.SilenceOf(node)
-            : identity.DifferenceTo(answer.Cluster) is { } difference ? $"{node} is of another cluster ({difference})"
+        var states = cluster.Peers.Others.Select(node =>
+            answers.FirstOrDefault(answer => answer.Node == node) is not { } answer ? cluster.Peers.SilenceOf(node)
+            : _identity.DifferenceTo(answer.Cluster) is { } difference ? $"{node} is of another cluster ({difference})"
             : answer.Formats is null ? $"{node} runs an earlier version, which has no part in this cluster any more"
             : $"{node} is here"
         );
-        return $"waits for {nodes.Count / 2 + 1} of {nodes.Count} nodes: {string.Join(", ", states.Prepend($"{self} is here"))}.";
+        return $"waits for {_nodes / 2 + 1} of {_nodes} nodes: {string.Join(", ", states.Prepend($"{settings.Node} is here"))}.";
     }
 }

@@ -127,6 +127,18 @@ internal sealed class ClusterLayout
         return acceptors;
     }
 
+    /// <summary>
+    /// Whether a node keeps a row. Every node keeps every floor: it may be an acceptor of any slot below, which would otherwise be open
+    /// again. It reads identity registers and its own records alone, when it starts, and passes lists of purges on to nodes that lag.
+    /// </summary>
+    /// <param name="node">The index of the node.</param>
+    /// <param name="key">The key of the row.</param>
+    public bool Keeps(int node, RegisterKey key) =>
+        SlotKey.IsFloor(key)
+        || KeySpace.KindOfAny(key) == KeyKind.Identity
+        || PurgeList.GenerationOf(key) is not null
+        || AcceptorsOf(key).Contains(node);
+
     /// <summary>The decided zone of a node; null if it has none.</summary>
     public string? ZoneOf(string node) => Zones.GetValueOrDefault(node);
 
