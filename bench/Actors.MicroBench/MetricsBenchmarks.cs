@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Metrics;

@@ -1,6 +1,7 @@
 using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 

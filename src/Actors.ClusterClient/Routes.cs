@@ -1,6 +1,7 @@
 using Actors.ClusterClient.Direct;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 
 namespace Actors.ClusterClient;
 

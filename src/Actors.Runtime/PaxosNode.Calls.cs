@@ -1,4 +1,5 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime.Tracing;
 

@@ -1,5 +1,7 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime.Metrics;
 using Microsoft.Extensions.Logging;
@@ -113,7 +115,7 @@ internal sealed partial class PaxosNode : IDisposable
     private string? StoreProblem => _acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.WhyFull?.Invoke();
 
     /// <summary>
-    /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.RollCall"/>), or the node
+    /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.Accepting.RollCall"/>), or the node
     /// stops. Before, it does not vote; if it is behind, it never will.
     /// </summary>
     public Task RollCall { get; private set; } = Task.CompletedTask;

@@ -1,4 +1,4 @@
-using Actors.Protocol.Node;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 
 namespace Actors.Runtime;

@@ -1,4 +1,4 @@
-using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Backups;
 
 namespace Actors.Runtime;

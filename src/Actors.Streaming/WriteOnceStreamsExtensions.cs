@@ -2,7 +2,7 @@ using Actors;
 using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
 using Actors.Server.Declarations;
-using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Actors.Server.Sharing;
 using Actors.Server.Streaming;
 using Actors.Streaming;

@@ -1,5 +1,5 @@
 using Actors.Protocol.Log;
-using Actors.Protocol.Node;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 

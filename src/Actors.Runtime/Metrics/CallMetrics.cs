@@ -1,4 +1,4 @@
-using Actors.Protocol.Node;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using static Actors.Runtime.Metrics.WriteOnceMeter;
 using Tag = System.Collections.Generic.KeyValuePair<string, object?>;

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Actors.Operations;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Transport;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;

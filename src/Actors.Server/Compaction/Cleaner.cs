@@ -1,5 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Changes;

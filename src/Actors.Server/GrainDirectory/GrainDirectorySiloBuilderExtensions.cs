@@ -1,5 +1,5 @@
 using Actors.Server.GrainDirectory;
-using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.GrainDirectory;

@@ -5,7 +5,7 @@ using Actors.GrainState.Versions;
 using Actors.Log.Moves;
 using Actors.Server.GrainState;
 using Actors.Server.Hosting;
-using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;

@@ -1,5 +1,6 @@
 using Actors.Protocol.Register;
 using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Orleans.Concurrency;
 
 namespace Actors.Server.Grains;

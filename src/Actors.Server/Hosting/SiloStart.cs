@@ -4,6 +4,7 @@ using Actors.Server.Clustering;
 using Actors.Server.Health;
 using Actors.Server.Membership;
 using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -15,6 +15,7 @@ using Actors.Server.Hosting;
 using Actors.Server.Maps;
 using Actors.Server.Membership;
 using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Actors.Server.Operator;
 using Actors.Server.Problems;
 using Actors.Settings;

@@ -1,5 +1,5 @@
 using Actors.ClusterClient.Relay;
-using Actors.Protocol.Node;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 

@@ -1,5 +1,6 @@
 using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 
 namespace Actors.Server.Relay;

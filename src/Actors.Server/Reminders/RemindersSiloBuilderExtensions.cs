@@ -1,4 +1,5 @@
 using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;

@@ -1,4 +1,6 @@
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using static Actors.Protocol.Node.Tests.Given;
 

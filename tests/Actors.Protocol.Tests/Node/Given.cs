@@ -1,5 +1,6 @@
 using System.Text;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Tests;

@@ -1,3 +1,4 @@
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Tests;

@@ -1,6 +1,7 @@
 using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Backups;

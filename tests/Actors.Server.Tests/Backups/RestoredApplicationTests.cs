@@ -1,6 +1,6 @@
 using System.Text;
 using Actors.Log.Locks;
-using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Node;

@@ -1,6 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
-using Actors.Protocol.Node;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
 

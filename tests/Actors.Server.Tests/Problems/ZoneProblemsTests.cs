@@ -1,6 +1,6 @@
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
-using Actors.Server.Node;
+using Actors.Server.Node.Start;
 using Actors.Server.Operator;
 using Actors.Server.Transport;
 

@@ -1,6 +1,8 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Simulation.Worlds;
 

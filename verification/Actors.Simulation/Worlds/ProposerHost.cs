@@ -1,5 +1,6 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Simulation.Checkers;
 

@@ -1,5 +1,6 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 
 namespace Actors.Simulation.Worlds;
 

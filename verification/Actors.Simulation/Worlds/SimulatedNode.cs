@@ -1,5 +1,7 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Proposing;
 using Actors.Simulation.Zones;
 
 namespace Actors.Simulation.Worlds;

@@ -1,3 +1,4 @@
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Register;
 using Row = System.Collections.Generic.KeyValuePair<Actors.Protocol.Register.RegisterKey, Actors.Protocol.Register.AcceptorState>;
 

@@ -1,0 +1,149 @@
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+
+namespace Actors.Protocol.Node.Accepting;
+
+/// <summary>
+/// A node's store, and what its acceptors remember of it: the same as the store holds, and which of it is known to be chosen. Nothing is
+/// adopted before it is stored, and everything is forgotten when storing fails.
+/// </summary>
+internal sealed class AcceptorMemory(IRegisterStore store)
+{
+    /// <summary>As much as it remembers, and as a look at a store may read at once.</summary>
+    public const int BytesMax = 8 * 1024 * 1024;
+
+    private const int UndecidedMax = 256,
+        LargeBytesMin = 1024,
+        FloorsMax = 32 * 1024;
+
+    /// <summary>Some of the registers with a vote for a large value and no known decision, as they are. The decision mostly follows at
+    /// once, and reading the value back from <see cref="_recent"/> would copy it.</summary>
+    private readonly Dictionary<RegisterKey, AcceptorState> _undecided = [];
+
+    /// <summary>The stored floors of some logs, by their names. Each message about a slot asks for one.</summary>
+    private readonly Dictionary<string, long> _floors = [];
+
+    private readonly RecentMap<AcceptorState> _recent = new(BytesMax, PaxosCodec.Write, PaxosCodec.ReadState);
+    private readonly Dictionary<string, SlotKey> _raised = [];
+    private bool _isUncertain;
+
+    public IRegisterStore Store => store;
+
+    /// <summary>How often the store was read back. Writes that were not synced may have been lost each time.</summary>
+    public int Reopened { get; private set; }
+
+    /// <summary>Whether a write has failed. It may be on disk or not; only the disk can tell, so no reply may come from memory.</summary>
+    public bool MustReopen => _isUncertain || store.Failure is not null;
+
+    /// <summary>Nothing that is remembered counts any more before the store is read back.</summary>
+    public void Doubt() => _isUncertain = true;
+
+    /// <exception cref="StoreException">It cannot be read.</exception>
+    public void Reopen()
+    {
+        Clear();
+        Reopened++;
+        store.Reopen();
+        _isUncertain = false;
+    }
+
+    /// <summary>What an acceptor holds. A slot that was forgotten must not look like one that was never heard of: it would be open for
+    /// another value.</summary>
+    /// <param name="key">The register.</param>
+    /// <param name="expected">A proposal that it probably holds: see <see cref="WireReader.Expected"/>.</param>
+    public AcceptorState Read(RegisterKey key, Proposal? expected = null) =>
+        SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || IsTrimmed(key)
+            ? TrimmedSlot.State
+            : _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected) ?? store.Read(key);
+
+    /// <summary>Whether a register is a slot below the floor of its log.</summary>
+    public bool IsTrimmed(RegisterKey key) => SlotKey.TrySplit(key, out var log, out var slot) && slot < FloorOf(log);
+
+    /// <summary>The last slot of a log about which its acceptors have anything to say; null if the store cannot tell.</summary>
+    public LastSlot? ReadLast(ReadOnlySpan<char> log)
+    {
+        var floor = new SlotKey(log.ToString(), FloorOf(log));
+        if (store.FindLastSlot(floor) is not { } found)
+            return null;
+        // Without the floor, a log of which this node has forgotten all that it held would look as if it were never written.
+        var last = Math.Max(found, floor.Slot - 1);
+        return new LastSlot(last, last < 0 ? AcceptorState.Initial : Read(new SlotKey(floor.Log, last).Key));
+    }
+
+    /// <summary>Whether a state is one that is remembered, and perhaps not stored.</summary>
+    public bool Remembers(RegisterKey key, AcceptorState state) => _recent.Get(key) == state;
+
+    /// <summary>Remembers what is stored, or follows from what is.</summary>
+    public void Adopt(IEnumerable<KeyValuePair<RegisterKey, AcceptorState>> registers)
+    {
+        foreach (var (key, state) in registers)
+        {
+            _recent.Set(key, state);
+            _undecided.Remove(key);
+            // A backup brings floors among its registers.
+            if (SlotKey.IsFloor(key))
+                _floors.Clear();
+            if (state is not { Chosen: null, ValueBytes: >= LargeBytesMin })
+                continue;
+            if (_undecided.Count == UndecidedMax)
+                _undecided.Clear();
+            _undecided.Add(key, state);
+        }
+    }
+
+    /// <summary>Forgets all that may not be stored.</summary>
+    public void Clear()
+    {
+        _recent.Clear();
+        _floors.Clear();
+        _undecided.Clear();
+    }
+
+    /// <summary>Forgets deleted registers. If it remembers one, it forgets all: that happens once in a cleanup, because no message is
+    /// about them any more.</summary>
+    public void Forget(IEnumerable<RegisterKey> keys)
+    {
+        if (keys.Any(key => _recent.Has(key) || _undecided.ContainsKey(key)))
+            Clear();
+    }
+
+    /// <summary>Writes something. If that fails, the store is read back first.</summary>
+    public void Keep(Action<IRegisterStore> write)
+    {
+        try
+        {
+            write(store);
+        }
+        catch (StoreException)
+        {
+            Doubt();
+            throw;
+        }
+    }
+
+    /// <summary>Forgets the slots of a log below one, unless more is forgotten.</summary>
+    public void Trim(SlotKey below) => Write([], durable: false, [below]);
+
+    /// <summary>Stores changes of registers, and then forgets the slots of logs below the given ones, unless more is forgotten.</summary>
+    public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> changes, bool durable, List<SlotKey> trims)
+    {
+        _raised.Clear();
+        foreach (var below in trims)
+            if (below.Slot > (_raised.TryGetValue(below.Log, out var floor) ? floor.Slot : FloorOf(below.Log)))
+                _raised[below.Log] = below;
+        if (changes.Count + _raised.Count > 0)
+            store.WriteAndTrim(changes, durable, _raised.Values);
+        foreach (var (log, floor) in _raised)
+            _floors[log] = floor.Slot;
+    }
+
+    private long FloorOf(ReadOnlySpan<char> log)
+    {
+        if (_floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var known))
+            return known;
+        if (_floors.Count >= FloorsMax)
+            _floors.Clear();
+        var first = new SlotKey(log.ToString(), 0);
+        return _floors[first.Log] = TrimmedSlot.FloorOf(store.Read(first.FloorKey));
+    }
+}

@@ -1,0 +1,45 @@
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+
+namespace Actors.Protocol.Node.Accepting;
+
+/// <summary>A part of what a new store inherits: see <see cref="StoreInheritance.Take"/>.</summary>
+/// <param name="Registers">The registers of the part, as the new acceptors begin with them.</param>
+/// <param name="Floors">The slots below which the sources have forgotten their logs.</param>
+/// <param name="Record">The progress of the store, this part included.</param>
+/// <param name="WhileVoting">Whether the store goes on voting on these registers: then what it holds counts too.</param>
+/// <param name="Last">What the store has noted with the part before; null for the first part.</param>
+internal sealed record InheritanceStep(
+    IReadOnlyList<KeyValuePair<RegisterKey, AcceptorState>> Registers,
+    IReadOnlyList<SlotKey> Floors,
+    InheritanceRecord Record,
+    bool WhileVoting = false,
+    InheritanceRecord? Last = null
+)
+{
+    /// <summary>The generation of its registers and floors.</summary>
+    public StoreGeneration Generation { get; init; } = new(0, null);
+
+    /// <summary>The same in smaller steps, so that the acceptors answer others in between.</summary>
+    /// <param name="registersMax">The most registers in a step.</param>
+    public IEnumerable<InheritanceStep> InParts(int registersMax)
+    {
+        var last = Last;
+        var parts = Registers.OrderBy(register => register.Key).Chunk(registersMax).ToList();
+        foreach (var part in parts.SkipLast(1))
+        {
+            var record = Record with { After = part[^1].Key.Value, HasRegisters = false };
+            yield return this with
+            {
+                Registers = part,
+                Record = record,
+                Last = last,
+            };
+            last = record;
+        }
+        yield return parts.Count > 1 ? this with { Registers = parts[^1], Last = last } : this;
+    }
+
+    /// <summary>About how many bytes the registers have: those of their keys and values.</summary>
+    public long Bytes => Registers.Sum(register => (long)register.Key.Value.Length + register.Value.ValueBytes);
+}

@@ -1,0 +1,100 @@
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+
+namespace Actors.Protocol.Node.Accepting;
+
+/// <summary>Has the store of a node take a backup. From the first part on its acceptors answer nothing, until all stores have all of
+/// it.</summary>
+internal sealed class StoreRestore
+{
+    private readonly AcceptorEngine _acceptors;
+    private readonly AcceptorMemory _memory;
+    private (Guid Id, int Reopened)? _attempt;
+
+    internal StoreRestore(AcceptorEngine acceptors, AcceptorMemory memory)
+    {
+        (_acceptors, _memory) = (acceptors, memory);
+        Silence(RestoreRecord.Of(memory.Store.Read) is { Stage: not RestoreStage.Open });
+    }
+
+    /// <summary>Why the acceptors answer nothing: some store may lack a part of the backup. Null if they answer.</summary>
+    public string? NotVotingReason { get; private set; }
+
+    /// <summary>What the store has of a backup; null if the store is new.</summary>
+    /// <exception cref="InvalidOperationException">Something else was decided or restored here before.</exception>
+    public RestoreRecord? Find(Guid backup)
+    {
+        _acceptors.Process([], default);
+        if (RestoreRecord.Of(_memory.Store.Read) is { } record)
+            return record.Backup == backup
+                ? record
+                : throw new InvalidOperationException("It has another backup, or a part of one. Start a new cluster for this one.");
+        return RestoreRecord.FirstUse(_memory.Store) is { } used
+            ? throw new InvalidOperationException($"It is in use: it has register '{used}'. Start a new cluster for the backup.")
+            : null;
+    }
+
+    /// <summary>Prepares the store for a backup. From now on it answers nothing, until <see cref="Open"/>.</summary>
+    /// <param name="backup">The id of the backup. If the store has a part of it, the store takes all of it again.</param>
+    /// <param name="attempt">The id of this attempt. Parts of earlier ones, which may still be on their way, are refused from now
+    /// on.</param>
+    /// <exception cref="StoreException">It is unknown whether the store is prepared.</exception>
+    /// <exception cref="InvalidOperationException">Something was decided or restored here before, and nothing has changed.</exception>
+    public void Begin(Guid backup, Guid attempt)
+    {
+        if (Find(backup) is { Stage: RestoreStage.Open })
+            throw new InvalidOperationException("This backup was restored here before.");
+        Note(new RestoreRecord(backup, attempt, RestoreStage.Begun));
+        Silence(true);
+        _attempt = (attempt, _memory.Reopened);
+    }
+
+    /// <summary>Stores a part of a backup. It is durable with <see cref="End"/>.</summary>
+    /// <param name="attempt">See <see cref="Begin"/>.</param>
+    /// <param name="registers">Decisions, and floors of logs.</param>
+    /// <exception cref="StoreException">It is unknown what was stored.</exception>
+    /// <exception cref="InvalidOperationException">The attempt is over, or the node was restarted since.</exception>
+    public void Take(Guid attempt, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> registers)
+    {
+        RequireAttempt(attempt);
+        _memory.Keep(store => store.Write(registers, durable: false));
+        _memory.Adopt(registers);
+    }
+
+    /// <summary>The store has all of a backup. It goes on to answer nothing, because other stores may not have it.</summary>
+    /// <inheritdoc cref="Take" path="/exception"/>
+    public void End(Guid attempt)
+    {
+        RequireAttempt(attempt);
+        Note(RestoreRecord.Of(_memory.Store.Read)! with { Stage = RestoreStage.Whole });
+        _attempt = null;
+    }
+
+    /// <summary>All stores have all of a backup. From now on this one answers. A repeated call changes nothing.</summary>
+    /// <exception cref="StoreException">It is unknown whether the node will answer after a restart.</exception>
+    /// <exception cref="InvalidOperationException">This store does not have all of it, or has it from another attempt.</exception>
+    public void Open(Guid attempt)
+    {
+        _acceptors.Process([], default);
+        if (RestoreRecord.Of(_memory.Store.Read) is not { Stage: not RestoreStage.Begun } record || record.Attempt != attempt)
+            throw new InvalidOperationException("It does not have the whole backup.");
+        Note(record with { Stage = RestoreStage.Open });
+        Silence(false);
+    }
+
+    /// <summary>After a restart or a failed write the store may lack parts that it had taken, which are not synced before the end: only a
+    /// new attempt makes it whole.</summary>
+    private void RequireAttempt(Guid attempt)
+    {
+        _acceptors.Process([], default);
+        if (_attempt != (attempt, _memory.Reopened))
+            throw new InvalidOperationException(
+                "It was restarted, its disk failed, or another attempt was begun. Run the same command again."
+            );
+    }
+
+    private void Silence(bool isUnderWay) =>
+        NotVotingReason = isUnderWay ? "A backup is being restored. If that was interrupted, run the same command again." : null;
+
+    private void Note(RestoreRecord record) => _memory.Keep(store => store.Note(NodeKeys.OwnRestore, record.ToState()));
+}

@@ -1,0 +1,192 @@
+using Actors.Protocol.Register;
+
+namespace Actors.Protocol.Node.Proposing;
+
+/// <summary>A node as this one sees it: what queues for it, what is under way, how fast it answers, and whether it is suspected. Suspicion
+/// means only that a node is skipped. It never counts as an answer.</summary>
+internal sealed class Peer(string node, int index, ProposerOptions options)
+{
+    private readonly Queue<Envelope> _queue = new();
+    private readonly List<Envelope> _taken = [];
+    private readonly List<Batch> _underWay = [];
+    private readonly BatchLimits _limits = new(options);
+    private TimeSpan _nextProbe;
+    private TimeSpan? _answeredAt;
+    private long _queuedBytes;
+    private int _hints;
+    private bool _isUrgent,
+        _isPressing;
+
+    public string Node => node;
+    public int Index => index;
+    public bool Suspected { get; private set; }
+
+    /// <summary>Whether a hint queues. Then a batch will leave after now, because hints never become stale.</summary>
+    public bool HasHint => _hints > 0;
+
+    public RoundTrips RoundTrips { get; private init; } = new(options);
+
+    /// <summary>The same node in the next epoch. Its speed, its last answer and the decisions that it has not been told yet stay valid. All
+    /// other messages that queue for it belong to the old epoch, and are dropped.</summary>
+    /// <param name="newIndex">Its index in the next layout.</param>
+    /// <param name="keeps">Whether it keeps a register in that layout. The decision of any other could arrive after its cleanup, and
+    /// stay.</param>
+    public Peer Move(int newIndex, Predicate<RegisterKey> keeps)
+    {
+        var moved = new Peer(node, newIndex, options)
+        {
+            Suspected = Suspected,
+            RoundTrips = RoundTrips,
+            _nextProbe = _nextProbe,
+            _answeredAt = _answeredAt,
+        };
+        foreach (var (operation, acceptor, hint, postedAt) in _queue)
+            if (operation is null && (hint.Message is not Learn || keeps(hint.Key)))
+                // Its store may be another one now, which has no votes of the old epoch.
+                moved.Enqueue(
+                    new(
+                        null,
+                        acceptor,
+                        hint.Message is Learn learn ? hint with { Message = learn with { IsHeld = false } } : hint,
+                        postedAt
+                    )
+                );
+        return moved;
+    }
+
+    /// <summary>Whether it has answered any message since a moment.</summary>
+    public bool HasAnsweredSince(TimeSpan time) => _answeredAt >= time;
+
+    /// <summary>Whether to send to it now. A suspected node gets a message only now and then.</summary>
+    public bool MaySend(TimeSpan now)
+    {
+        if (!Suspected)
+            return true;
+        if (now < _nextProbe || _underWay.Count > 0)
+            return false;
+        _nextProbe = now + options.ProbeInterval;
+        return true;
+    }
+
+    /// <summary>Queues a message for the next batch. A hint, which belongs to no operation, does not cause a batch.</summary>
+    public void Enqueue(Envelope envelope)
+    {
+        Add(envelope);
+        _isUrgent |= envelope.Operation is not null;
+        _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsPrepared: false } };
+    }
+
+    /// <summary>Sends the queued hints now, even if no other message goes with them.</summary>
+    public void Hurry() => _isUrgent = _queue.Count > 0;
+
+    /// <summary>The next batch to send; null if none is due or if enough are under way. What queues meanwhile travels together.</summary>
+    public Batch? TryTake(TimeSpan now)
+    {
+        if (!_isUrgent || _underWay.Count >= (Suspected ? 1 : options.BatchesUnderWayMax))
+            return null;
+        if (_underWay.Count > 0 && !_isPressing && !_limits.AreWorthAnother(_queue.Count, _queuedBytes))
+            return null;
+        var envelopes = Take();
+        _isUrgent = _queue.Count > 0;
+        _isPressing &= _isUrgent;
+        if (envelopes.Length == 0)
+            return null;
+        var batch = new Batch(this, envelopes, now);
+        // A message to a node that is late gives its operation no more time.
+        var lateAt = IsLate(now) ? now : now + RoundTrips.Patience + batch.Travel;
+        foreach (var envelope in envelopes)
+            envelope.Operation?.OnSent(envelope.Acceptor, lateAt);
+        _underWay.Add(batch);
+        return batch;
+    }
+
+    /// <summary>Ends a batch. False if it was given up before.</summary>
+    public bool Finish(Batch batch) => _underWay.Remove(batch);
+
+    /// <summary>It has answered another proposer of this node, so it is no longer skipped.</summary>
+    public void Trust(TimeSpan now) => (Suspected, _answeredAt) = (false, now);
+
+    /// <summary>It has answered a batch, or as many of its first messages as fit into one answer.</summary>
+    public void OnAnswer(Batch batch, int replies, TimeSpan now)
+    {
+        Suspected = false;
+        _answeredAt = now;
+        RoundTrips.Observe(now - batch.WaitedSince, now);
+        _limits.OnAnswer(batch, replies, now);
+    }
+
+    /// <summary>Puts messages for whose replies an answer had no room in front of the queue.</summary>
+    public void Return(ReadOnlySpan<Envelope> unanswered)
+    {
+        var waiting = _queue.ToArray();
+        _queue.Clear();
+        foreach (var envelope in unanswered)
+        {
+            if (envelope.IsStale)
+                continue;
+            Add(envelope);
+            _isUrgent = true;
+        }
+        foreach (var envelope in waiting)
+            _queue.Enqueue(envelope);
+    }
+
+    /// <summary>How far away it is. A node that is late is at least as far as it has kept this one waiting.</summary>
+    public TimeSpan Distance(TimeSpan now) =>
+        IsLate(now) && Silence(now) is var silence && silence > RoundTrips.Distance ? silence : RoundTrips.Distance;
+
+    /// <summary>Whether its queue will soon be sent: the batch under way is not late yet.</summary>
+    public bool IsMoving(TimeSpan now) => _underWay.Count > 0 && !IsLate(now);
+
+    /// <summary>Whether it has owed an answer for so long that waiting is unwise. Messages that still queue do not count.</summary>
+    public bool IsSilent(TimeSpan now) =>
+        _underWay.Count > 0 && Silence(now) > options.SuspectAfter + 4 * RoundTrips.Patience + _underWay[0].Travel;
+
+    /// <summary>Skips the node from now on, and returns what queued for it: that would be stale when the node is back.</summary>
+    public Envelope[] Suspect(TimeSpan now)
+    {
+        Suspected = true;
+        _nextProbe = now + options.ProbeInterval;
+        _limits.Halve();
+        var dropped = _queue.ToArray();
+        foreach (var envelope in dropped)
+            if (!envelope.IsStale)
+                envelope.Operation?.OnDropped(envelope.Acceptor);
+        _queue.Clear();
+        (_queuedBytes, _hints) = (0, 0);
+        _isUrgent = _isPressing = false;
+        return dropped;
+    }
+
+    /// <summary>Whether it should have answered by now.</summary>
+    private bool IsLate(TimeSpan now) => _underWay.Count > 0 && Silence(now) > RoundTrips.Patience + _underWay[0].Travel;
+
+    /// <summary>For how long it has owed an answer and given none. A batch may be lost while the node answers others.</summary>
+    private TimeSpan Silence(TimeSpan now) => now - (_answeredAt > _underWay[0].SentAt ? _answeredAt.Value : _underWay[0].SentAt);
+
+    private void Add(Envelope envelope)
+    {
+        _queue.Enqueue(envelope);
+        _queuedBytes += envelope.Bytes;
+        _hints += envelope.Operation is null ? 1 : 0;
+        envelope.Operation?.OnQueued(envelope.Acceptor);
+    }
+
+    private Envelope[] Take()
+    {
+        var bytes = 0;
+        while (_queue.TryPeek(out var envelope) && _limits.Admit(_taken.Count, bytes, envelope.Bytes))
+        {
+            _queue.Dequeue();
+            _queuedBytes -= envelope.Bytes;
+            _hints -= envelope.Operation is null ? 1 : 0;
+            if (envelope.IsStale)
+                continue;
+            _taken.Add(envelope);
+            bytes += envelope.Bytes;
+        }
+        var envelopes = _taken.ToArray();
+        _taken.Clear();
+        return envelopes;
+    }
+}
