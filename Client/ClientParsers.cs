@@ -2,6 +2,7 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using Actors.Client.Torture;
 using Actors.Demo;
+using Actors.Torture.Registers;
 
 namespace Actors.Client;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using Actors.Client.Races;
+using Actors.Torture.Races;
 
 namespace Actors.Client.Commands;
 

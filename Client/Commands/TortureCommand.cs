@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using Actors.Client.Torture;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Commands;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Actors.Client.Torture.Maps;
+using Actors.Torture.Maps;
 
 namespace Actors.Client.Commands;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Actors.Client.Torture;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Commands;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Actors.Torture.Races;
 
 namespace Actors.Client.Races;
 

@@ -1,3 +1,5 @@
+using Actors.Torture.Races;
+
 namespace Actors.Client.Races;
 
 /// <summary>The results of a race.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Actors.Testing.Histories;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Torture;
 

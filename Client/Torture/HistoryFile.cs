@@ -1,4 +1,5 @@
 using Actors.Testing.Histories;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Torture;
 

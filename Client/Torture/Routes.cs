@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Actors.Client.Commands;
 using Actors.Operations;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Torture;
 

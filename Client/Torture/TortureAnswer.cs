@@ -1,4 +1,5 @@
 using System.Globalization;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Torture;
 

@@ -1,3 +1,4 @@
+using Actors.Torture.Registers;
 using Spectre.Console;
 
 namespace Actors.Client.Torture;

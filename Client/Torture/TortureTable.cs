@@ -1,4 +1,5 @@
 using System.Globalization;
+using Actors.Torture.Registers;
 using Spectre.Console;
 
 namespace Actors.Client.Torture;

@@ -1,3 +1,5 @@
+using Actors.Torture.Registers;
+
 namespace Actors.Client.Torture;
 
 /// <summary>The nodes that may be killed.</summary>

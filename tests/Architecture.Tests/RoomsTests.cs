@@ -37,6 +37,7 @@ public sealed class RoomsTests
         ["Actors.TestingHost"] = ["Actors.Server", "Actors.Testing"],
         ["Actors.Schedules"] = ["Actors.Protocol"],
         ["Actors.Simulation"] = ["Actors.GrainState", "Actors.Log", "Actors.Protocol", "Actors.Schedules", "Actors.Testing"],
+        ["Actors.Torture"] = ["Actors.Log", "Actors.Testing", "Actors.Tool"],
         ["Actors.Demo"] = ["Actors.Abstractions", "Actors.Log"],
         ["Actors.Explorer"] = ["Actors.Protocol", "Actors.Schedules"],
         ["Actors.Pages"] = ["Actors.Dashboard", "Actors.Demo", "Actors.Explorer", "Actors.Server"],
@@ -58,6 +59,7 @@ public sealed class RoomsTests
             "Actors.Operations",
             "Actors.Testing",
             "Actors.Tool",
+            "Actors.Torture",
         ],
         // Silo, Client and the other projects of the bench are started as processes, never called.
         ["Actors.Bench"] =

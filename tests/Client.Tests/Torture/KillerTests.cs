@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Actors.Client.Cluster;
 using Actors.Client.Torture;
 using Actors.Protocol.Register;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Tests;
 

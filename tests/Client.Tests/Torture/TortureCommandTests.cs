@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Actors.Client.Torture;
 using Actors.Protocol.Register;
+using Actors.Torture.Registers;
 
 namespace Actors.Client.Tests;
 

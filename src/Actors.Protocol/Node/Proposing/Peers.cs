@@ -40,9 +40,7 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
         [
             .. next.Nodes.Select(
                 (name, index) =>
-                    known.TryGetValue(name, out var peer)
-                        ? peer.Move(index, key => next.Keeps(index, key))
-                        : new Peer(name, index, options)
+                    known.TryGetValue(name, out var peer) ? peer.Move(index, key => next.Keeps(index, key)) : new Peer(name, index, options)
             ),
         ];
         (Layout, Marks) = (next, nextMarks);
