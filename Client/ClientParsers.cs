@@ -1,6 +1,5 @@
 using System.CommandLine.Parsing;
 using System.Globalization;
-using Actors.Client.Torture;
 using Actors.Demo;
 using Actors.Torture.Registers;
 

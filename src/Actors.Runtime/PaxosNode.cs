@@ -115,8 +115,8 @@ internal sealed partial class PaxosNode : IDisposable
     private string? StoreProblem => _acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.WhyFull?.Invoke();
 
     /// <summary>
-    /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.Accepting.RollCall"/>), or the node
-    /// stops. Before, it does not vote; if it is behind, it never will.
+    /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.Accepting.RollCall"/>),
+    /// or the node stops. Before, it does not vote; if it is behind, it never will.
     /// </summary>
     public Task RollCall { get; private set; } = Task.CompletedTask;
 
