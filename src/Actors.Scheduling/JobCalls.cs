@@ -1,5 +1,5 @@
 using System.Text;
-using Actors.Server.Singletons;
+using Actors.Server.Background;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

@@ -1,7 +1,7 @@
 using Actors.Protocol.Scheduling;
 using Actors.Runtime;
+using Actors.Server.Background;
 using Actors.Server.Sharing;
-using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Actors.Operations;
 using Actors.Server.Data;
+using Actors.Server.Node;
 
 namespace Actors.Dashboard.Tests;
 

@@ -2,7 +2,6 @@ using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
-using Actors.Server.Data;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

@@ -1,8 +1,8 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
+using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
-using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;

@@ -1,5 +1,5 @@
+using Actors.Server.Background;
 using Actors.Server.Hosting;
-using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;

@@ -1,5 +1,4 @@
 using Actors.Protocol.Declarations;
-using Actors.Server.Data;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

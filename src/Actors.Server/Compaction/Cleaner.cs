@@ -3,11 +3,11 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
+using Actors.Server.Background;
 using Actors.Server.Changes;
 using Actors.Server.Clustering;
 using Actors.Server.Membership;
 using Actors.Server.Node;
-using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Compaction;

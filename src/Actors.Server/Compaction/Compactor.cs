@@ -1,8 +1,8 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
-using Actors.Server.Singletons;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;

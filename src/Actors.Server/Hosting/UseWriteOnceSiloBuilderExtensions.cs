@@ -1,8 +1,8 @@
 using Actors;
 using Actors.ClusterClient.Orleans10;
 using Actors.Server.Hosting;
-using Actors.Server.Maps;
 using Actors.Server.Node;
+using Actors.Server.Settings;
 using Actors.Server.Singletons;
 using Actors.Server.Transport;
 using Actors.Storage.RocksDb;

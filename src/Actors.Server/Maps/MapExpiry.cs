@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Actors.Log.KeyValues;
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
-using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;

@@ -1,4 +1,5 @@
 using Actors.Runtime;
+using Actors.Server.Background;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;

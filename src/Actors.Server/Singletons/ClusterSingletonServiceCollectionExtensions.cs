@@ -1,5 +1,6 @@
 using Actors;
 using Actors.Protocol.Declarations;
+using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection.Extensions;

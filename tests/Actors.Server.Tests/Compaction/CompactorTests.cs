@@ -1,8 +1,8 @@
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Compaction;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
-using Actors.Server.Singletons;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,6 +1,6 @@
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Hosting;
-using Actors.Server.Maps;
+using Actors.Server.Settings;
 using Actors.Settings;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,0 +1,64 @@
+using Actors.Server.Declarations;
+using Microsoft.Extensions.Logging;
+using Orleans.Core.Internal;
+
+namespace Actors.Server.Data;
+
+/// <summary>Ends the activations of a grain whose state was changed behind its back, wherever they are. This silo needs no class.</summary>
+/// <remarks>It sends one message to each silo with the class. A directory would not know of stateless workers or duplicates.</remarks>
+internal sealed partial class ActiveGrains(
+    DataServices services,
+    IGrainFactory grains,
+    [OwnClock] TimeProvider time,
+    ILogger<ActiveGrains> logger
+)
+{
+    /// <summary>A silo may have died. On one of 0.5, the grain may be busy, or be the caller itself.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    /// <summary>Afterwards no activation that has read the earlier state begins a call. It activates no grain, and does not throw: a
+    /// silo that does not answer is logged.</summary>
+    /// <returns>Whether the grain was active, or may have been.</returns>
+    public async Task<bool> DeactivateAsync(GrainId id)
+    {
+        try
+        {
+            return await AskAsync(id.ToString()).WaitAsync(Patience, time);
+        }
+        catch (Exception exception)
+        {
+            // The change is made, and the grain's next write is refused all the same.
+            LogNotDeactivated(id, exception.Message);
+            return true;
+        }
+    }
+
+    private async Task<bool> AskAsync(string grain)
+    {
+        var hosts = await services.HostsOfAsync(grain, Patience / 2, CancellationToken.None);
+        var asked = hosts.Select(services.Of).OfType<IDataService>().Select(silo => silo.DeactivateAsync(grain));
+        var wasActive = (await Task.WhenAll(asked)).Contains(true);
+        if (!wasActive && hosts.Find(silo => silo.HasAnswered && services.Of(silo) is null) is { Manifest: { } earlier })
+            wasActive = await AskOrleansAsync(GrainTypes.ReadingsOf(grain).First(id => earlier.HasClassOf($"{id.Type}/")));
+        return hosts.Find(silo => !silo.HasAnswered) is { } silent
+            ? throw new TimeoutException($"Silo '{silent.Name}' does not answer.")
+            : wasActive;
+    }
+
+    /// <summary>For silos without an <see cref="IDataService"/>. Of a stateless worker, it reaches one copy at most.</summary>
+    private async Task<bool> AskOrleansAsync(GrainId id)
+    {
+        var grain = grains.GetGrain(id);
+        // The call below would activate a grain that is idle.
+        if (await grains.GetGrain<IManagementGrain>(0).GetGrainActivationCount((GrainReference)grain) == 0)
+            return false;
+        await grain.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
+        return true;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The state of grain {Grain} was changed. If it is active, it may answer with the old state: {Reason}"
+    )]
+    private partial void LogNotDeactivated(GrainId grain, string reason);
+}

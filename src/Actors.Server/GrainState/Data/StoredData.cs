@@ -1,0 +1,113 @@
+using Actors.GrainState.Listing;
+using Actors.Infrastructure;
+using Actors.Operations;
+using Actors.Server.Background;
+using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace Actors.Server.Data;
+
+/// <summary>What the application has stored, as this silo finds it: for operators, the dashboard and <see cref="IGrainStates"/>.</summary>
+internal sealed class StoredData(
+    SiloRegisters silo,
+    StateListing states,
+    UsageCounter usage,
+    StateChanges changes,
+    StoredReminders reminders,
+    TypeRenamer renamer,
+    IClusterManifestProvider manifests
+) : ISiloData
+{
+    /// <summary>Adds this service, and <see cref="IGrainStates"/>.</summary>
+    public static void Add(IServiceCollection services)
+    {
+        services.AddSingleton(static services =>
+            ActivatorUtilities.CreateInstance<StateListing>(services, services.GetRequiredService<SiloRegisters>().Registers)
+        );
+        services.AddSingleton<UsageCounter>();
+        services.AddSingleton<StateClasses>();
+        services.AddGrainService<DataService>();
+        services.AddSingleton<DataServices>();
+        services.AddSingleton<ActiveGrains>();
+        services.AddSingleton<StateEditor>();
+        services.AddSingleton<StateChanges>();
+        services.AddSingleton<StoredReminders>();
+        services.AddSingleton<TypeRenamer>();
+        services.AddSingleton<ClasslessStates>();
+        services.TryAddSingleton<JobHost>();
+        services.AddSingleton<MissingClasses>();
+        services.AddHostedService(static services => services.GetRequiredService<MissingClasses>());
+        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<MissingClasses>());
+        services.AddSingleton<StoredData>();
+        services.AddSingleton<ISiloData>(static services => services.GetRequiredService<StoredData>());
+        services.TryAddSingleton<IGrainStates, GrainStates>();
+    }
+
+    /// <inheritdoc/>
+    public async Task<StatePage> ListStatesAsync(
+        StateQuery query,
+        string? after,
+        int limit,
+        bool withBytes,
+        CancellationToken cancellationToken
+    ) => await states.ReadAsync(await ResolveAsync(query, cancellationToken), after, limit, withBytes, cancellationToken);
+
+    /// <summary>Lets <c>box</c> select the states of <c>BoxGrain&lt;T&gt;</c>, whose type is <c>box`1</c> with its arguments, unless a
+    /// class or a state has the plain name.</summary>
+    public async ValueTask<StateQuery> ResolveAsync(StateQuery query, CancellationToken cancellationToken) =>
+        !query.IsExact
+        && GenericOf(query.Prefix) is { } generic
+        && await states.ReadAsync(query, null, 1, withBytes: false, cancellationToken) is { States: [], Next: null }
+            ? query with
+            {
+                Prefix = generic,
+            }
+            : query;
+
+    /// <inheritdoc/>
+    public Task<Usage> GetUsageAsync(bool recount, CancellationToken cancellationToken) => usage.GetAsync(recount, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<RegisterListPage> ListRegistersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken) =>
+        silo.Registers.ListPageAsync(prefix, after, limit, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<LogPage> ListLogsAsync(string prefix, string? after, int limit, CancellationToken cancellationToken) =>
+        LogListing.ReadAsync(request => silo.Registers.ReadRangeAsync(request, cancellationToken), prefix, after, limit);
+
+    /// <inheritdoc/>
+    public async Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
+    {
+        var keeper = await reminders.RequireKeeperAsync(cancellationToken);
+        var page = await reminders.ListAsync(keeper, prefix, after, limit, cancellationToken);
+        return page.Total == 0 && GenericOf(prefix) is { } generic
+            ? await reminders.ListAsync(keeper, generic, after, limit, cancellationToken)
+            : page;
+    }
+
+    /// <inheritdoc/>
+    public Task<bool> RemoveReminderAsync(string grain, string name, CancellationToken cancellationToken) =>
+        reminders.RemoveAsync(grain, name, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken) =>
+        changes.MakeAsync(change, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
+        renamer.StepAsync(rename, after, isDryRun, cancellationToken);
+
+    /// <summary>What the ids of generic grains begin with, if a prefix is a grain type of which silos have only generic classes.</summary>
+    private string? GenericOf(string prefix)
+    {
+        if (prefix is not [_, .., '/'])
+            return null;
+        var (plain, generic, all) = (GrainType.Create(prefix[..^1]), $"{prefix[..^1]}`", manifests.Current.AllGrainManifests);
+        return
+            !all.Any(manifest => manifest.Grains.ContainsKey(plain))
+            && all.Any(manifest => manifest.Grains.Keys.Any(type => $"{type}".StartsWith(generic, StringComparison.Ordinal)))
+            ? generic
+            : null;
+    }
+}

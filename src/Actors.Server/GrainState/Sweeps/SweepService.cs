@@ -1,0 +1,36 @@
+using Actors.Infrastructure;
+using Actors.Server.Background;
+using Actors.Server.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Sweeps;
+
+/// <summary>Removes in the background what is no longer needed: old slots and expired states. Only nodes do.</summary>
+internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnceOptions> options, JobHost host) : ServingWork(host)
+{
+    public static void Add(IServiceCollection services)
+    {
+        services.TryAddSingleton<JobHost>();
+        services.AddSingleton<SweepHealth>();
+        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<SweepHealth>());
+        services.AddSingleton<PurgeConsent>();
+        services.AddSingleton<Purger>();
+        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Purger>());
+        services.AddSingleton<SweepTurn>();
+        services.AddSingleton<Sweeper>();
+        services.TryAddSingleton<TimeOfDay>(static services => services.GetRequiredService<TimeProvider>().GetUtcNow);
+        services.AddSingleton<NodeClocks>();
+        services.AddSingleton<StateExpiry>();
+        services.AddHostedService<SweepService>();
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        options.Value.Votes
+            ? Task.WhenAll(
+                services.GetRequiredService<Sweeper>().RepeatAsync(stoppingToken),
+                services.GetRequiredService<StateExpiry>().RepeatAsync(stoppingToken)
+            )
+            : Task.CompletedTask;
+}
