@@ -10,7 +10,7 @@ namespace Actors.Server.Background;
 /// get half of the host's time to stop, and the silo the rest.</summary>
 internal sealed partial class JobHost(IOptions<HostOptions> options, ILoggerFactory loggers, TimeProvider? time = null)
 {
-    private readonly ILogger _logger = new SafeLogger(loggers.CreateLogger<JobHost>());
+    private readonly ILogger _logger = new SafeLogger(loggers.CreateLogger("Actors.Server.Singletons.JobHost"));
     private readonly CancellationTokenSource _stopping = new();
     private readonly ConcurrentDictionary<Task, string> _running = new();
     private readonly Lock _lock = new();

@@ -14,4 +14,10 @@ internal static class LogCategories
 
     /// <summary>The wait for a backup.</summary>
     public const string BackupWait = "Actors.Server.Operator.BackupWait";
+
+    /// <summary>The settings from a map.</summary>
+    public const string Settings = "Actors.Server.Maps.MapSettingsFollower";
+
+    /// <summary>A start that falls back to earlier settings.</summary>
+    public const string SettingsStart = "Actors.Server.Maps.HostStart";
 }

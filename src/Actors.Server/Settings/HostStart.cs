@@ -1,3 +1,4 @@
+using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -10,12 +11,13 @@ internal sealed partial class HostStart(
     IServiceProvider services,
     IHostApplicationLifetime lifetime,
     [OwnClock] TimeProvider time,
-    ILogger<HostStart> logger
+    ILoggerFactory loggers
 ) : IDisposable
 {
     /// <summary>The host does not wait for background services. So a failure this soon after its start is one of the start.</summary>
     private static readonly TimeSpan Probation = TimeSpan.FromSeconds(10);
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.SettingsStart);
     private ITimer? _probation;
     private bool _hasBegun,
         _isOver;

@@ -1,5 +1,6 @@
 using Actors.Log.KeyValues;
 using Actors.Server.Maps;
+using Actors.Server.Node;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Settings;
@@ -11,7 +12,7 @@ internal sealed partial class MapSettingsFollower(
     ApplicationMap application,
     OptionsCheck options,
     [OwnClock] TimeProvider time,
-    ILogger<MapSettingsFollower> logger
+    ILoggerFactory loggers
 )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
@@ -19,8 +20,9 @@ internal sealed partial class MapSettingsFollower(
     /// <summary>An attempt that lasts longer has worked, so its end is news.</summary>
     private static readonly TimeSpan Worked = TimeSpan.FromMinutes(1);
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Settings);
     private readonly SettingsCopy _copy = provider.Start.Copy;
-    private readonly SettingsWarnings _warnings = new(provider.Start.Copy.Prefix, logger);
+    private readonly SettingsWarnings _warnings = new(provider.Start.Copy.Prefix, loggers.CreateLogger(LogCategories.Settings));
 
     // The last settings that this process has seen, also if it cannot use them.
     private KeptSettings _known = provider.Start.Newest;
