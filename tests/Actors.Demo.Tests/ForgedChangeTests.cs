@@ -14,7 +14,7 @@ public sealed class ForgedChangeTests : IAsyncDisposable
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("null")]
     [InlineData("[]")]
     [InlineData("garbage")]
@@ -36,7 +36,7 @@ public sealed class ForgedChangeTests : IAsyncDisposable
         Assert.True(await following.MoveNextAsync());
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("null")]
     [InlineData("{}")]
     [InlineData("garbage")]

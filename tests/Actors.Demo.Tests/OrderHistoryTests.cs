@@ -13,7 +13,7 @@ public sealed class OrderHistoryTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_is_done_at_a_desk_is_told_to_who_follows()
     {
         await using var history = new OrderHistory(_registers, Time);
@@ -31,7 +31,7 @@ public sealed class OrderHistoryTests
         Assert.Equal(Time.GetUtcNow(), told[1].At);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task However_many_see_an_order_it_is_in_the_history_once()
     {
         OrderHistory[] histories = [new(_registers, Time), new(_registers, Time), new(_registers, Time)];
@@ -45,7 +45,7 @@ public sealed class OrderHistoryTests
             await history.DisposeAsync();
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Whoever_finds_an_order_that_nobody_has_recorded_records_it()
     {
         var forgetful = new OrderDesk(_registers, Time);
@@ -56,7 +56,7 @@ public sealed class OrderHistoryTests
         Assert.Equal([OrderEventKind.Placed, OrderEventKind.Shipped], (await FollowAsync(history, 2)).Select(each => each.Kind));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_event_is_recorded_once_when_the_log_has_long_forgotten_it()
     {
         var order = (await new OrderDesk(_registers, Time).PlaceAsync(Tea, Token)).Order;
@@ -72,7 +72,7 @@ public sealed class OrderHistoryTests
         Assert.Equal("""{"since":0,"slot":0}""", await _registers.TextAsync("orders/17/history/1"));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_old_event_that_was_found_once_is_not_searched_for_again()
     {
         const int place = EntryWindow.DefaultSlots + 1;
@@ -100,7 +100,7 @@ public sealed class OrderHistoryTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_event_whose_recorder_died_is_recorded_however_late()
     {
         var order = (await new OrderDesk(_registers, Time).PlaceAsync(Tea, Token)).Order;
@@ -113,7 +113,7 @@ public sealed class OrderHistoryTests
         Assert.Equal([OrderEventKind.Placed], await ReadAsync(later));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_attempt_that_comes_too_late_is_not_counted_beside_a_later_one()
     {
         _registers.Put("orders/17/history/0", """{"since":0}""");
@@ -132,7 +132,7 @@ public sealed class OrderHistoryTests
         Assert.Equal(2, (await ReadAsync(later)).Count);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("17")]
     [InlineData("""{"since":-1}""")]
     public async Task What_somebody_has_written_in_its_way_does_not_keep_an_event_out(string text)
@@ -143,7 +143,7 @@ public sealed class OrderHistoryTests
         Assert.Equal([OrderEventKind.Placed], await ReadAsync(history));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_desk_does_not_wait_for_a_history_without_a_quorum_which_catches_up()
     {
         _registers.Fault = RegisterFaults.NoQuorum.When(call => call.Key.Value.StartsWith("log/", StringComparison.Ordinal));

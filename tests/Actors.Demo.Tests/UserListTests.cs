@@ -9,7 +9,7 @@ public sealed class UserListTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Users_come_and_go_for_everybody_alike()
     {
         await using UserList list = Of("anna", "bert"),
@@ -23,7 +23,7 @@ public sealed class UserListTests
         Assert.Equal(["anna", "dora"], await list.ReadAsync(Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Half_a_character_is_no_name()
     {
         await using var list = Of("anna");
@@ -32,7 +32,7 @@ public sealed class UserListTests
         Assert.Equal(["anna"], await list.ReadAsync(Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Who_was_taken_off_the_list_does_not_come_back_with_the_next_start()
     {
         await using (var list = Of("anna"))
@@ -49,7 +49,7 @@ public sealed class UserListTests
         Assert.Equal((state, UserListResult.Unchanged), state.Apply(first));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Whoever_has_no_first_users_leaves_them_to_others()
     {
         await using UserList client = Of(),
@@ -58,7 +58,7 @@ public sealed class UserListTests
         Assert.Equal(["bert", "anna"], await silo.ReadAsync(Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_has_room_for_a_thousand_and_survives_snapshots()
     {
         await using (var list = Of())
@@ -72,7 +72,7 @@ public sealed class UserListTests
         Assert.Equal(UserList.CountMax, (await anew.ReadAsync(Token)).Count);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Who_follows_sees_each_change()
     {
         await using UserList list = Of("anna"),
@@ -110,7 +110,7 @@ public sealed class UserListTests
         Assert.Null(UserList.ProblemOfFounders(longest[1..]));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_longest_first_users_are_taken()
     {
         await using var list = Of([
@@ -119,7 +119,7 @@ public sealed class UserListTests
         Assert.Equal(UserList.FoundersMax, (await list.ReadAsync(Token)).Count);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_user_of_the_day_is_picked_from_it_as_it_is()
     {
         var time = new FakeTimeProvider(new DateTimeOffset(2026, 3, 4, 5, 6, 7, TimeSpan.Zero));

@@ -22,7 +22,7 @@ public sealed class DistributedLockTests : IAsyncLifetime
             await process.DisposeAsync();
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lock_has_one_holder_and_is_the_lock_of_the_lock_service()
     {
         var (one, other) = (Process(), Process());
@@ -41,7 +41,7 @@ public sealed class DistributedLockTests : IAsyncLifetime
             .AcquireLockAsync(new string('n', 3000), cancellationToken: Token);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_holder_that_cannot_renew_is_told()
     {
         var cut = _registers.Connect();
@@ -58,7 +58,7 @@ public sealed class DistributedLockTests : IAsyncLifetime
 
     /// <summary>The lease is a day: the lock is free because its handle is gone, and not because its lease is over. A caller may have kept
     /// the token alone, and must be told first.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Kinds))]
     public async Task A_handle_that_is_lost_without_a_release_gives_its_lock_back(string kind)
     {
@@ -86,7 +86,7 @@ public sealed class DistributedLockTests : IAsyncLifetime
     }
 
     /// <summary>As with the other providers of DistributedLock: wrong arguments are refused by the call, and not by its task.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Kinds))]
     public async Task Arguments_mean_what_they_mean_elsewhere(string kind)
     {
@@ -116,7 +116,7 @@ public sealed class DistributedLockTests : IAsyncLifetime
         Assert.True(call.IsCanceled);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Readers_and_writers_come_in_turn()
     {
         var (one, other) = (LockOf(Process()), LockOf(Process()));
@@ -146,7 +146,7 @@ public sealed class DistributedLockTests : IAsyncLifetime
             process.GetRequiredService<IDistributedReaderWriterLockProvider>().CreateReaderWriterLock("book");
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_writer_outwaits_a_reader_that_died()
     {
         var cut = _registers.Connect();
@@ -163,7 +163,7 @@ public sealed class DistributedLockTests : IAsyncLifetime
         cut.Fault = null;
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Never_do_more_hold_a_lock_than_may()
     {
         var processes = Enumerable.Range(0, 3).Select(_ => Process()).ToList();

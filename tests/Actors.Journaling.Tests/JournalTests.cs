@@ -20,7 +20,7 @@ public sealed class JournalTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Durable_state_and_durable_jobs_outlive_all_silos()
     {
         await using var cluster = await TestClusters.DeployAsync(AddJournals);
@@ -37,7 +37,7 @@ public sealed class JournalTests
     }
 
     /// <summary>Otherwise the silo could open its shard twice, and run the copy without the jobs.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_finds_a_shard_that_it_creates_only_once_that_has_a_job()
     {
         await using var nodes = new NodeSet();
@@ -58,7 +58,7 @@ public sealed class JournalTests
     }
 
     /// <summary>It may have been created all the same, and a silo takes over only the shards that it lists.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_shard_whose_creation_has_failed_is_not_hidden()
     {
         using var impatience = CancellationTokenSource.CreateLinkedTokenSource(Token);
@@ -75,7 +75,7 @@ public sealed class JournalTests
         Assert.False(shards.Contains(Id.Value));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_durable_job_of_a_backup_runs_in_the_restored_cluster()
     {
         using var backup = new MemoryStream();
@@ -109,7 +109,7 @@ public sealed class JournalTests
             nodes.Services("n1").GetRequiredService<IGrainFactory>().GetGrain<ITallyGrain>("restored");
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_journal_has_all_that_was_written_and_no_part_of_a_write()
     {
         var registers = new MemoryRegisters();
@@ -143,7 +143,7 @@ public sealed class JournalTests
     }
 
     /// <param name="isTrimmed">Whether the log of the deleted journal is trimmed: the writer may die before that.</param>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_writer_that_has_not_read_the_latest_write_is_refused(bool isTrimmed)
@@ -171,7 +171,7 @@ public sealed class JournalTests
     }
 
     /// <summary>The vote of a writer that has given up is finished after the read.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_read_is_final_for_the_writer_itself_and_for_the_next_owner_of_a_shard(bool isShard)
@@ -206,7 +206,7 @@ public sealed class JournalTests
         Assert.Equal("ac", await ReadAsync(Open(catalog)));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_that_stops_does_not_wait_for_a_quorum()
     {
         using var stopping = new CancellationTokenSource();
@@ -220,7 +220,7 @@ public sealed class JournalTests
         await Assert.ThrowsAsync<NoQuorumException>(() => append);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_journal_asks_to_be_replaced_when_it_is_long()
     {
         await using var catalog = Catalog(new MemoryRegisters());
@@ -235,7 +235,7 @@ public sealed class JournalTests
         Assert.Equal("b", await ReadAsync(Open(catalog)));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Properties_change_only_from_what_the_caller_has_seen()
     {
         await using var catalog = Catalog(new MemoryRegisters());
@@ -257,7 +257,7 @@ public sealed class JournalTests
     }
 
     /// <summary>Orleans keeps the names with '$' for storages.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Properties_that_no_caller_owns_are_refused_whether_there_is_a_journal_or_not(bool exists)

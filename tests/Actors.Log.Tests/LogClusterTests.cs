@@ -12,7 +12,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Every_node_and_every_client_sees_one_log()
     {
         var cluster = fixture.Cluster;
@@ -34,7 +34,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_appends_for_another_one()
     {
         var cluster = fixture.Cluster;
@@ -54,7 +54,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         });
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Nobody_is_kept_out_by_others_who_never_stop()
     {
         const int enough = 60;
@@ -79,7 +79,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
             await log.DisposeAsync();
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Nodes_that_come_and_go_lose_nothing_double_nothing_and_leave_no_gap()
     {
         await using var cluster = await SiloCluster.StartAsync();
@@ -131,7 +131,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         Assert.Equal(seen, await TailAsync(anew, 240));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Trimmed_slots_are_gone_from_every_disk()
     {
         await using var cluster = await SiloCluster.StartAsync();

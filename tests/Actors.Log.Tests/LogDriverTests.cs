@@ -11,7 +11,7 @@ public sealed class LogDriverTests
         Window = 4;
 
     /// <summary>After a slot of several entries, the next entry waits a moment for the others.</summary>
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_entry_does_not_wait_for_callers_that_never_come_back_although_the_clock_stands_still()
     {
         for (var attempt = 0; attempt < 20; attempt++)

@@ -138,7 +138,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         Assert.Equal(["in the gap", "after the gap"], await ReadAsync(_log));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_gap_that_somebody_left_is_filled_by_who_only_reads()
     {
         Put(0, "before");
@@ -191,7 +191,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         Assert.Equal(["a"], await ReadAsync(_log));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_is_repeated_while_it_is_under_way_is_proposed_once()
     {
         var id = await _log.NewIdAsync(null, Token);
@@ -205,7 +205,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         Assert.Equal(["a", "b"], Decided());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_nobody_waits_for_any_more_is_not_proposed()
     {
         var gate = new TaskCompletionSource();
@@ -225,7 +225,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         Assert.Equal(["under way", "left by one", "next"], Decided());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_waits_without_end_is_refused()
     {
         var gate = new TaskCompletionSource();
@@ -243,7 +243,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         await _log.AppendAsync("last", Token);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Who_appends_now_and_then_does_not_wait_for_every_slot_in_vain()
     {
         var (time, waits) = (new FakeTimeProvider(), 0);
@@ -262,7 +262,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         Assert.InRange(waits, 1, 10);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_tail_follows_what_others_append_without_gap_or_repetition()
     {
         await using var other = _registers.Log<string>("orders");
@@ -307,7 +307,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         Assert.Equal(0, await _log.LengthAsync(Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_cannot_be_proposed_does_not_hold_up_the_log()
     {
         // No constructor makes such an id.

@@ -6,7 +6,7 @@ public sealed class EventSourceTests(Browser browser)
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>Its node restarts twice, and the map changes through the others meanwhile.</summary>
-    [Fact(Explicit = true, Timeout = 900_000)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_watch_goes_on_over_restarts_of_its_node_and_has_each_change_once()
     {
         using var data = new TempDirectory();

@@ -53,7 +53,7 @@ public sealed class AcceptorLoopTests : IDisposable
         Assert.Equal([1, 2], _store.Writes);
     }
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Only_a_brief_caller_that_finds_the_thread_idle_goes_on_in_it()
     {
         var first = SendAsync(1);

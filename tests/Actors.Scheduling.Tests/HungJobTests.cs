@@ -27,7 +27,7 @@ public sealed class HungJobTests : IAsyncDisposable
         return _nodes.DisposeAsync();
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Ways))]
     public async Task At_its_time_limit_a_job_is_abandoned_and_the_next_attempt_has_a_greater_token(string way)
     {
@@ -44,7 +44,7 @@ public sealed class HungJobTests : IAsyncDisposable
         await _nodes.UntilAsync("nothing runs any more", status => status.Abandoned is []);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_job_that_ends_at_its_time_limit_has_failed_and_is_a_problem_until_one_succeeds()
     {
         await HangAsync("obeys", o => (o.TimeLimit, o.Attempts) = (TimeSpan.FromMinutes(1), 1));
@@ -61,7 +61,7 @@ public sealed class HungJobTests : IAsyncDisposable
         Assert.Empty(await _nodes.FindProblemsAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_schedule_that_fails_again_is_a_problem_since_its_first_failure()
     {
         _nodes.Work = (_, _, _) => throw new InvalidOperationException();
@@ -74,7 +74,7 @@ public sealed class HungJobTests : IAsyncDisposable
         Assert.Equal(first.Occurrences[0].EndedAt, Assert.Single(await _nodes.FindProblemsAsync()).Since);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_work_of_an_abandoned_job_counts_if_the_occurrence_has_no_result_yet()
     {
         await HangAsync("awaits", o => (o.TimeLimit, o.RetryDelay) = (Second, Hour));
@@ -83,7 +83,7 @@ public sealed class HungJobTests : IAsyncDisposable
         await _nodes.UntilAsync("it is done", status => status.Occurrences is [{ State: OccurrenceState.Done, Attempts: 1 }]);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Ways))]
     public async Task Without_a_limit_it_is_overdue_until_an_operator_cancels_it_at_any_node(string way)
     {
@@ -111,7 +111,7 @@ public sealed class HungJobTests : IAsyncDisposable
         Assert.True(await _nodes["n1"].CancelAsync(Name, first.Planned, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_occurrence_that_waits_names_the_one_before_it_and_can_be_cancelled()
     {
         await HangAsync("obeys");
@@ -129,7 +129,7 @@ public sealed class HungJobTests : IAsyncDisposable
         Assert.Single(_nodes.Begun);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_process_with_too_many_abandoned_jobs_begins_no_more()
     {
         await _nodes.StartAsync(Hourly, null, "n2");

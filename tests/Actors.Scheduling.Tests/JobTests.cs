@@ -16,7 +16,7 @@ public sealed class JobTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_job_is_disposed_and_stays_done_if_that_fails()
     {
         var disposed = 0;
@@ -31,7 +31,7 @@ public sealed class JobTests : IAsyncDisposable
     }
 
     /// <summary>Its disk may be full.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_log_that_fails_stops_no_job()
     {
         _nodes.Log = new Lines(_ => throw new IOException("No space left on device"));
@@ -42,7 +42,7 @@ public sealed class JobTests : IAsyncDisposable
         Assert.Single(_nodes.Begun);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_that_stops_while_its_attempt_begins_leaves_it_to_another_one()
     {
         await _nodes.StartAsync(Daily, o => o.Attempts = 1);
@@ -73,7 +73,7 @@ public sealed class JobTests : IAsyncDisposable
         Assert.Equal((OccurrenceState.Done, 1), (status.Occurrences[0].State, _nodes.Begun.Count));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_schedule_that_too_few_nodes_have_is_reported()
     {
         var lines = new ConcurrentQueue<string>();

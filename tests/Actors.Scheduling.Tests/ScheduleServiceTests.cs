@@ -17,7 +17,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_occurrence_runs_once_and_only_when_a_majority_of_the_clocks_says_that_it_is_due()
     {
         await _nodes.StartAsync(Daily);
@@ -41,7 +41,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
     }
 
     /// <summary>A machine that has lost its clock starts in 1970, and its occurrences of that year are not due.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_wrong_clock_does_not_tell_since_when_a_schedule_counts()
     {
         _nodes.Clocks["n1"].AdjustTime(DateTimeOffset.UnixEpoch.AddHours(1));
@@ -52,7 +52,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         Assert.Equal(First, Assert.Single(_nodes.Begun).Attempt.Planned);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(Missed.RunAll, new[] { 0, 1, 2 }, OccurrenceState.Done)]
     [InlineData(Missed.RunLatest, new[] { 2 }, OccurrenceState.Done)]
     [InlineData(Missed.Skip, new int[0], OccurrenceState.Missed)]
@@ -70,7 +70,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         Assert.Equal(First.AddDays(3), status.Next);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_attempt_that_fails_is_repeated_after_pauses_that_grow_and_not_without_end()
     {
         _nodes.Work = (_, _, _) => throw new InvalidOperationException("No paper.\ud800");
@@ -95,7 +95,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
     }
 
     /// <summary>The process of the first attempt stands still, without noticing it.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Another_node_repeats_an_attempt_that_has_lost_its_lock_and_the_first_result_counts()
     {
         var (stuck, goesOn) = (new TaskCompletionSource(), new TaskCompletionSource());
@@ -124,7 +124,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         Assert.Equal(OccurrenceState.Done, (await _nodes.ShowAsync()).Occurrences[0].State);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_attempt_that_stops_with_its_node_does_not_count_and_another_node_begins_at_once()
     {
         _nodes.Work = (_, _, lost) => _nodes.Begun.Count == 1 ? Task.Delay(Timeout.Infinite, lost) : Task.CompletedTask;
@@ -137,7 +137,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         Assert.Equal([1, 1], _nodes.Begun.Select(begun => begun.Attempt.Number));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_operator_runs_pauses_and_resumes_a_schedule()
     {
         await _nodes.StartAsync(Daily);
@@ -156,7 +156,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         Assert.Equal([ScheduledNodes.Start, First.AddDays(1)], _nodes.Begun.Select(begun => begun.Attempt.Planned));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_new_schedule_runs_on_demand_before_a_node_has_told_of_it()
     {
         // Without its services, n1 tells nothing.
@@ -170,7 +170,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         await _nodes.UntilAsync("it is done", status => status.Occurrences is [{ State: OccurrenceState.Done }]);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Occurrences_overlap_only_if_they_may()
     {
         var end = new TaskCompletionSource();
@@ -186,7 +186,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
 
     /// <summary>A rolling upgrade to another expression. The day has an occurrence by the former one, and none by the new one that was
     /// due before it counted.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Another_expression_counts_once_a_majority_of_the_nodes_has_it()
     {
         const string earlier = "0 15 * * *";
@@ -206,7 +206,7 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         Assert.Equal([First, First.AddHours(21)], _nodes.Begun.Select(begun => begun.Attempt.Planned));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_goes_on_after_a_time_without_a_quorum()
     {
         await _nodes.StartAsync(Daily);

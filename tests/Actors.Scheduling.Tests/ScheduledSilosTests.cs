@@ -8,7 +8,7 @@ namespace Actors.Scheduling.Tests;
 /// <summary>Schedules on silos, whose clocks are those of the machine.</summary>
 public sealed class ScheduledSilosTests
 {
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Silos_run_each_occurrence_once()
     {
         var begun = new ConcurrentQueue<ScheduledAttempt>();
@@ -24,7 +24,7 @@ public sealed class ScheduledSilosTests
         Assert.Contains(schedule.Occurrences, occurrence => occurrence is { State: OccurrenceState.Done, Attempts: 1 });
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_schedule_runs_on_the_silos_that_have_it_and_follows_their_expression()
     {
         var begun = new ConcurrentQueue<ScheduledAttempt>();
@@ -54,7 +54,7 @@ public sealed class ScheduledSilosTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_silo_with_fewer_attempts_does_not_use_up_an_occurrence()
     {
         var begun = new ConcurrentQueue<ScheduledAttempt>();

@@ -9,7 +9,7 @@ public sealed class StopTests
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(20);
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_host_stops_after_the_share_and_no_job_is_taken_for_ended_before_it_has()
     {
         var (token, stubborn) = (TestContext.Current.CancellationToken, new Stubborn());

@@ -136,7 +136,7 @@ public sealed class StoreTrimTests : IDisposable
         await Eventually.IsAsync("a twentieth is left", () => Task.FromResult(BytesInTables() is > 0 and var left && left <= before / 20));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_takes_no_longer_for_a_slot_far_away()
     {
         _store.Write(Slot(3), Accepted(3));

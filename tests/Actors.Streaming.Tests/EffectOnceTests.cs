@@ -5,7 +5,7 @@ namespace Actors.Streaming.Tests;
 public sealed class EffectOnceTests(StreamCluster cluster)
 {
     /// <summary>Orleans repeats the whole batch, so its first event comes twice.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task Each_event_counts_once_whatever_happens_to_its_write() =>
         Task.WhenAll(
             Enum.GetValues<WriteFault>()

@@ -6,7 +6,7 @@ namespace Actors.Streaming.Tests;
 [Collection<OnStreamCluster>]
 public sealed class EventTypeTests(StreamCluster cluster)
 {
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(StreamCluster.Brief)]
     [InlineData(StreamCluster.BriefGrouped)]
     public async Task Events_of_other_types_delay_no_subscription(string provider)

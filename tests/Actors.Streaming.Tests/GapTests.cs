@@ -8,7 +8,7 @@ namespace Actors.Streaming.Tests;
 [Collection<OnStreamCluster>]
 public sealed class GapTests(StreamCluster cluster)
 {
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(Brief)]
     [InlineData(BriefGrouped)]
     public async Task A_subscription_is_told_once_that_events_are_missing_and_goes_on(string provider)
@@ -31,7 +31,7 @@ public sealed class GapTests(StreamCluster cluster)
         Assert.Contains("Retention", Assert.Single(single.Errors).Message, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_subscription_that_lacks_nothing_is_told_nothing()
     {
         var stream = cluster.NewStream(Brief, ProbeGrain.Implicit);

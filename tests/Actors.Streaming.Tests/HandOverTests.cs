@@ -12,7 +12,7 @@ public sealed class HandOverTests
     private readonly WriteOnceStreamOptions _options = new() { Retention = TimeSpan.FromHours(1) };
     private readonly Guid _subscription = Guid.NewGuid();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_replay_outlives_its_agent_and_the_activation_of_its_subscriber()
     {
         await using var killed = await DeliverAsync(6);
@@ -30,7 +30,7 @@ public sealed class HandOverTests
         await RunAsync(next, progress => progress.Replays is null);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_replay_of_a_subscription_that_has_ended_holds_nothing()
     {
         await using var one = await DeliverAsync(3);
@@ -45,7 +45,7 @@ public sealed class HandOverTests
     }
 
     /// <summary>For an earlier agent that still runs, the events are not delivered yet: its tokens are in their turn.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_replay_skips_nothing_behind_the_token_of_another_agent()
     {
         await using var queue = await DeliverAsync(6);
@@ -57,7 +57,7 @@ public sealed class HandOverTests
         Assert.Equal([3, 4, 5], Take(second, 9));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_replay_ends_with_a_token_in_its_turn()
     {
         await using var queue = await DeliverAsync(3);
@@ -67,7 +67,7 @@ public sealed class HandOverTests
         Assert.Equal([0, EventPosition.Again, EventPosition.Again, EventPosition.InTurn], tokens);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_replay_is_told_if_the_log_is_trimmed_under_it()
     {
         await using var one = await DeliverAsync(6);
@@ -82,7 +82,7 @@ public sealed class HandOverTests
     }
 
     /// <summary>With many slots, the log has lost the events of the stream.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(1)]
     [InlineData(QueueLog.Window + 100)]
     public async Task Only_a_subscriber_without_the_last_event_of_its_stream_has_a_gap(int otherSlots)

@@ -11,7 +11,7 @@ public sealed class IdleStreamTests
 
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Only_a_stream_with_a_subscription_keeps_its_list()
     {
         await using var silos = await SiloCluster.StartAsync(nodes: 1, acceptors: 1, silo: silo =>

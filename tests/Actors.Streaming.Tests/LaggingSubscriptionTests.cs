@@ -9,7 +9,7 @@ public sealed class LaggingSubscriptionTests
 
     private readonly MemoryRegisters _registers = new();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Subscriptions_that_fall_behind_together_share_what_is_read()
     {
         await using var queue = new QueueAgent(_registers, new WriteOnceStreamOptions { CacheBytes = 1, Retention = TimeSpan.FromDays(1) });
@@ -43,7 +43,7 @@ public sealed class LaggingSubscriptionTests
         Assert.InRange(reads, 1, 4 * Streams);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Orleans_may_forget_a_subscription_that_waits_for_the_log()
     {
         await using var queue = new QueueAgent(_registers, new WriteOnceStreamOptions { CacheBytes = 1, Retention = TimeSpan.FromDays(1) });

@@ -21,14 +21,14 @@ public sealed class ListeningClientTests(StreamCluster cluster) : IGatewayListPr
 
     public bool IsUpdatable => true;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_connects_to_each_gateway_that_comes_back()
     {
         await ListAsync(["n1"]);
         await ListAsync(cluster.Silos.Nodes);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task After_an_outage_it_is_subscribed_again_and_gets_what_it_missed_or_is_told()
     {
         var (kept, brief, empty, left) = (

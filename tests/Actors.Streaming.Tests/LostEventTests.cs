@@ -18,7 +18,7 @@ public sealed class LostEventTests
     private readonly WriteOnceStreamOptions _options = new();
     private readonly Guid _subscription = Guid.NewGuid();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_backup_may_know_more_of_the_progress_than_of_the_events()
     {
         var (progress, ahead) = (ProgressOf(_registers), EventPosition.Of(10));
@@ -73,7 +73,7 @@ public sealed class LostEventTests
         Assert.Equal([2], Take(cursor, 9));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_failure_is_recorded_though_the_node_is_not_there_at_first()
     {
         await using var agent = new QueueAgent(_registers, _options);
@@ -102,7 +102,7 @@ public sealed class LostEventTests
     }
 
     /// <summary>All of them may take more memory than the node has.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_operator_sends_a_failure_again_without_the_events_of_the_others()
     {
         var (node, sent, read) = (_registers.Connect(), new List<StreamId>(), new ConcurrentQueue<RegisterKey>());
@@ -134,7 +134,7 @@ public sealed class LostEventTests
     }
 
     /// <summary>A button was pressed twice, or a command asked a second node because the first one had stopped.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Events_are_sent_again_once_though_it_is_asked_for_twice()
     {
         await using var services = Provider(queues: 8);

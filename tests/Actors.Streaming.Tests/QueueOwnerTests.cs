@@ -20,7 +20,7 @@ public sealed class QueueOwnerTests
         .. new HashRingBasedStreamQueueMapper(new() { TotalQueueCount = 64 }, Provider).GetAllQueues(),
     ];
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Silos_without_the_provider_get_no_queue_and_no_subscriber()
     {
         var configured = 0;

@@ -8,7 +8,7 @@ public sealed class QueueTests
     private readonly MemoryRegisters _registers = new();
     private readonly WriteOnceStreamOptions _options = new();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_next_agent_begins_with_what_a_subscription_lacks()
     {
         await using var one = Start();
@@ -24,7 +24,7 @@ public sealed class QueueTests
         Assert.Equal([2, 3, 4], Take(other.Cache.GetCacheCursor(A, Token(2)), 9));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_progress_of_an_agent_that_was_replaced_does_not_count()
     {
         await using var one = Start();
@@ -38,7 +38,7 @@ public sealed class QueueTests
         await third.ReadAsync(5);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_subscription_that_is_joining_needs_what_comes_meanwhile()
     {
         await using var one = Start();
@@ -55,7 +55,7 @@ public sealed class QueueTests
         Assert.Equal(one.Cache.End, one.Cache.FindDelivery().Position);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Earlier_events_than_memory_has_come_from_the_log()
     {
         _options.CacheBytes = 1;

@@ -17,7 +17,7 @@ public sealed class ReplayTests(StreamCluster cluster)
     private readonly List<Task> _held = [];
 
     /// <summary>The first agent has the events in memory, the later ones read the log.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(Kept)]
     [InlineData(KeptGrouped)]
     public async Task A_replay_goes_on_under_the_next_agent(string provider)
@@ -48,7 +48,7 @@ public sealed class ReplayTests(StreamCluster cluster)
         await first.ExpectAsync(All.Append(Count));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_implicit_subscription_that_resumes_earlier_goes_on_under_the_next_agent()
     {
         var stream = cluster.NewStream(Kept, ProbeGrain.Implicit);
@@ -67,7 +67,7 @@ public sealed class ReplayTests(StreamCluster cluster)
     }
 
     /// <summary>The subscriber takes the event, but the agent gets no answer and asks again.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(Kept)]
     [InlineData(KeptGrouped)]
     public async Task A_replay_goes_on_after_deliveries_that_time_out_or_throw(string provider)

@@ -13,7 +13,7 @@ public sealed class RestoredQueueTests
 
     private readonly WriteOnceStreamOptions _options = new() { Retention = TimeSpan.FromHours(1) };
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(0)]
     [InlineData(3)]
     public async Task Events_of_the_backup_keep_their_tokens_and_new_ones_have_greater_ones_than_all_lost(int kept)
@@ -30,7 +30,7 @@ public sealed class RestoredQueueTests
         Assert.All(after, each => Assert.InRange(each.Token, 0, 1L << 53));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Tokens_rise_from_restore_to_restore_whichever_backup_is_taken()
     {
         var first = new MemoryRegisters();
@@ -52,7 +52,7 @@ public sealed class RestoredQueueTests
         AssertRise(given);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(Now - (3600 * Second))]
     [InlineData(Now)]
     public async Task Tokens_rise_though_the_clock_is_behind_the_last_restore(long clock)
@@ -66,7 +66,7 @@ public sealed class RestoredQueueTests
     }
 
     /// <summary>0.4 left only marks in a log. Subscribers have the tokens that it has given behind them.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_restore_in_format_3_changes_no_token()
     {
         var first = new MemoryRegisters();
@@ -81,7 +81,7 @@ public sealed class RestoredQueueTests
 
     /// <param name="resumesAt">The event with whose token the subscription begins: 0 to 2 are in the backup, 3 to 8 are lost.</param>
     /// <param name="isFromLog">Whether another agent has delivered the new events, so that they are not in memory.</param>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(1, false)]
     [InlineData(3, false)]
     [InlineData(8, false)]
@@ -117,7 +117,7 @@ public sealed class RestoredQueueTests
     }
 
     /// <summary>What is recovered from a minority may know more of the progress than of the events.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Progress_beyond_the_events_of_the_backup_hides_no_new_event()
     {
         var first = new MemoryRegisters();

@@ -18,7 +18,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
 
     private SiloCluster Cluster => silos.Cluster;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_implicit_subscriber_gets_all_events_in_order()
     {
         var stream = StreamOf(Cluster.Services("n1"), "implicit", _id);
@@ -28,7 +28,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         await HeardAsync(_id, 40);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_client_sends_and_subscribes()
     {
         using var client = await Cluster.ConnectAsync(client => client.AddWriteOnceStreams(Provider));
@@ -54,7 +54,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Each_subscriber_gets_all_events_even_if_it_was_deactivated()
     {
         var subscribers = new[] { $"{_id}-a", $"{_id}-b", $"{_id}-c" };
@@ -69,7 +69,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
             await HeardAsync(subscriber, 20);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_subscriber_begins_with_the_event_of_a_token()
     {
         await ListenerOf($"{_id}-a").SubscribeAsync(_id);
@@ -86,7 +86,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         Assert.Equal(Enumerable.Range(3, 8), Listener.NumbersOf($"{_id}-b"));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Every_event_that_was_sent_outlives_a_silo()
     {
         var streams = Enumerable.Range(0, 8).Select(number => $"{_id}-{number}").ToArray();
@@ -99,7 +99,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         await Cluster.StartAsync("n1");
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Every_event_that_was_sent_outlives_all_silos()
     {
         var streams = Enumerable.Range(0, 8).Select(number => $"{_id}-{number}").ToArray();
@@ -113,7 +113,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
             await HeardAsync(stream, 60);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_event_that_is_too_large_is_refused()
     {
         var stream = Cluster
@@ -126,7 +126,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         await stream.OnNextBatchAsync(Enumerable.Repeat(new string('x', 20 * 1024), 7));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_a_subscriber_does_not_take_is_kept_and_sent_again()
     {
         var stream = StreamOf(Cluster.Services("n1"), "failing", _id, Impatient);

@@ -11,7 +11,7 @@ namespace Actors.Streaming.Tests;
 [Collection(typeof(OnStreamCluster))]
 public sealed class TroubledStreamTests(StreamCluster cluster)
 {
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_key_that_a_class_cannot_have_holds_only_that_class()
     {
         var (stream, other) = NewStream(Numbered.Space);
@@ -30,7 +30,7 @@ public sealed class TroubledStreamTests(StreamCluster cluster)
         Assert.InRange(stored.Delivered, 0, other.TokenOf(0).SequenceNumber);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_subscriber_that_cannot_be_activated_gets_all_events_later()
     {
         var (stream, probe) = NewStream();
@@ -47,7 +47,7 @@ public sealed class TroubledStreamTests(StreamCluster cluster)
         await StreamProblem.WaitUntilOverAsync(cluster.Silos, ProblemNames.StreamDelayed, $"{Patient}/{stream.StreamId}");
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_subscriber_that_is_busy_at_its_first_event_holds_no_other_subscriber()
     {
         var ((stream, probe), other) = (NewStream(), new Probe());
@@ -61,7 +61,7 @@ public sealed class TroubledStreamTests(StreamCluster cluster)
         await probe.ExpectAsync(ProbeGrain.Busy, 0, 1, 2);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_slow_subscriber_may_be_further_behind_than_memory_reaches()
     {
         var (stream, probe) = NewStream();
@@ -74,7 +74,7 @@ public sealed class TroubledStreamTests(StreamCluster cluster)
         await probe.ExpectAsync(Enumerable.Range(0, 50));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_subscription_too_many_is_refused_and_the_stream_goes_on()
     {
         var (stream, taken) = (cluster.NewStream(Patient), new List<Probe>());

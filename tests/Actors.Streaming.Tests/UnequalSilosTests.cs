@@ -9,7 +9,7 @@ public sealed class UnequalSilosTests
 {
     private const string Provider = "events";
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_short_retention_trims_nothing_and_another_application_is_a_harmless_gateway()
     {
         await using var cluster = SiloCluster.Prepare();
@@ -42,7 +42,7 @@ public sealed class UnequalSilosTests
         );
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Events_pass_a_silo_of_another_service_and_wait_for_the_only_one_with_their_class()
     {
         await using var cluster = SiloCluster.Prepare();

@@ -12,7 +12,7 @@ public sealed class WaitingEventTests
     private readonly WriteOnceStreamOptions _options = new() { FailuresMax = 100, CacheBytes = 1 };
     private readonly Guid _subscription = Guid.NewGuid();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_next_agent_goes_back_for_the_waiting_stream_alone()
     {
         // Nothing gets overdue.
@@ -37,7 +37,7 @@ public sealed class WaitingEventTests
         await RunAsync(next, progress => progress.Delivered == EventPosition.Of(5));
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Overdue_events_go_to_the_failures_in_order(bool isImpossible)
@@ -55,7 +55,7 @@ public sealed class WaitingEventTests
         Assert.All(failures, failure => Assert.Equal(isImpossible ? QueueAgent.Subscriber : null, failure.Subscriber));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_stream_with_all_its_failures_keeps_its_events_and_pushes_no_other_out()
     {
         await using var queue = Start();
@@ -82,7 +82,7 @@ public sealed class WaitingEventTests
     public void One_stream_leaves_room_for_the_failures_of_others(int all, int own, long slotsAtRisk, bool wasOffered, bool takes) =>
         Assert.Equal(takes, new FailureRoom(10_000).Takes(all, own, slotsAtRisk, wasOffered));
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Another_silo_sees_a_queue_that_no_agent_delivers()
     {
         await using var queue = Start();

@@ -45,7 +45,7 @@ public sealed class MemoryRegistersTests
         Assert.Equal(1, (await _registers.WriteOnce<int>("k").ReadAsync(Token))!.Value);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_fault_holds_back_one_node_and_not_the_others()
     {
         var (slow, open) = (_registers.Connect(), new TaskCompletionSource());
@@ -58,7 +58,7 @@ public sealed class MemoryRegistersTests
         Assert.Equal((Red, Red), (await waits, (await late).Proposal));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_log_runs_on_them_and_can_be_trimmed()
     {
         await using var log = _registers.Log<int>("log");

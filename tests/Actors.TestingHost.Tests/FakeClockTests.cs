@@ -9,7 +9,7 @@ public sealed class FakeClockTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Three_silos_work_while_the_clock_stands_and_a_state_expires_when_it_moves()
     {
         var (clock, life) = (new FakeTimeProvider(), TimeSpan.FromDays(30));

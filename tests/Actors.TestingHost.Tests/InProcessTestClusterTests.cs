@@ -12,7 +12,7 @@ public sealed class InProcessTestClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_silo_keeps_what_it_wrote_before_a_kill_and_what_it_writes_while_it_stops()
     {
         var log = new LogLines();
@@ -39,7 +39,7 @@ public sealed class InProcessTestClusterTests
         Assert.False(Directory.Exists("memory") || Directory.Exists("production"));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_fault_reaches_every_kind_of_caller()
     {
         var nodes = new MemoryCluster(1);
@@ -78,7 +78,7 @@ public sealed class InProcessTestClusterTests
         Assert.Equal(2, await added);
     }
 
-    [Fact(Explicit = true, Timeout = 600_000)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Three_silos_come_back_with_their_disks_and_a_fourth_is_a_guest()
     {
         var nodes = new MemoryCluster(3);

@@ -11,7 +11,7 @@ public sealed class OtherHostsTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Explicit = true, Timeout = 600_000)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task The_first_silo_of_a_TestCluster_is_killed_and_restarted()
     {
         var nodes = new MemoryCluster(3);
@@ -28,7 +28,7 @@ public sealed class OtherHostsTests
         Assert.Equal(3, await tally.AddAsync(2));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_web_application_for_localhost_starts_again_on_its_disk()
     {
         var nodes = new MemoryCluster(1);

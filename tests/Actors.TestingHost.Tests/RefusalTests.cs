@@ -17,7 +17,7 @@ public sealed class RefusalTests
         Assert.Throws<ArgumentOutOfRangeException>(() => new MemoryCluster(2));
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("n", "has renamed it to 'Silo_0'")]
     [InlineData("Silo_", "tells the other silos port")]
     public async Task UseWriteOnce_in_an_InProcessTestCluster_names_the_call_that_works(string prefix, string cause)
@@ -26,7 +26,7 @@ public sealed class RefusalTests
         await RefusesAsync(() => cluster.DeployAsync(Token), cause);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task UseWriteOnce_in_the_primary_of_a_TestCluster_names_the_call_that_works()
     {
         await using var cluster = new TestClusterBuilder(3).AddSiloBuilderConfigurator<Node>().Build();

@@ -12,7 +12,7 @@ namespace Actors.Upgrade.Tests;
 /// <c>write 0.4</c>.</summary>
 public sealed class FormatFourTests
 {
-    [Fact(Explicit = true, Timeout = 300_000)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Its_stores_open_whole_and_the_cluster_goes_on_to_the_latest_format_with_its_locks_and_reminders()
     {
         using var data = new TempDirectory();

@@ -12,7 +12,7 @@ public sealed class StoresTests
 {
     public static TheoryData<string> Releases => [.. Release.All.Select(release => release.Name)];
 
-    [Theory(Timeout = 300_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Releases))]
     public async Task All_that_a_release_has_stored_is_found_also_after_a_sweep(string name)
     {
@@ -43,7 +43,7 @@ public sealed class BackupsTests
 {
     public static TheoryData<string> Releases => [.. Release.All.Where(release => release.Has("0.4")).Select(release => release.Name)];
 
-    [Theory(Timeout = 300_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Releases))]
     public async Task All_that_a_release_has_backed_up_is_found(string name)
     {

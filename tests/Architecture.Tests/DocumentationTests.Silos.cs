@@ -17,7 +17,7 @@ public sealed partial class DocumentationTests
     /// <summary>The blocks that are a whole program, or have a grain.</summary>
     public static TheoryData<string, int> SiloBlocks => [.. Places.Where(place => HasSilo().IsMatch(BlockAt(place.File, place.Line)))];
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Actors.Hang.AfterMs)]
     [MemberData(nameof(SiloBlocks))]
     public async Task A_silo_starts_with_a_block_of_code(string file, int line)
     {

@@ -14,7 +14,7 @@ public sealed class ExpiryGuardTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>The guard has found no such item at first, and closed the map.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_guard_wakes_for_an_item_that_expires_and_brings_no_rules_itself(bool isPascalCase)
@@ -41,7 +41,7 @@ public sealed class ExpiryGuardTests
     }
 
     /// <summary>With other options than the application's, it would trim its log, or stop it with another hash.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_onlooker_takes_no_snapshot()
     {
         await using (var map = new KeyValueMachine(_registers, "kv", Maps.Options, TimeProvider.System, null).New(MachineRole.Onlooker))
@@ -50,7 +50,7 @@ public sealed class ExpiryGuardTests
         Assert.Equal(100, _registers.Decided.Count);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_map_that_an_earlier_release_has_filled_is_listed_when_it_is_opened()
     {
         await using (var earlier = new KeyValueMachine(_registers, "old", Maps.Options, TimeProvider.System, null).New(MachineRole.Member))
@@ -64,7 +64,7 @@ public sealed class ExpiryGuardTests
         await Eventually.IsAsync("it is listed", async () => await ListedAsync() is [{ Name: "old" }]);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Each_map_is_listed_once()
     {
         var names = Enumerable.Range(0, 20).Select(i => $"{i:D2}").ToList();
@@ -72,7 +72,7 @@ public sealed class ExpiryGuardTests
         Assert.Equal(names, (await ListedAsync()).Select(map => map.Name).Order());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_map_whose_JSON_the_nodes_cannot_read_says_so()
     {
         var (log, json) = (new LogLines(), new JsonSerializerOptions { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower });

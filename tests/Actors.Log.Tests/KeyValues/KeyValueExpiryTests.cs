@@ -12,7 +12,7 @@ public sealed class KeyValueExpiryTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_item_expires_after_its_time_and_a_watch_shows_it()
     {
         await using KeyValueMap map = new(_registers, options: Maps.Options),
@@ -30,7 +30,7 @@ public sealed class KeyValueExpiryTests
     }
 
     /// <summary>No command follows the snapshot, so the process must look at what it has loaded.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_item_of_a_snapshot_expires_too()
     {
         await using (var map = new KeyValueMap(_registers, options: Maps.Options))
@@ -91,7 +91,7 @@ public sealed class KeyValueExpiryTests
         Assert.Equal([new("a", state.Version)], watch.TakeDue()!);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Times_out_of_range_are_refused()
     {
         await using var map = new KeyValueMap(_registers, options: Maps.Options);

@@ -11,7 +11,7 @@ public sealed class KeyValueListTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>Ordinal: a language would sort these otherwise, and treat some as equal.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_list_has_the_keys_of_its_prefix_in_ordinal_order_also_after_a_snapshot()
     {
         string[] keys = ["b", "B", "a/2", "a/10", "a/\u00AD", "a/", "a", "a0", "ä", "a/\u00E9", "a/e\u0301"];

@@ -40,7 +40,7 @@ public sealed class KeyValueMapTests
         await Assert.ThrowsAsync<IdReusedException>(() => map.TryAddAsync("k", [2], id: id, cancellationToken: Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Of_those_who_change_one_version_exactly_one_does()
     {
         KeyValueMap[] maps = [Map(), Map(), Map()];
@@ -65,7 +65,7 @@ public sealed class KeyValueMapTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task All_of_it_is_there_after_snapshots()
     {
         await using (var map = Map())

@@ -12,7 +12,7 @@ public sealed class KeyValueResumeTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>The first attempt may have taken so long that its caller did not learn the reason, and asks again.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_log_is_read_once_to_learn_that_a_version_is_too_old()
     {
         await using (var writer = new KeyValueMap(_registers, options: Maps.Options))
@@ -33,7 +33,7 @@ public sealed class KeyValueResumeTests
         Task ResumeAsync() => map.WatchAsync("", 1, Token).UntilAsync(_ => false);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_that_leaves_during_a_change_keeps_no_place_among_those_that_wait()
     {
         var (state, _) = KeyValueState.Empty.Upgraded().Apply(new KeyValueCommand("a/1", [1]), rules: 2);

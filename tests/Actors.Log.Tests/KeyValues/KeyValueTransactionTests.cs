@@ -9,7 +9,7 @@ public sealed class KeyValueTransactionTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task All_changes_are_made_or_none()
     {
         await using var map = Map();
@@ -29,7 +29,7 @@ public sealed class KeyValueTransactionTests
         Assert.Equal(1, (await map.GetAsync("a", Token))!.Version);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_repeated_transaction_is_made_once()
     {
         await using KeyValueMap map = Map(),
@@ -42,7 +42,7 @@ public sealed class KeyValueTransactionTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_transaction_that_does_not_fit_changes_nothing()
     {
         await using var map = new KeyValueMap(_registers, options: Maps.Options, quota: new MachineQuota(Keys: 2));
@@ -54,7 +54,7 @@ public sealed class KeyValueTransactionTests
         Assert.True((await map.TransactAsync(t => t.Remove("a").Set("c", [1]), cancellationToken: Token)).Done);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_is_not_valid_is_refused_before_it_is_sent()
     {
         await using var map = Map();

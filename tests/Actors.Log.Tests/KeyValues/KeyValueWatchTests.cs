@@ -9,7 +9,7 @@ public sealed class KeyValueWatchTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watch_shows_what_is_there_and_then_each_change_once()
     {
         await using KeyValueMap map = Map(),
@@ -48,7 +48,7 @@ public sealed class KeyValueWatchTests
 
     /// <summary>Wherever a watcher broke off, the next one goes on: in the same process, and in one that begins after several
     /// snapshots.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watch_goes_on_at_any_version_that_the_log_still_has()
     {
         var all = new List<KeyValueChange>();
@@ -95,7 +95,7 @@ public sealed class KeyValueWatchTests
             all.Where(change => change.Version > from.Version).Select(change => change.Text());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_version_that_the_map_never_had_is_refused()
     {
         await using var map = Map();
@@ -105,7 +105,7 @@ public sealed class KeyValueWatchTests
     }
 
     /// <summary>A watcher that knows the last version of the first rules may have missed a removal, which had none.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_version_of_the_first_rules_is_too_old()
     {
         await using (var earlier = Maps.Earlier(_registers))
@@ -121,7 +121,7 @@ public sealed class KeyValueWatchTests
         Assert.Equal(["Set end=1 v3"], await ResumeAsync(map, page.Version));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task While_an_earlier_process_uses_the_map_a_watch_shows_changes_and_cannot_resume()
     {
         await using var earlier = Maps.Earlier(_registers);
@@ -165,7 +165,7 @@ public sealed class KeyValueWatchTests
         Assert.Equal([96, 97, 98, 99, 100], history.Read(watch, 0, ref recent, out _).Select(change => change.Version));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Only_watchers_of_a_changed_prefix_wake()
     {
         var signals = new PrefixSignals();
@@ -184,7 +184,7 @@ public sealed class KeyValueWatchTests
     }
 
     /// <summary>However many other changes there are: 10,000 watchers would each read all of them.</summary>
-    [Fact(Timeout = 60_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_looks_at_no_change_behind_its_own()
     {
         var (history, state) = (new KeyValueHistory("kv", bytesMax: 10_000), KeyValueState.Empty.Upgraded());
@@ -212,7 +212,7 @@ public sealed class KeyValueWatchTests
     }
 
     /// <summary>All its watchers then do. The first to go on has the log read, while others still wake.</summary>
-    [Fact(Timeout = 60_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_whose_process_fell_behind_is_told_although_another_has_read_the_log_by_then()
     {
         var (history, log, state) = (new KeyValueHistory("kv"), new KeyValueReplay(), KeyValueState.Empty.Upgraded());
@@ -233,7 +233,7 @@ public sealed class KeyValueWatchTests
         Assert.Equal([1, 2, 3], history.Read(watch, 0, ref resumed, out _).Select(change => change.Version));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watch_ends_with_its_map()
     {
         var map = Map();

@@ -25,13 +25,13 @@ public sealed class MapMemoryTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task A_map_that_is_written_takes_at_most_twice_its_values() => AssertRetainsAsync(0.9, 2, map => WriteAsync(map, times: 1));
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task A_map_that_is_overwritten_takes_no_more_than_before() => AssertRetainsAsync(0.9, 2, map => WriteAsync(map, times: 3));
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task A_map_that_follows_another_takes_at_most_twice_its_values() => AssertRetainsAsync(0.9, 2, async map =>
         {
             await map.GetAsync("0", Token);
@@ -40,7 +40,7 @@ public sealed class MapMemoryTests
             Assert.NotNull(await map.GetAsync("0", Token));
         });
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task A_map_that_begins_with_a_snapshot_takes_at_most_twice_its_values() => AssertRetainsAsync(0.9, 2, async map =>
         {
             await using (var writer = Map())
@@ -48,7 +48,7 @@ public sealed class MapMemoryTests
             Assert.NotNull(await map.GetAsync("0", Token));
         });
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task A_snapshot_under_way_takes_its_own_size_and_no_more() => AssertRetainsAsync(1.9, 2.5, async map =>
         {
             var begun = new TaskCompletionSource();
@@ -58,7 +58,7 @@ public sealed class MapMemoryTests
             await begun.Task;
         });
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task A_map_that_is_emptied_keeps_nothing_of_its_values() => AssertRetainsAsync(-0.1, 0.1, async map =>
         {
             await WriteAsync(map, times: 1);

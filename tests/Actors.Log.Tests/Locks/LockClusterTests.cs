@@ -11,7 +11,7 @@ public sealed class LockClusterTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_whose_clock_is_an_hour_ahead_takes_no_lock_early()
     {
         await using var cluster = await SiloCluster.StartAsync();

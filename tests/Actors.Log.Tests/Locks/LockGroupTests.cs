@@ -28,7 +28,7 @@ public sealed class LockGroupTests : IAsyncDisposable
     }
 
     /// <summary>At first, their names fill several commands.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_small_command_renews_all_locks_and_no_other_process_gets_one()
     {
         await BringGroupsAsync();
@@ -51,7 +51,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         Assert.True((await waiter).Token > held[7].Token);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Locks_are_renewed_alone_until_the_format_begins_and_are_kept_through_the_change()
     {
         _silo.Format = 4;
@@ -69,7 +69,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         Assert.Null(await _other.TryAcquireAsync("a", cancellationToken: Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_process_with_one_lock_or_none_leaves_the_rules_as_they_are()
     {
         var held = await HoldAsync("leader");
@@ -79,7 +79,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         Assert.Empty(Steps());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lock_that_has_ended_is_lost_alone_and_what_its_holder_does_then_delays_no_other()
     {
         await BringGroupsAsync();
@@ -98,7 +98,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         blocked.Set();
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lock_whose_release_was_lost_ends_with_its_lease_while_the_others_are_renewed()
     {
         await BringGroupsAsync();
@@ -128,7 +128,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Holders_that_are_cut_off_lose_their_locks_one_after_the_other_before_another_gets_one()
     {
         await BringGroupsAsync();
@@ -150,7 +150,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         Assert.NotNull(await _other.TryAcquireAsync("99", cancellationToken: Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Each_lock_is_renewed_by_its_own_lease()
     {
         await BringGroupsAsync();
@@ -164,7 +164,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         Assert.Equal(Lease, (await _other.Leases.FindAsync("brief", Token))!.Lease);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_keeps_seeing_the_holder_of_a_lock_in_a_group()
     {
         await BringGroupsAsync();

@@ -12,7 +12,7 @@ public sealed class LockServiceTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lock_has_one_holder_in_a_process_too()
     {
         await using var locks = new LockService(_registers);
@@ -27,7 +27,7 @@ public sealed class LockServiceTests
         Assert.Equal((1, 2), (held.Token, after.Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_caller_that_waits_outlasts_a_cluster_without_a_quorum()
     {
         var failures = 2;
@@ -37,7 +37,7 @@ public sealed class LockServiceTests
         Assert.False(held.Lost.IsCancellationRequested);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_caller_that_asks_once_is_told_that_there_is_no_quorum()
     {
         _registers.Fault = RegisterFaults.NoQuorum.OfProposals();
@@ -46,7 +46,7 @@ public sealed class LockServiceTests
     }
 
     /// <summary>A timer ends the lease, and an exception there would end the process.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_the_holder_does_when_the_lock_is_lost_may_fail()
     {
         var (time, cut) = (new FakeTimeProvider(), _registers.Connect());
@@ -65,7 +65,7 @@ public sealed class LockServiceTests
     }
 
     /// <summary>Or all others would wait for the end of a lease that nothing relies on.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_caller_that_is_cancelled_while_it_is_granted_the_lock_gives_it_back()
     {
         await using var locks = new LockService(_registers, options: new LockOptions { Lease = LockOptions.LeaseMax });
@@ -81,7 +81,7 @@ public sealed class LockServiceTests
         Assert.Equal(2, next.Token);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_sees_each_holder_and_that_there_is_none()
     {
         await using LockService one = new(_registers),

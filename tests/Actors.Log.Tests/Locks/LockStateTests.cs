@@ -137,7 +137,7 @@ public sealed class LockStateTests
         Assert.Equal((_state.LastToken, _state.Held["lock"]), (read.LastToken, read.Held["lock"]));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_dead_holders_lock_goes_to_who_has_seen_it_for_the_lease_and_the_drift()
     {
         var registers = new MemoryRegisters();
@@ -162,7 +162,7 @@ public sealed class LockStateTests
         Assert.Equal(LockOutcome.Lost, (await holder.Leases.RenewAsync("lock", 1, Lease, Token)).Outcome);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_that_starts_with_a_snapshot_counts_from_then()
     {
         var (registers, time, options) = (
@@ -187,7 +187,7 @@ public sealed class LockStateTests
         Assert.True((await starts.Leases.AcquireAsync("dead", "b", Lease, Token)).Done);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(1)]
     [InlineData(-1)]
     [InlineData(100_000)]
@@ -205,14 +205,14 @@ public sealed class LockStateTests
         Assert.Equal("a", (await asker.Leases.FindAsync("lock", Token))!.Owner);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_clock_at_the_end_of_time_still_locks()
     {
         await using var locks = new LockService(new MemoryRegisters(), time: new FakeTimeProvider(DateTimeOffset.MaxValue));
         Assert.Equal(DateTimeOffset.MaxValue, (await locks.Leases.AcquireAsync("lock", "a", Lease, Token)).Grant!.ExpiresAt);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_grant_that_is_over_at_the_answer_is_given_back_and_not_told_as_held()
     {
         var (registers, time, open) = (new MemoryRegisters(), new FakeTimeProvider(Noon), new TaskCompletionSource());
@@ -227,7 +227,7 @@ public sealed class LockStateTests
         Assert.True((await locks.Leases.AcquireAsync("lock", "b", Lease, Token)).Done);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_is_told_to_be_left_counts_from_before_the_call()
     {
         var (registers, time, open) = (new MemoryRegisters(), new FakeTimeProvider(Noon), new TaskCompletionSource());
@@ -242,7 +242,7 @@ public sealed class LockStateTests
         Assert.Equal(Noon + Lease, told.Grant!.ExpiresAt);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_late_answer_does_not_end_what_the_same_owner_has_renewed()
     {
         var (registers, time, open) = (new MemoryRegisters(), new FakeTimeProvider(Noon), new TaskCompletionSource());
@@ -261,7 +261,7 @@ public sealed class LockStateTests
         Assert.Equal("a", (await second.Leases.FindAsync("lock", Token))!.Owner);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Grants_that_nobody_asks_for_do_not_pile_up()
     {
         var (registers, time) = (new MemoryRegisters(), new FakeTimeProvider(Noon));
@@ -275,7 +275,7 @@ public sealed class LockStateTests
             Assert.Equal(LockOutcome.Lost, (await locks.Leases.RenewAsync($"dead {i}", i + 1, Lease, Token)).Outcome);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_waiting_caller_gets_the_lock_when_it_is_given_back_or_over()
     {
         var (registers, time) = (new MemoryRegisters(), new FakeTimeProvider(Noon));
@@ -294,7 +294,7 @@ public sealed class LockStateTests
         Assert.Equal(3, (await next).Grant!.Token);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_holder_renews_and_gives_back()
     {
         var (registers, time) = (new MemoryRegisters(), new FakeTimeProvider(Noon));
@@ -314,7 +314,7 @@ public sealed class LockStateTests
     }
 
     /// <summary>Otherwise a lease would have room for fewer renewals, the slower the answers are.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_slow_renewal_does_not_put_off_the_next_one()
     {
         var (registers, time) = (new MemoryRegisters(), new FakeTimeProvider(Noon));
@@ -337,7 +337,7 @@ public sealed class LockStateTests
         await UntilAsync(time, () => held.Remaining >= Lease * 0.9);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_pause_while_its_timer_is_set_does_not_put_off_a_renewal()
     {
         var time = new PausingClock(Lease / 3, Lease / 10);
@@ -348,7 +348,7 @@ public sealed class LockStateTests
         await UntilAsync(time, () => held.Remaining == Lease);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_pause_while_its_timer_is_set_does_not_put_off_the_end_of_a_lease()
     {
         var (registers, time) = (new MemoryRegisters(), new PausingClock(Lease * 1.1, Lease / 10));
@@ -362,7 +362,7 @@ public sealed class LockStateTests
         Assert.Equal((true, true), (hasPaused, isLost));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_holder_that_cannot_renew_is_told_that_it_has_lost_one_lease_after_it_last_asked()
     {
         var (registers, time) = (new MemoryRegisters(), new FakeTimeProvider(Noon));
@@ -381,7 +381,7 @@ public sealed class LockStateTests
         open.SetResult();
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_holder_whose_lock_was_taken_is_told_by_its_renewal()
     {
         var (registers, time) = (new MemoryRegisters(), new FakeTimeProvider(Noon));
@@ -392,7 +392,7 @@ public sealed class LockStateTests
         await UntilAsync(time, () => held.Lost.IsCancellationRequested);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Of_those_who_want_a_lock_one_has_it_and_tokens_rise()
     {
         var registers = new MemoryRegisters();

@@ -16,13 +16,13 @@ public sealed class LockTurnsTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>Without their precedence, they are always last. With it, a thread that has its turn may still be overtaken.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public Task Renewals_and_releases_pass_the_callers_that_wait() =>
         Eventually.IsAsync("all three are in the first half", async () =>
             (await OverloadAsync()).Take(Callers / 2).Count(action => action != LockAction.Acquire) == 3
         );
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_caller_that_gives_up_is_told_why_sends_nothing_and_takes_no_turn_with_it()
     {
         var (turns, sent) = (new LockTurns("locks", TimeSpan.FromMilliseconds(1)), 0);

@@ -16,7 +16,7 @@ public sealed class LockWaitersTests
     /// <summary>How many commands the log holds: every attempt to take a lock is one.</summary>
     private int Slots => _registers.Decided.Count;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Callers_that_wait_do_not_ask_when_the_holder_renews()
     {
         await using var locks = new LockService(_registers);
@@ -31,7 +31,7 @@ public sealed class LockWaitersTests
         await Task.WhenAll(waiting).ContinueWith(_ => { }, Token);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lock_that_is_given_back_is_asked_for_by_one_caller_after_the_other()
     {
         await using var locks = new LockService(_registers);
@@ -50,7 +50,7 @@ public sealed class LockWaitersTests
         Assert.InRange(Slots - before, 40, 70);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_caller_that_gives_up_leaves_its_turn_to_the_next()
     {
         await using var locks = new LockService(_registers);

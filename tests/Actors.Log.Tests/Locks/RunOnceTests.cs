@@ -12,7 +12,7 @@ public sealed class RunOnceTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task All_callers_get_the_result_of_one_attempt()
     {
         await using LockService one = new(_registers),
@@ -26,7 +26,7 @@ public sealed class RunOnceTests
         Assert.Equal("attempt 2", await later.RunOnceAsync("report/2026-12-31", WriteAsync, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_next_attempt_begins_after_a_process_died_and_a_late_result_does_not_count()
     {
         var (cut, started, back) = (_registers.Connect(), new TaskCompletionSource<long>(), new TaskCompletionSource<string>());
@@ -50,7 +50,7 @@ public sealed class RunOnceTests
         Assert.Equal("True", await first);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_caller_whose_job_throws_is_told_and_the_next_one_makes_an_attempt()
     {
         await using var locks = new LockService(_registers);
@@ -65,7 +65,7 @@ public sealed class RunOnceTests
     }
 
     /// <summary>A caller that has waited for the lock, and not heard of the result, looks for it first.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task No_attempt_begins_once_there_is_a_result()
     {
         var (deaf, started, ready) = (_registers.Connect(), new TaskCompletionSource(), new TaskCompletionSource<string>());

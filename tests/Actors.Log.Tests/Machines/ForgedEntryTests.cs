@@ -30,7 +30,7 @@ public sealed class ForgedEntryTests
             "{\"Name\":\"a\",\"Count\":99999999999999}",
         ];
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Odd))]
     public async Task An_entry_that_is_none_is_left_out_by_all_who_read_the_log(string payload)
     {
@@ -47,7 +47,7 @@ public sealed class ForgedEntryTests
         }
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("null")]
     [InlineData("[]")]
     [InlineData("{}")]
@@ -67,7 +67,7 @@ public sealed class ForgedEntryTests
             Assert.Equal([1], (await each.GetAsync("key", Token))!.Value);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("null")]
     [InlineData("{}")]
     [InlineData("""{"action":0,"name":null,"owner":"eve","lease":"00:01:00"}""")]
@@ -117,7 +117,7 @@ public sealed class ForgedEntryTests
             """{"state":{"version":1,"items":{}},"commands":[null]}""",
         ];
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Bodies))]
     public async Task A_snapshot_that_cannot_be_read_means_the_one_before(string body)
     {
@@ -127,7 +127,7 @@ public sealed class ForgedEntryTests
         await RequireWholeAsync(50);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_small_snapshot_of_very_many_bytes_is_not_unpacked()
     {
         await FillAsync(50);
@@ -141,7 +141,7 @@ public sealed class ForgedEntryTests
         await RequireWholeAsync(50);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("")]
     [InlineData("null")]
     [InlineData("{}")]
@@ -162,7 +162,7 @@ public sealed class ForgedEntryTests
         await RequireWholeAsync(50);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_snapshot_of_slots_that_are_not_there_yet_keeps_no_other_from_being_written()
     {
         await FillAsync(50);
@@ -186,7 +186,7 @@ public sealed class ForgedEntryTests
         await RequireWholeAsync(100);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(0)]
     [InlineData(30)]
     public async Task Far_slots_do_not_make_a_log_unreadable(int entries)
@@ -212,7 +212,7 @@ public sealed class ForgedEntryTests
     }
 
     /// <summary>Finds the next forgery: any bytes as slots, entries and snapshots, between the commands of two machines.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Whatever_is_written_into_its_registers_all_replicas_of_a_machine_agree_and_go_on()
     {
         string[] odd = [.. Odd.Concat(Bodies).Select(row => row.Data), "1", "-1", "2147483648", """{"state":5,"commands":[null]}"""];

@@ -39,7 +39,7 @@ public sealed class GoldenTests
         );
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_the_second_rules_of_a_map_add_is_written_as_ever()
     {
         await using var map = new KeyValueMap(_registers, options: Maps.Options);

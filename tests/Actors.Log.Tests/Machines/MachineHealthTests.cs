@@ -50,7 +50,7 @@ public sealed class MachineHealthTests
         Assert.Empty(await FindAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_machine_of_the_application_that_has_stopped_is_a_problem_and_its_silo_is_ready()
     {
         await using var later = new ReplicatedStateMachine<int, int, int>(_silo.Connect(), "sum", 0, (_, set) => (set, set), Often)
@@ -71,7 +71,7 @@ public sealed class MachineHealthTests
         Assert.Empty(await FindAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_machine_that_is_not_deterministic_is_a_problem()
     {
         await using (var first = Text(_silo.Connect(), Often))
@@ -86,7 +86,7 @@ public sealed class MachineHealthTests
         Assert.Contains("not deterministic", (await FindAsync())[0].Detail, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_state_that_is_too_large_is_a_problem_until_any_process_has_written_a_snapshot()
     {
         await using var machine = Text(_silo, Often);
@@ -105,7 +105,7 @@ public sealed class MachineHealthTests
     }
 
     /// <summary>As if the writer were an Orleans client, or died each time.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_that_never_writes_a_snapshot_notices_that_none_come()
     {
         var client = _silo.Connect();

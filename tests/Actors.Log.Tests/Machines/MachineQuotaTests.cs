@@ -57,7 +57,7 @@ public sealed class MachineQuotaTests
         Assert.Equal(new KeyValueResult(false, null, false), await map.TryUpdateAsync("b", [1], 7, cancellationToken: Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Nodes_with_different_quotas_have_one_state()
     {
         await using KeyValueMap small = Map(new MachineQuota(Keys: 5)),

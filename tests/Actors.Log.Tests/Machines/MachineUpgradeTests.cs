@@ -14,7 +14,7 @@ public sealed class MachineUpgradeTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>The states are compared every 16 slots, so any process that follows other rules than the others is found out.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task New_rules_are_followed_as_soon_as_all_processes_know_them()
     {
         // On a busy machine, the old process may object too late. It stops then, which another test shows.
@@ -61,7 +61,7 @@ public sealed class MachineUpgradeTests
         return true;
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_process_that_could_not_object_stops_and_says_what_to_install()
     {
         var connection = _registers.Connect();

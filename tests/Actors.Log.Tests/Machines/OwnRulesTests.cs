@@ -19,7 +19,7 @@ public sealed class OwnRulesTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>No process objects here: the one that does not know the rules is down.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task New_rules_wait_for_their_format_and_earlier_ones_do_not()
     {
         await using var machine = Counter(isPatient: false, 3, 4);
@@ -34,7 +34,7 @@ public sealed class OwnRulesTests
         Assert.Equal(4, await machine.ExecuteAsync(1, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_call_that_was_refused_for_the_format_asks_for_nothing_when_the_format_begins()
     {
         await using var machine = Counter(isPatient: true, 4);
@@ -47,7 +47,7 @@ public sealed class OwnRulesTests
         await PassAsync(machine.RequireRulesAsync(2, Token));
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("expiry")]
     [InlineData("transaction")]
     [InlineData("watch")]
@@ -78,7 +78,7 @@ public sealed class OwnRulesTests
             };
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Only_our_own_machines_that_a_process_uses_count_for_its_health()
     {
         await using var later = Counter(isPatient: true, 3, 3);

@@ -26,7 +26,7 @@ public sealed class SnapshotStoreTests
         Assert.NotEqual(TrimmedSlot.Proposal, (await _registers.ReadAsync(Key(8), Token)).Proposal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_snapshot_that_is_finished_late_does_not_hide_newer_ones()
     {
         await SaveAsync(_store, 1);
@@ -38,7 +38,7 @@ public sealed class SnapshotStoreTests
         Assert.Equal([4, 3], await FoundAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_snapshot_that_is_finished_late_is_not_found_when_its_chunks_were_trimmed()
     {
         await SaveAsync(_store, 1);
@@ -50,7 +50,7 @@ public sealed class SnapshotStoreTests
         Assert.Equal([4, 3], await FoundAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_snapshot_that_meets_an_older_one_is_given_up_for_that_may_have_its_chunks_trimmed()
     {
         await SaveAsync(_store, 1);

@@ -58,7 +58,7 @@ public sealed class StateHashTests
                 iter: 3_000
             );
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_state_of_many_values_and_blocks_is_hashed_in_one_pass()
     {
         var state = Enumerable.Range(0, 200_000).ToDictionary(i => i.ToString(CultureInfo.InvariantCulture), i => new[] { i, i });

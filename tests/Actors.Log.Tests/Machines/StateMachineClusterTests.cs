@@ -10,7 +10,7 @@ public sealed class StateMachineClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Each_increment_counts_once_while_nodes_come_and_go()
     {
         const int each = 100;

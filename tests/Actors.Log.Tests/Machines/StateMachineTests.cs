@@ -13,7 +13,7 @@ public sealed class StateMachineTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Commands_are_applied_in_one_order_for_all()
     {
         await using var one = Counter();
@@ -24,7 +24,7 @@ public sealed class StateMachineTests
         Assert.Equal(100, (await other.QueryAsync(Token)).State);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Whoever_asks_sees_all_that_was_answered_before()
     {
         await using var one = Counter();
@@ -36,7 +36,7 @@ public sealed class StateMachineTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_stale_state_says_of_when_it_is()
     {
         var paused = _registers.Connect();
@@ -51,7 +51,7 @@ public sealed class StateMachineTests
         Assert.Equal(new StateAt<long>(2, 2), await other.QueryAsync(Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_command_that_is_repeated_has_the_result_of_the_first_time_also_after_a_snapshot()
     {
         await using var one = Counter();
@@ -65,7 +65,7 @@ public sealed class StateMachineTests
         Assert.Equal(69, (await other.QueryAsync(Token)).State);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_id_that_was_used_for_another_command_is_refused_also_after_a_snapshot()
     {
         await using var one = Counter();
@@ -82,7 +82,7 @@ public sealed class StateMachineTests
         Assert.Equal(69, (await other.QueryAsync(Token)).State);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_command_that_throws_has_failed_everywhere_and_changed_nothing()
     {
         await using var one = Counter();
@@ -98,7 +98,7 @@ public sealed class StateMachineTests
         Assert.Equal(2, await other.ExecuteAsync(1, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_is_no_command_has_failed_too()
     {
         var batch = new SlotBatch([new LogEntry(new EntryId(Guid.NewGuid(), 0), new byte[] { 1, 2, 3 })]);
@@ -107,7 +107,7 @@ public sealed class StateMachineTests
         Assert.Equal(1, await one.ExecuteAsync(1, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Snapshots_take_the_place_of_what_they_contain()
     {
         await using var one = Counter();
@@ -126,7 +126,7 @@ public sealed class StateMachineTests
         });
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Snapshots_go_on_after_a_process_with_a_shorter_distance()
     {
         await using (var canary = Counter())
@@ -142,7 +142,7 @@ public sealed class StateMachineTests
         await Eventually.IsAsync("a snapshot follows", async () => (await snapshots.FindNewestAsync(Token))?.Next > left);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task No_process_trims_a_log_that_another_one_keeps_whole()
     {
         var snapshots = new SnapshotStore(new LogSlots(_registers, "counter/snapshots"));
@@ -162,7 +162,7 @@ public sealed class StateMachineTests
         await TrimmedAsync(canary);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Large_commands_bring_a_snapshot_long_before_many_slots_do()
     {
         await using var one = Text(new StateMachineOptions());
@@ -176,7 +176,7 @@ public sealed class StateMachineTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_large_state_is_not_written_again_for_small_changes()
     {
         await using var one = Text(Often with { SnapshotLogBytes = 1_000, Trim = false });
@@ -189,7 +189,7 @@ public sealed class StateMachineTests
         Assert.InRange(_registers.Decided.Values.Count(register => register.Value.ContentType == SnapshotStore.ManifestType), 1, 2);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_log_of_a_machine_can_be_followed_although_most_of_it_was_trimmed()
     {
         await using var one = Counter();
@@ -206,7 +206,7 @@ public sealed class StateMachineTests
         await Assert.ThrowsAsync<LogTrimmedException>(async () => await tail.MoveNextAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_replica_that_was_left_behind_goes_on_with_a_snapshot()
     {
         var paused = _registers.Connect();
@@ -222,7 +222,7 @@ public sealed class StateMachineTests
         Assert.Equal(202, await other.ExecuteAsync(1, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_command_counts_once_although_its_replica_was_left_behind()
     {
         var (lossy, gate, decided) = (_registers.Connect(), new TaskCompletionSource(), new TaskCompletionSource());
@@ -258,7 +258,7 @@ public sealed class StateMachineTests
         Assert.Equal(202, (await one.QueryAsync(Token)).State);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_damaged_snapshot_is_refused_and_the_one_before_it_used()
     {
         await using (var one = Counter())
@@ -271,7 +271,7 @@ public sealed class StateMachineTests
         Assert.Equal(100, (await anew.QueryAsync(Token)).State);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Without_any_whole_snapshot_a_trimmed_machine_says_so()
     {
         await using (var one = Counter())
@@ -285,7 +285,7 @@ public sealed class StateMachineTests
         await Assert.ThrowsAsync<LogTrimmedException>(() => anew.QueryAsync(Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_snapshot_that_cannot_be_taken_is_told_of_and_the_machine_goes_on()
     {
         using var told = new LogLines();
@@ -303,7 +303,7 @@ public sealed class StateMachineTests
         Assert.Equal(7, await machine.ExecuteAsync(7, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_machine_that_is_not_deterministic_stops_and_says_so()
     {
         await using var one = Machine(_registers, (sum, add) => (sum + add, sum + add));

@@ -49,7 +49,7 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
         _all.SetResult();
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_backup_has_all_that_was_decided_before_and_nothing_without_what_its_proposer_knew()
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Token);
@@ -67,7 +67,7 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
     }
 
     /// <summary>The nodes freeze their stores one after another, and answer meanwhile.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Without_one_moment_for_all_nodes_a_backup_lacks_what_its_proposers_knew()
     {
         // A node that does not vote yet refuses to hold.

@@ -14,7 +14,7 @@ public sealed class OldClientTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Its_maps_locks_and_decisions_end_with_the_old_cluster()
     {
         await using var nodes = new NodeSet();

@@ -60,7 +60,7 @@ public sealed class EarlierClientTests
         Assert.Equal(named, string.Join(' ', ClientReport.NamesOf([null, .. reports], hasEarlierGuests)));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_client_is_named_on_each_of_its_paths_and_the_format_begins_when_the_last_earlier_one_is_gone()
     {
         await using var nodes = new NodeSet();
@@ -132,7 +132,7 @@ public sealed class EarlierClientTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_cluster_that_never_ran_an_earlier_release_does_not_speak_of_a_way_back()
     {
         await using var nodes = new NodeSet();

@@ -8,7 +8,7 @@ namespace Actors.Server.Tests;
 
 public sealed class DirectoryMachineTests
 {
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_refuses_commands_while_too_many_wait()
     {
         var (connection, gate) = (new MemoryRegisters().Connect(), new TaskCompletionSource());
@@ -26,7 +26,7 @@ public sealed class DirectoryMachineTests
     }
 
     /// <summary>During an upgrade, silos of the version before apply the same commands.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_follows_the_rules_of_earlier_silos_until_there_are_none()
     {
         var (registers, token) = (new MemoryRegisters(), TestContext.Current.CancellationToken);

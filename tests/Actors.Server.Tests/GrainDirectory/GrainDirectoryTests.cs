@@ -18,7 +18,7 @@ public sealed class GrainDirectoryTests
     private readonly FakeTimeProvider _time = new();
     private readonly FakeMembership _membership = new();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_grain_has_one_activation_until_that_one_ends()
     {
         await using var one = Make(One);
@@ -35,7 +35,7 @@ public sealed class GrainDirectoryTests
         Assert.Null(await other.Lookup(Grain));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Registrations_at_the_same_time_share_decisions_however_long_their_ids_are()
     {
         await using var directory = Make(One);
@@ -46,7 +46,7 @@ public sealed class GrainDirectoryTests
         Assert.InRange(_registers.Decided.Count, 1, activations.Count / 2);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_entry_of_a_dead_silo_stays_until_its_lease_is_over()
     {
         await using var one = Make(One, TimeSpan.FromSeconds(20));
@@ -74,7 +74,7 @@ public sealed class GrainDirectoryTests
     }
 
     /// <summary>No caller waits for it, so no caller would ask again.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_entries_of_a_dead_silo_go_whatever_fails_meanwhile()
     {
         await using var one = Make(One, TimeSpan.FromSeconds(2));

@@ -9,7 +9,7 @@ public sealed class LeasedSiloTests
 {
     private static readonly string[] Listened = ["tick", "reminder", "item"];
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Without_a_lease_nothing_of_a_grain_begins_that_demands_it_and_all_goes_on_with_the_next()
     {
         await using var nodes = new NodeSet();
@@ -60,7 +60,7 @@ public sealed class LeasedSiloTests
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_grain_that_moves_begins_on_its_new_silo_once_that_has_a_lease()
     {
         await using var nodes = new NodeSet();

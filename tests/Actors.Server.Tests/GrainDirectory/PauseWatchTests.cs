@@ -33,7 +33,7 @@ public sealed class PauseWatchTests
         _watch = new(_lease, _gate, options, _time) { End = _ends.Add };
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_ends_only_if_a_call_still_runs_and_its_lease_is_over()
     {
         var turn = new TaskCompletionSource();
@@ -50,7 +50,7 @@ public sealed class PauseWatchTests
         Assert.Single(_ends);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_goes_on_if_its_lease_ends_without_a_pause()
     {
         var turn = new TaskCompletionSource();

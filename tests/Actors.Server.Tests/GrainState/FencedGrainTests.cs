@@ -5,7 +5,7 @@ namespace Actors.Server.Tests;
 /// <summary>Two activations of one grain on two silos.</summary>
 public sealed class FencedGrainTests
 {
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(null)]
     [InlineData("old")]
     public async Task The_older_activation_cannot_write_and_has_the_smaller_token(string? movesFrom)

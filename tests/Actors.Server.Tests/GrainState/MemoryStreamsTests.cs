@@ -6,7 +6,7 @@ namespace Actors.Server.Tests;
 /// <summary>Orleans' memory streams keep their subscriptions in our storage.</summary>
 public sealed class MemoryStreamsTests
 {
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Subscriptions_survive_the_death_of_all_silos()
     {
         var listener = $"listener-{Guid.NewGuid():N}";

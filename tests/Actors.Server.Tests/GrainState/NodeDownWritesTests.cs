@@ -9,7 +9,7 @@ namespace Actors.Server.Tests;
 public sealed class NodeDownWritesTests
 {
     /// <summary>Without an owner, two nodes decide only in a classic round. The writers begin in the format before.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Further_writes_need_no_classic_round_on_a_node_or_a_guest_also_through_a_wrapper()
     {
         await using var nodes = new NodeSet();

@@ -19,7 +19,7 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
     private GrainLogs Logs => silo.Services.GetRequiredService<GrainLogs>();
 
     /// <summary>The activation before has died, and left a vote for the next slot on a node that is down.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(typeof(TransactionalNotebook), "notebook", true)]
     [InlineData(typeof(WrappedNotebook), "notebook", true)]
     [InlineData(typeof(JournaledNotebook), null, true)]
@@ -40,7 +40,7 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
         Assert.Equal(!settles, await WinsAsync(before));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Subscriptions_that_are_read_or_removed_are_not_changed_by_an_open_write()
     {
         var (storage, grain, list) = (StorageOf(Default), GrainId.Create("list", "1"), new GrainState<Notebook>(new()));
@@ -59,7 +59,7 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
 
     /// <summary>Orleans would wait for a day here. The manager of the transaction stores only one state, so the receiver is
     /// refused.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_transfer_whose_prepared_state_is_too_large_ends_at_once_and_says_why()
     {
         var (sender, receiver) = (
@@ -86,7 +86,7 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
                 });
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Records))]
     public async Task An_unfinished_transaction_is_found_without_class_and_serializer(string storage, string has, int bytes)
     {
@@ -114,7 +114,7 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
         Assert.Equal(has != "nothing" && storage == Default, await OpenTransactions.AreInAsync(log));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_transactional_state_that_a_wrapper_hides_counts_as_unfinished()
     {
         var notebook = NotebookOf(typeof(WrappedNotebook), "hidden");

@@ -17,7 +17,7 @@ public sealed class TransactionsTests
 {
     private const int Accounts = 6;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Transfers_keep_the_sum_although_a_silo_dies()
     {
         await using var cluster = await TestClusters.DeployAsync(silo =>
@@ -53,7 +53,7 @@ public sealed class TransactionsTests
     }
 
     /// <summary>The commit has one vote, on a node that is down while the receiver asks for it.</summary>
-    [Fact(Explicit = true, Timeout = 600_000)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_commit_that_the_receiver_was_denied_does_not_come_back_with_its_node()
     {
         var nodes = new MemoryCluster(3);
@@ -109,7 +109,7 @@ public sealed class TransactionsTests
         static bool IsCommit(RegisterCall call) => call.Proposal?.Value.Bytes.Span.IndexOf("WriteParticipants"u8) >= 0;
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_account_that_deactivates_while_a_commit_waits_for_an_unconfirmed_one_answers_again()
     {
         var (protocol, log) = (new HeldConfirmation(), new LogLines());

@@ -61,7 +61,7 @@ public sealed class ExceptionTests(ClusterFixture fixture)
         Assert.Equal(("what happened what to do", null), (read.Message, read.More));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_a_grain_throws_reaches_its_caller_on_another_node_and_in_a_client()
     {
         var cluster = fixture.Cluster;
@@ -78,7 +78,7 @@ public sealed class ExceptionTests(ClusterFixture fixture)
             exception is null ? [] : [$"{exception.GetType().Name}: {exception.Message}", .. Said(exception.InnerException)];
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Nodes_that_refuse_each_other_log_no_error_of_the_serializer()
     {
         var log = new LogLines();

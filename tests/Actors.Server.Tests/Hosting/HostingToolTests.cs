@@ -11,7 +11,7 @@ namespace Actors.Server.Tests;
 public sealed class HostingToolTests
 {
     /// <summary>The settings are those of production, without what only its processes are given.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_tool_gets_the_endpoints_and_services_without_a_store_or_a_cluster(bool isSilo)

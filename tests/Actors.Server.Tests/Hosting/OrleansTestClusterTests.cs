@@ -14,7 +14,7 @@ public sealed class OrleansTestClusterTests
 
     private static readonly TempDirectory Data = new();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_can_be_added()
     {
         using var data = Data;

@@ -22,7 +22,7 @@ public sealed class OwnAddressTests : IDisposable
 
     public void Dispose() => _data.Dispose();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task All_ports_listen_on_one_address_of_a_name_that_has_several()
     {
         using var host = Build(_ => [IPAddress.IPv6Loopback, IPAddress.Loopback]);
@@ -48,7 +48,7 @@ public sealed class OwnAddressTests : IDisposable
         Assert.Contains($"would listen on {Public}", Assert.Throws<OrleansConfigurationException>(() => Validate(open)).Message);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_waits_until_its_own_name_has_an_address_and_says_for_which()
     {
         var isKnown = false;

@@ -24,7 +24,7 @@ public sealed class SingleNodeTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_starts_quietly_says_its_limits_and_keeps_its_data_until_the_directory_is_deleted()
     {
         await _nodes.StartAsync(Node, Build());
@@ -71,7 +71,7 @@ public sealed class SingleNodeTests : IAsyncDisposable
         Assert.Equal(("cancelled", 1), await UseAsync(Silo, "cancelled"));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_same_program_runs_as_three_nodes_with_the_backup_of_the_one()
     {
         var nodes = _nodes.Nodes.Select(node => ($"Nodes:{node.Key}", node.Value)).ToList();
@@ -120,7 +120,7 @@ public sealed class SingleNodeTests : IAsyncDisposable
             )
         );
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_without_registers_names_the_call_that_it_lacks()
     {
         using var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseLocalhostClustering(_port, _port + 1)));

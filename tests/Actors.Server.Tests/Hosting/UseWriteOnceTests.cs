@@ -12,7 +12,7 @@ public sealed class UseWriteOnceTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_call_gives_registers_durable_grains_health_and_clients_that_survive_a_node()
     {
         await using var nodes = new NodeSet();
@@ -27,7 +27,7 @@ public sealed class UseWriteOnceTests
             }));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Configuration_alone_gives_the_same()
     {
         await using var nodes = new NodeSet();
@@ -53,7 +53,7 @@ public sealed class UseWriteOnceTests
         await UseAsync(nodes, client => { }, cluster);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_start_without_a_majority_ends_and_names_who_is_missing()
     {
         await using var nodes = new NodeSet();

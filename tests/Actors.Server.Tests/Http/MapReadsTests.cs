@@ -12,7 +12,7 @@ public sealed class MapReadsTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_browser_can_go_on_at_every_id_and_heartbeats_move_it_on()
     {
         var (time, body, context) = (new FakeTimeProvider(), new Pipe(), new DefaultHttpContext());

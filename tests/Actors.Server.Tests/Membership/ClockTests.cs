@@ -33,7 +33,7 @@ public sealed class ClockTests
         Assert.DoesNotContain(silos.Log.All.Skip(lines), line => line.Text.StartsWith("A silo cannot go on", StringComparison.Ordinal));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_dead_silo_is_found_while_the_clocks_are_put_right()
     {
         var clock = new WrongClock(ahead: TimeSpan.FromHours(1));

@@ -19,7 +19,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_has_registers_grains_with_state_and_health_and_no_grain_of_a_node()
     {
         var nodes = healthy.Nodes;
@@ -48,7 +48,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         await nodes.StopAsync("guest");
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_that_is_greeted_while_there_is_no_quorum_waits_for_one()
     {
         await using var nodes = await BareNodes.StartAsync();
@@ -75,7 +75,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         MembershipGuest NewGuest() => new("guest", "test", options, NullLogger<MembershipGuest>.Instance, TimeProvider.System);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_waits_for_the_nodes_and_outlives_a_stop_of_them_all()
     {
         await using var nodes = new NodeSet();
@@ -100,7 +100,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         );
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Guests_that_come_and_go_leave_a_dead_row_each()
     {
         var nodes = healthy.Nodes;
@@ -115,7 +115,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         Assert.Equal(6, rows.Count(row => row.Item1.Status == SiloStatus.Dead && guests.Contains(row.Item1.SiloName)));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_nodes_refuse_a_guest_that_is_named_like_one_of_them_and_one_of_another_cluster()
     {
         var nodes = healthy.Nodes;
@@ -130,7 +130,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         Assert.Contains("Check ClusterOptions.ClusterId", stranger.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_that_is_too_old_for_the_cluster_is_told_what_to_install()
     {
         await using var nodes = new NodeSet();
@@ -148,7 +148,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         Assert.EndsWith("Install a later version here.", refused.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_new_format_begins_under_a_guest_that_reads_it()
     {
         await using var nodes = new NodeSet();
@@ -175,7 +175,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
     }
 
     /// <summary>What a guest remembers of the old stores would keep the new ones from voting, and its table would be the latest.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_ends_when_its_cluster_is_set_up_anew_and_the_new_one_does_not_notice()
     {
         await using var nodes = new NodeSet();
@@ -195,7 +195,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         );
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_client_whose_gateways_are_guests_decides()
     {
         var nodes = healthy.Nodes;

@@ -111,7 +111,7 @@ public sealed class MembershipTableTests : IAsyncLifetime
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Silos_that_wait_for_their_turn_get_in_at_once()
     {
         var joined = await Task.WhenAll(

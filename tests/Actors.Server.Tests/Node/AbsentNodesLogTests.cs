@@ -10,7 +10,7 @@ public sealed class AbsentNodesLogTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task While_others_are_away_a_line_comes_at_most_every_10_s()
     {
         var log = new LogLines();

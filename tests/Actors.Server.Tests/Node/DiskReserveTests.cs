@@ -24,7 +24,7 @@ public sealed class DiskReserveTests
     [InlineData(100_000, 1024)]
     public void The_reserve_fits_the_disk(long disk, long reserve) => Assert.Equal(reserve * MiB, DiskReserve.For(disk * MiB));
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_full_disk_costs_a_vote_and_two_stop_new_data_until_there_is_room()
     {
         await using var nodes = new NodeSet();

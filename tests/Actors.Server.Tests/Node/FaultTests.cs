@@ -25,7 +25,7 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_disk_that_does_not_write_is_a_missing_vote()
     {
         await using var cluster = await SiloCluster.StartAsync();
@@ -42,7 +42,7 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
         Assert.Equal("n3", Assert.Single(refusing).Node);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_disk_put_back_from_an_older_copy_does_not_vote_and_says_why()
     {
         await using var cluster = await SiloCluster.StartAsync();
@@ -81,7 +81,7 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
         Assert.Equal(winner, await Decided(() => cluster.Registers("n1").ProposeAsync(Key(1), proposal)));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_write_of_unknown_outcome_is_read_back_from_disk()
     {
         await using var cluster = await SiloCluster.StartAsync(configure: options =>

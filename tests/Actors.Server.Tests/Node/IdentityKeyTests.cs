@@ -7,7 +7,7 @@ namespace Actors.Server.Tests;
 /// <summary>What nodes and their membership table write, no client may.</summary>
 public sealed class IdentityKeyTests
 {
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Every_key_that_a_node_makes_is_of_its_identity()
     {
         var keys = new ConcurrentDictionary<RegisterKey, bool>();

@@ -27,7 +27,7 @@ public sealed class OrleansCheckTests
     public void A_type_a_member_a_parameter_or_a_value_that_has_changed_is_found(string need, string missing) =>
         Assert.Equal([missing], Needs(need, guardsData: false).MissingIn(typeof(Silo).Assembly));
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_change_that_endangers_data_refuses_the_start()
     {
         var refusal = await Assert.ThrowsAnyAsync<Exception>(() =>

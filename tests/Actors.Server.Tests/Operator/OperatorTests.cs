@@ -214,7 +214,7 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
     }
 
     /// <summary>It answers before its silo serves, and before it has met the others.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_that_waits_for_the_others_says_so()
     {
         await using var nodes = new NodeSet();

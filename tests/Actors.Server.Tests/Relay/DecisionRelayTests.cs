@@ -50,7 +50,7 @@ public sealed class DecisionRelayTests : IDisposable
         Assert.Equal(RelayState.Ended, (await AskAsync(0, ["a"])).State);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_session_of_a_client_that_is_gone_ends()
     {
         await AskAsync(0, ["a"]);
@@ -58,7 +58,7 @@ public sealed class DecisionRelayTests : IDisposable
         await _world.PassUntilAsync(() => Relay.Counts == (0, 0));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_drop_that_was_overtaken_ends_no_later_wait()
     {
         await AskAsync(0, ["a"]);

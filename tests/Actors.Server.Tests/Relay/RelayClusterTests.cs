@@ -9,7 +9,7 @@ public sealed class RelayClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_follows_a_log_through_a_node_and_then_through_another()
     {
         await using var nodes = new NodeSet();

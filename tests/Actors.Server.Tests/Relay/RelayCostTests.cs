@@ -13,7 +13,7 @@ public sealed class RelayCostTests : IDisposable
 
     public void Dispose() => _world.Dispose();
 
-    [Theory(Timeout = 600_000), InlineData(true), InlineData(false)]
+    [Theory(Timeout = Hang.AfterMs), InlineData(true), InlineData(false)]
     public async Task Each_of_twenty_guests_gets_one_copy_of_each_change_for_one_request(bool guestsKeepUp)
     {
         const int Changes = 30;
@@ -37,7 +37,7 @@ public sealed class RelayCostTests : IDisposable
         Assert.All(guests, guest => Assert.Equal(Changes + 1, guest.Copies));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task An_idle_guest_sends_one_request_in_two_seconds_however_many_logs_it_follows()
     {
         var guest = _world.Connect();
@@ -56,7 +56,7 @@ public sealed class RelayCostTests : IDisposable
         Assert.DoesNotContain(tails, tail => tail.IsCompleted);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_that_waits_for_nothing_ends_its_session()
     {
         var (guest, key) = (_world.Connect(), new RegisterKey("order"));

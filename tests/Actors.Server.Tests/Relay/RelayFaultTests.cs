@@ -27,7 +27,7 @@ public sealed class RelayFaultTests : IDisposable
 
     public void Dispose() => _world.Dispose();
 
-    [Theory(Timeout = 600_000), MemberData(nameof(FaultNames))]
+    [Theory(Timeout = Hang.AfterMs), MemberData(nameof(FaultNames))]
     public async Task A_node_tells_the_guest_although_the_first_one(string fault)
     {
         var guest = _world.Connect();
@@ -40,7 +40,7 @@ public sealed class RelayFaultTests : IDisposable
         Assert.Equal(winner, await wait);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_that_stops_hands_its_guests_over_at_once()
     {
         var guest = _world.Connect();
@@ -51,7 +51,7 @@ public sealed class RelayFaultTests : IDisposable
         Assert.Equal(_world.Decide(Key, RelayWorld.Value()), await wait);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_looks_by_itself_while_no_node_relays()
     {
         var (guest, next) = (_world.Connect(), new SlotKey("orders", 0));
@@ -71,7 +71,7 @@ public sealed class RelayFaultTests : IDisposable
         Assert.False(later.IsCompleted);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_reads_a_value_that_the_node_no_longer_has()
     {
         var guest = _world.Connect();
@@ -84,7 +84,7 @@ public sealed class RelayFaultTests : IDisposable
         Assert.Equal(winner, await guest.WaitAsync(Key, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_of_another_epoch_ends_the_waits_so_that_they_begin_again_there()
     {
         Array.ForEach(_world.Nodes, node => node.Way = _ => Task.FromResult(RelayAnswer.Foreign));
@@ -92,7 +92,7 @@ public sealed class RelayFaultTests : IDisposable
         await Assert.ThrowsAsync<NodeStoppedException>(() => _world.Connect().WaitAsync(Key, Token));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_follower_fills_the_gap_that_a_dead_writer_has_left()
     {
         await using (var other = _world.Writer.Log<int>("other"))
@@ -111,7 +111,7 @@ public sealed class RelayFaultTests : IDisposable
     }
 
     /// <summary>Requests and answers are lost, and overtake each other, while callers come and go.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Every_wait_ends_with_its_winner_on_a_bad_network()
     {
         foreach (var node in _world.Nodes)

@@ -30,7 +30,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
         await _other.DisposeAsync();
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_reminder_is_read_whole_and_removed_only_under_its_ETag()
     {
         var simple = Entry("foo/bar\\#baz?", "foo/bar\\#b_a_z?");
@@ -56,7 +56,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
         Assert.Equal(5, (await _one.ReadRows(0, 0)).Reminders.Count);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Each_silo_finds_the_reminders_of_its_part_of_the_ring()
     {
         await Task.WhenAll(Enumerable.Range(0, 1000).Select(i => _one.UpsertRow(Entry($"grain-{i}", "0"))));
@@ -73,7 +73,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
 
     /// <summary>Orleans schedules what a silo reads when its part of the ring changes. If that were an earlier state, two silos would
     /// deliver a reminder, or none.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_never_reads_a_part_of_the_ring_as_it_was_before_the_call()
     {
         await Task.WhenAll(Enumerable.Range(0, 4).Select(SetAndRemoveAsync));
@@ -98,7 +98,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_read_without_a_quorum_ends_when_its_caller_does_not_want_it_any_more()
     {
         _registers.Fault = RegisterFaults.NoQuorum;
@@ -112,7 +112,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
     }
 
     /// <summary>Orleans schedules from the start of the entry, and skips what has passed.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_registration_that_took_longer_than_its_due_time_still_ticks_at_once()
     {
         var entry = Entry("late", "0");
@@ -127,7 +127,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
         Assert.Null(_one.TakeFirst(entry.GrainId, entry.ReminderName));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_tick_is_sent_again_until_its_grain_has_a_silo_that_lives()
     {
         var process = new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance);

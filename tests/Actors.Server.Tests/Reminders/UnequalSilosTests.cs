@@ -13,7 +13,7 @@ public sealed class UnequalSilosTests
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1),
         Hour = TimeSpan.FromHours(1);
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Silos_without_the_table_take_no_share_while_they_come_and_go()
     {
         await using var cluster = SiloCluster.Prepare();
@@ -48,7 +48,7 @@ public sealed class UnequalSilosTests
         Assert.Contains("UseWriteOnceReminders", refusal.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_first_tick_waits_for_a_silo_with_the_class()
     {
         await using var cluster = SiloCluster.Prepare();

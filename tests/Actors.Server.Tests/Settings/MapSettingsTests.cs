@@ -59,7 +59,7 @@ public sealed class MapSettingsTests : IDisposable
     }
 
     /// <summary>The process goes on with what it has, and says what does not work.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Options_follow_the_map_and_the_next_start_begins_with_them()
     {
         var (registers, log) = (new MemoryRegisters(), new LogLines());
@@ -136,7 +136,7 @@ public sealed class MapSettingsTests : IDisposable
     }
 
     /// <summary>A change at one node reaches all others, whichever has died.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_setting_that_changes_at_one_node_changes_at_all()
     {
         await using var nodes = new NodeSet();

@@ -17,7 +17,7 @@ public sealed class SettingProblemsTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("Mail", $$"""{ "Password": {{Secret}} }""", "config/Mail", false)]
     [InlineData("Orleans/ClusterId", Secret, "Orleans:ClusterId of 'config/'", false)]
     [InlineData("Pool/Workers", Secret, "Pool of 'config/'", false)]
@@ -44,7 +44,7 @@ public sealed class SettingProblemsTests : IAsyncDisposable
         await host.StopAsync(Token);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_start_that_has_fallen_back_is_listed_until_the_settings_change()
     {
         await _world.SetAsync("config/Port", "25");

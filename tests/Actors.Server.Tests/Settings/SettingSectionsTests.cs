@@ -40,7 +40,7 @@ public sealed class SettingSectionsTests
         Assert.Equal("""["a","b"]""", settings["Hosts"]);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Texts_that_only_look_like_JSON_stay_readable_without_a_warning()
     {
         string[] texts =
@@ -71,7 +71,7 @@ public sealed class SettingSectionsTests
         Assert.Empty(world.Warnings);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("""{"Host":"smtp" "Port":26}""", "line 1, column 16")]
     [InlineData("{\r\n  \"Größe\": 1 2\r\n}", "line 2, column 14")]
     [InlineData("""{"Host":"smtp","host":"other"}""", "'host'")]
@@ -96,7 +96,7 @@ public sealed class SettingSectionsTests
             Assert.Equal(("smtp", "25", broken), (settings["Mail:Host"], settings["Mail:Port"], settings["Mail"]));
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(null)]
     [InlineData("{}")]
     [InlineData("null")]
@@ -115,7 +115,7 @@ public sealed class SettingSectionsTests
         Assert.Empty(world.Warnings);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("""{"Host":"smtp" "Port":26}""")]
     [InlineData("// the mail\n{ 'Host': 'smtp' }")]
     [InlineData("{ Host: \"smtp\" }")]
@@ -131,7 +131,7 @@ public sealed class SettingSectionsTests
     }
 
     /// <summary>That copy does not say which item a setting is of.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_copy_of_an_earlier_release_has_last_good_members_too()
     {
         await using var world = new SettingsWorld();
@@ -158,7 +158,7 @@ public sealed class SettingSectionsTests
     public void One_separator_behind_the_prefix_is_dropped(string prefix, string key, string name) =>
         Assert.Equal("x", Of(prefix, key, "x"u8.ToArray())[name]);
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("shop", "'shopping/Url' as 'ping:Url'")]
     [InlineData("shop_", null)]
     [InlineData("", null)]

@@ -21,7 +21,7 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_start_after_a_failed_one_falls_back_until_the_value_is_corrected()
     {
         await Assert.ThrowsAsync<InvalidOperationException>(StartAsync);
@@ -42,7 +42,7 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
     }
 
     /// <summary>The host has started before the service throws.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_background_service_that_fails_at_once_fails_the_start()
     {
         var begins = new TaskCompletionSource<string>();
@@ -57,7 +57,7 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
     }
 
     /// <summary>The program catches the exception, so the process sees none.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(true, true)]
     [InlineData(true, false)]
     [InlineData(false, true)]

@@ -9,7 +9,7 @@ namespace Actors.Server.Tests;
 /// <summary>One node leads at a time, and another takes over when it dies or fails.</summary>
 public sealed class SingletonTests
 {
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Another_node_leads_with_a_greater_token_after_the_leader_died()
     {
         var board = new Board();
@@ -30,7 +30,7 @@ public sealed class SingletonTests
 
     /// <summary>The lease is too long for the test, so the next leader cannot have waited for its end. So the leader has given up its term
     /// before its silo stopped, although it was added first.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_leader_that_stops_is_replaced_at_once_and_all_nodes_see_it()
     {
         var board = new Board();
@@ -57,7 +57,7 @@ public sealed class SingletonTests
     }
 
     /// <summary>An exception that leaves a background service ends its process.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_that_cannot_ask_for_the_leadership_logs_why_and_asks_again()
     {
         var (board, lines, failures) = (new Board(), new LogLines(), 2);

@@ -10,7 +10,7 @@ public sealed class BodyBudgetTests
     private const int SentOfEach = Wire.BodyBytesMax - 1024,
         Bodies = (int)(Wire.BodiesBytesMax / SentOfEach) + 2;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Bodies_under_way_are_bounded_together_and_their_room_is_given_back()
     {
         await using var nodes = await BareNodes.StartAsync();

@@ -82,7 +82,7 @@ public sealed class ClientEndpointGrainTests(ClusterFixture fixture)
         Assert.Equal("n1", (await cluster.Grains("n1").GetGrain<IClientEndpointGrain>(0).HandshakeAsync()).Node);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_tells_another_what_a_client_has_seen_of_it()
     {
         var fingerprint = (await Node("n1").HandshakeAsync()).Fingerprint;

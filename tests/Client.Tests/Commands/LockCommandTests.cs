@@ -58,7 +58,7 @@ public sealed class LockCommandTests
         Assert.DoesNotContain(" id", _client.Error, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Waiting_outlasts_a_holder_that_is_gone()
     {
         _client.Clock = TimeProvider.System;

@@ -43,7 +43,7 @@ public abstract class LockContract(Door door) : Contract(door)
         }
     }
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_lease_ends_by_itself()
     {
         for (var lease = 1; ; lease *= 2)

@@ -7,7 +7,7 @@ public sealed class BrowserWatchTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Only_the_EventSource_of_a_browser_is_put_off_with_200()
     {
         await using var server = await StubServer.StartAsync(new MemoryRegisters { Fault = RegisterFaults.NoQuorum });

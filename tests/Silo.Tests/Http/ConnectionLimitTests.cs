@@ -11,7 +11,7 @@ public sealed class ConnectionLimitTests
         Idle = 2_000,
         PerPort = 100;
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Idle_callers_leave_descriptors_for_nodes_that_decide_and_start()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Needs ulimit and /proc of Linux.");

@@ -9,7 +9,7 @@ public sealed class MapUpgradeTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watch_that_cannot_go_on_yet_says_why()
     {
         var registers = new MemoryRegisters();

@@ -8,7 +8,7 @@ namespace Actors.Silo.Tests;
 [Collection(SharedSiloCollection.Name)]
 public sealed class OrderHistoryEndpointTests(SharedSilo silo)
 {
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_happens_to_an_order_is_in_the_history_once()
     {
         var id = Answers.NewKey("order");
@@ -31,7 +31,7 @@ public sealed class OrderHistoryEndpointTests(SharedSilo silo)
         );
     }
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Whoever_looks_at_an_order_that_is_not_in_it_completes_it()
     {
         var id = Answers.NewKey("order");

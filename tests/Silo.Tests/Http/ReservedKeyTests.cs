@@ -36,7 +36,7 @@ public sealed class ReservedKeyTests(MemoryServer server) : IClassFixture<Memory
         Assert.Equal("old", await server.Client.GetStringAsync($"/registers/{key}"));
     }
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Every_key_that_the_product_makes_has_a_kind_of_its_own()
     {
         await using var own = new MemoryServer();

@@ -35,7 +35,7 @@ public sealed class ServedMachinesTests : IAsyncDisposable
         await _users.DisposeAsync();
     }
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task It_waits_until_all_answer()
     {
         await OnlyTheMapIsMissingAsync();
@@ -44,7 +44,7 @@ public sealed class ServedMachinesTests : IAsyncDisposable
         Assert.Null(_machines.FindProblem());
     }
 
-    [Fact(Timeout = 300_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_that_never_answers_does_not_keep_it_out()
     {
         await OnlyTheMapIsMissingAsync();

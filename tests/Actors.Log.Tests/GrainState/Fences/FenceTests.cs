@@ -56,7 +56,7 @@ public sealed class FenceTests
         Assert.Equal(1, (await ActivateAsync()).Cart.State!.Items);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_large_state_is_taken_as_it_is_and_leaves_no_pile_behind()
     {
         var latest = await ActivateAsync();
@@ -70,7 +70,7 @@ public sealed class FenceTests
         int RowsOfState() => _registers.Decided.Keys.Count(key => key.Value.Contains(GrainLogNames.States, StringComparison.Ordinal));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Activations_leave_no_pile_behind()
     {
         for (var i = 0; i < 50; i++)
@@ -90,7 +90,7 @@ public sealed class FenceTests
     }
 
     /// <summary>The grain was first activated after the backup, or all its tokens were lost with a majority of the nodes.</summary>
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(0)]
     [InlineData(5)]
     public async Task After_a_restore_the_tokens_of_an_empty_log_are_greater_than_all_before(long floor)

@@ -7,7 +7,7 @@ public sealed class GrainStorageClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_a_grain_has_stored_outlives_any_node()
     {
         await using var cluster = await SiloCluster.StartAsync(silo: silo => silo.AddWriteOnceGrainStorage("registers"));
@@ -45,7 +45,7 @@ public sealed class GrainStorageClusterTests
             Assert.InRange(await grains.GetGrain<ISumGrain>($"{number}").AddAsync(0), acknowledged[number], attempts[number]);
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task It_is_the_storage_of_states_that_name_none(bool byName)

@@ -102,7 +102,7 @@ public sealed class GrainStorageTests
         Assert.Equal(1, (await ReadAsync()).State!.Items);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Old_versions_do_not_pile_up()
     {
         var cart = await ReadAsync();
@@ -116,7 +116,7 @@ public sealed class GrainStorageTests
     }
 
     /// <summary>The one slot that a cleared state keeps was lost with a majority of the nodes.</summary>
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_state_whose_slots_are_all_lost_is_empty_and_can_be_written()
     {
         await _registers.TrimAsync(new SlotKey("grains/registers/cart/cart%2F17", 20), TestContext.Current.CancellationToken);
@@ -126,7 +126,7 @@ public sealed class GrainStorageTests
         Assert.Equal(1, (await ReadAsync()).State!.Items);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Nobody_waits_for_old_versions_to_be_given_back()
     {
         var silent = new TaskCompletionSource();
@@ -140,7 +140,7 @@ public sealed class GrainStorageTests
         await UntilKeptAsync(1);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Old_versions_that_could_not_be_given_back_are_the_next_time()
     {
         var cart = await ReadAsync();
@@ -278,7 +278,7 @@ public sealed class GrainStorageTests
         await _storage.WriteStateAsync("cart", Grain, With(cart, 3));
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData("0")]
     [InlineData("0-0000000000000000")]
     [InlineData("20-0000000000000000")]
@@ -364,7 +364,7 @@ public sealed class GrainStorageTests
         Assert.Equal(Enumerable.Repeat(RegisterCallKind.Propose, 5), calls.Where(kind => kind != RegisterCallKind.Trim));
     }
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(0, 1)]
     [InlineData(40, 17)]
     public async Task An_activation_reads_its_state_in_one_round(int versions, int reads)
@@ -386,7 +386,7 @@ public sealed class GrainStorageTests
         Assert.Equal((versions > 0, reads), ((await reading).RecordExists, begun));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_read_asks_again_until_there_is_an_answer()
     {
         await _storage.WriteStateAsync("cart", Grain, With(await ReadAsync(), 1));
@@ -398,7 +398,7 @@ public sealed class GrainStorageTests
         Assert.Equal((1, 0), (cart.State!.Items, answers.Count));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_read_that_has_no_answer_ends_at_its_deadline()
     {
         _registers.Fault = RegisterFaults.NoQuorum;

@@ -48,7 +48,7 @@ public sealed class LargeStateTests
         Assert.Contains("takes at most 16777216", refusal.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Parts_are_forgotten_with_their_version()
     {
         var cart = await ReadAsync();
@@ -78,7 +78,7 @@ public sealed class LargeStateTests
         await Assert.ThrowsAsync<InconsistentStateException>(() => WriteAsync(late, new string('x', MiB / 2)));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_clear_removes_the_parts_of_a_first_write_that_was_not_finished()
     {
         var left = 2;

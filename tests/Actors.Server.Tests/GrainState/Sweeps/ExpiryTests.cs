@@ -15,7 +15,7 @@ public sealed class ExpiryTests(SweptCluster cluster)
 
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_state_expires_from_its_first_sight_on_and_a_write_begins_anew()
     {
         var (idle, busy) = (await cluster.WriteAsync(Expiring, "idle", "1"), await cluster.WriteAsync(Expiring, "busy", "1"));
@@ -46,7 +46,7 @@ public sealed class ExpiryTests(SweptCluster cluster)
         Assert.Equal("confirmed", await idle.StoredAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_state_with_a_commit_record_expires_only_after_its_transaction_has_ended()
     {
         var (storage, grain) = (
@@ -66,7 +66,7 @@ public sealed class ExpiryTests(SweptCluster cluster)
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_note_clears_only_its_own_version()
     {
         var state = await cluster.WriteAsync(Expiring, "raced", "1");
@@ -80,7 +80,7 @@ public sealed class ExpiryTests(SweptCluster cluster)
         Assert.Equal("2", await state.StoredAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task One_wrong_clock_expires_nothing_even_if_its_node_runs_the_pass()
     {
         var (state, clock) = (await cluster.WriteAsync(Expiring, "wrong-clock", "1"), cluster.Clock("n2"));
@@ -93,7 +93,7 @@ public sealed class ExpiryTests(SweptCluster cluster)
         }
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_note_from_the_future_is_made_anew()
     {
         var state = await cluster.WriteAsync(Expiring, "future", "1");

@@ -5,7 +5,7 @@ namespace Actors.Server.Tests;
 /// <summary>Real nodes that know nothing of the storage, and a guest that has it.</summary>
 public sealed class GuestExpiryTests
 {
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_state_of_an_active_grain_expires_in_the_background_and_the_grain_begins_anew()
     {
         await using var nodes = new NodeSet();

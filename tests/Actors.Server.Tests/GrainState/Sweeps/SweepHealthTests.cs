@@ -54,7 +54,7 @@ public sealed class SweepHealthTests
         Assert.Empty(await _health.FindProblemsAsync(End));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_pass_in_the_background_outlasts_the_loss_of_a_quorum_and_is_a_problem_meanwhile()
     {
         var (answer, end) = (new TaskCompletionSource<int>(), new TaskCompletionSource<int>());

@@ -15,7 +15,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
 {
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_that_has_missed_trims_catches_up_after_its_return()
     {
         var other = Slots("missed");
@@ -47,7 +47,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
         Assert.Null(await cart.StoredAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task Tombstones_come_first_and_other_versions_wait_for_their_writers()
     {
         var (live, cleared) = (await cluster.WriteAsync(Kept, "a-live", "1", "2"), await cluster.WriteAsync(Kept, "b-cleared", "1"));
@@ -67,7 +67,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => pass);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_pass_leaves_the_last_version_with_its_parts_and_an_unfinished_write()
     {
         var large = new string('x', 100_000);
@@ -89,7 +89,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
         Assert.Equal("3", await unfinished.StoredAsync());
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_pass_fetches_no_values()
     {
         var large = await cluster.WriteAsync(Kept, "unfetched", "1", $"{new string('x', 100)} far into a value {new string('x', 80_000)}");
@@ -102,7 +102,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
         Assert.DoesNotContain(cluster.Pages, page => page.AsSpan().IndexOf("far into a value"u8) >= 0);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_collector_that_fails_keeps_no_value()
     {
         var live = await cluster.WriteAsync(Kept, "uncollected", "1", "2");

@@ -11,7 +11,7 @@ public sealed class StartTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_that_is_alone_waits_for_a_second_and_then_the_first_call_decides()
     {
         var log = new LogLines();
@@ -33,7 +33,7 @@ public sealed class StartTests
         Assert.Equal([OutcomeKind.Decided, OutcomeKind.Decided], await Task.WhenAll(first, second));
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_silo_that_stays_alone_says_after_its_bound_which_nodes_are_missing()
     {
         await using var cluster = SiloCluster.Prepare(configure: options => options.StartTimeout = TimeSpan.FromMilliseconds(100));
@@ -42,7 +42,7 @@ public sealed class StartTests
         Assert.Contains("StartTimeout", exception.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = 600_000)]
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task With_zero_it_waits_for_no_other()
     {
         await using var cluster = SiloCluster.Prepare(configure: options => options.StartTimeout = TimeSpan.Zero);

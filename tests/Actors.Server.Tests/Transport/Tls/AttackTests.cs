@@ -18,7 +18,7 @@ public sealed class AttackTests(TlsNodes cluster)
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Theory(Timeout = 600_000)]
+    [Theory(Timeout = Hang.AfterMs)]
     [InlineData(ClusterRole.Client, false)]
     [InlineData(ClusterRole.OrleansClient, true)]
     public async Task Attacks_through_a_gateway_need_the_role_that_is_trusted_like_a_node(ClusterRole role, bool succeed)
