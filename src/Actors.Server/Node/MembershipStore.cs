@@ -85,7 +85,7 @@ internal sealed class MembershipStore(MembershipSettings settings, KnownCluster 
             NodeRecords.RaiseGeneration(store, settings.Node, latest);
         return new ClusteringException(
             $"The table has a later silo at {silo.Endpoint} than {silo} of node '{settings.Node}', whose "
-                + "store does not know of it: the store was lost, and the clock was ahead. "
+                + "store does not know of it: the store was lost, and that silo started seconds ago or its clock was ahead. "
                 + "The store knows of it now. Start the process again."
         );
     }

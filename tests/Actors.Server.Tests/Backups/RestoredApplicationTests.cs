@@ -61,7 +61,7 @@ public sealed class RestoredApplicationTests
 
         // From now on the option has no effect, not even on a node that has lost its disk. That one says what to do.
         await nodes.StopAsync("n3");
-        Directory.Delete(nodes.DataOf("n3"), recursive: true);
+        await nodes.LoseDiskAsync("n3", nodes.DataOf("n3"));
         await StartAgainAsync("n3");
         cluster = nodes.Services("n3").GetRequiredService<IClusterOperator>();
         Assert.Contains($"run 'actors replace n3 --node {nodes.Nodes["n3"]}'", (await ProblemsAsync())[2], StringComparison.Ordinal);

@@ -70,8 +70,7 @@ public sealed class StoreKindTests : IAsyncDisposable
         Assert.NotNull(Registers("n4").Node.NotVotingReason);
 
         await _silos.KillAsync("n4");
-        Directory.Delete(_silos.DirectoryOf("n4"), recursive: true);
-        Directory.Delete(_silos.RegistersOf("n4"), recursive: true);
+        await _silos.LoseDiskAsync("n4", _silos.DirectoryOf("n4"), _silos.RegistersOf("n4"));
         await _silos.StartAsync("n4");
         await UntilAcceptedAsync(() => Node("n1").Changes.ReplaceAsync("n4"));
 

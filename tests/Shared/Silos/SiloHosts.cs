@@ -10,6 +10,7 @@ namespace Actors.Testing;
 public abstract class SiloHosts : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, IHost> _running = [];
+    private readonly ConcurrentDictionary<string, int> _generations = [];
 
     protected ICollection<string> Running => _running.Keys;
 
@@ -45,6 +46,7 @@ public abstract class SiloHosts : IAsyncDisposable
     public async Task StopAsync(string silo, bool abruptly)
     {
         Assert.True(_running.TryRemove(silo, out var host), $"{silo} does not run.");
+        _generations[silo] = host.Services.GetService<ILocalSiloDetails>()?.SiloAddress.Generation ?? 0;
         try
         {
             await host.StopAsync(new CancellationToken(canceled: abruptly));
@@ -55,6 +57,17 @@ public abstract class SiloHosts : IAsyncDisposable
 
     /// <summary>Stops a silo without goodbye, as if its machine had lost power.</summary>
     public virtual Task KillAsync(string silo) => StopAsync(silo, abruptly: true);
+
+    /// <summary>Deletes the stores of a silo that has stopped. A new store takes the silo's generation from the clock, in seconds, and a
+    /// silo in this process restarts faster than that. So this waits until the clock has passed the last generation.</summary>
+    public Task LoseDiskAsync(string silo, params string[] directories)
+    {
+        foreach (var directory in directories)
+            Directory.Delete(directory, recursive: true);
+        return Eventually.IsAsync("the clock passes the last generation", () =>
+            Task.FromResult(SiloAddress.AllocateNewGeneration() > _generations[silo])
+        );
+    }
 
     /// <summary>Without goodbye, which takes seconds.</summary>
     public virtual async ValueTask DisposeAsync()
