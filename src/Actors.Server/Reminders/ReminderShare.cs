@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Server.Declarations;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -81,7 +82,7 @@ internal sealed class ReminderShare : IDisposable
         Volatile.Write(ref _isGathering, 0);
         var isOwn = false;
         while (_written.TryDequeue(out var text))
-            isOwn = isOwn || !GrainId.TryParse(text, out var grain) || Ticks(grain);
+            isOwn = isOwn || text is null || GrainTypes.ReadingsOf(text).Any(Ticks);
         if (isOwn)
             Changed?.Invoke();
     }

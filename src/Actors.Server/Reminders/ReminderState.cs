@@ -60,7 +60,7 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
     public StoredReminder? Find(string grain, string name) => Grains.GetValueOrDefault(grain)?.Reminders.GetValueOrDefault(name);
 
     /// <summary>The reminders of one grain.</summary>
-    public IEnumerable<(string Grain, string Name, StoredReminder Reminder)> Of(string grain) =>
+    public IEnumerable<(GrainId Grain, string Name, StoredReminder Reminder)> Of(string grain) =>
         Grains.TryGetValue(grain, out var reminders) ? reminders.Named(grain) : [];
 
     /// <summary>
@@ -68,7 +68,7 @@ internal sealed record ReminderState(long Version, ImmutableDictionary<string, G
     /// <paramref name="end"/>. If <paramref name="begin"/> is above <paramref name="end"/>, the part wraps around the end of the
     /// ring. If they are equal, it is the whole ring.
     /// </summary>
-    public IEnumerable<(string Grain, string Name, StoredReminder Reminder)> Between(uint begin, uint end) =>
+    public IEnumerable<(GrainId Grain, string Name, StoredReminder Reminder)> Between(uint begin, uint end) =>
         Grains
             .Where(grain =>
                 begin < end ? grain.Value.Hash > begin && grain.Value.Hash <= end : grain.Value.Hash > begin || grain.Value.Hash <= end

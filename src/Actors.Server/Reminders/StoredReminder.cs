@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Actors.Server.Declarations;
 
 namespace Actors.Server.Reminders;
 
@@ -23,6 +24,15 @@ internal sealed record GrainReminders(uint Hash, ImmutableDictionary<string, Sto
 {
     public static readonly ImmutableDictionary<string, StoredReminder> None = ImmutableDictionary<string, StoredReminder>.Empty;
 
-    public IEnumerable<(string Grain, string Name, StoredReminder Reminder)> Named(string grain) =>
-        Reminders.Select(reminder => (grain, reminder.Key, reminder.Value));
+    public IEnumerable<(GrainId Grain, string Name, StoredReminder Reminder)> Named(string grain)
+    {
+        var id = IdOf(grain);
+        return Reminders.Select(reminder => (id, reminder.Key, reminder.Value));
+    }
+
+    /// <summary>The id of the grain. Its text does not tell where a type with a slash ends, but its hash does.</summary>
+    public GrainId IdOf(string grain) =>
+        GrainId.Parse(grain) is var parsed && parsed.GetUniformHashCode() == Hash
+            ? parsed
+            : GrainTypes.ReadingsOf(grain).FirstOrDefault(id => id.GetUniformHashCode() == Hash, parsed);
 }

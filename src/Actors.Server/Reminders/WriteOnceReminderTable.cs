@@ -101,9 +101,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
             var share = isScheduled ? Share : null;
             if (share is not null)
                 await share.FindOwnersAsync(cancellationToken);
-            var rows = (await ReadAsync(cancellationToken))
-                .State.Between(begin, end)
-                .Where(row => share?.Ticks(GrainId.Parse(row.Grain)) != false);
+            var rows = (await ReadAsync(cancellationToken)).State.Between(begin, end).Where(row => share?.Ticks(row.Grain) != false);
             return new(rows.Select(row => isScheduled && row.Reminder.IsNew ? BeforeFirstTick(ToEntry(row)) : ToEntry(row)));
         }
         catch (OperationCanceledException) when (isScheduled && cancellationToken.IsCancellationRequested)
@@ -115,9 +113,8 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
 
     public async Task<ReminderEntry?> ReadRow(GrainId grainId, string reminderName, CancellationToken cancellationToken)
     {
-        var grain = grainId.ToString();
-        var reminder = (await ReadAsync(cancellationToken)).State.Find(grain, reminderName);
-        return reminder is null ? null : ToEntry((grain, reminderName, reminder));
+        var reminder = (await ReadAsync(cancellationToken)).State.Find(grainId.ToString(), reminderName);
+        return reminder is null ? null : ToEntry((grainId, reminderName, reminder));
     }
 
     public async Task<string?> UpsertRow(ReminderEntry entry, CancellationToken cancellationToken)
@@ -218,10 +215,10 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
             IfVersion: long.TryParse(eTag, NumberStyles.None, CultureInfo.InvariantCulture, out var version) ? version : null
         );
 
-    private static ReminderEntry ToEntry((string Grain, string Name, StoredReminder Reminder) row) =>
+    private static ReminderEntry ToEntry((GrainId Grain, string Name, StoredReminder Reminder) row) =>
         new()
         {
-            GrainId = GrainId.Parse(row.Grain),
+            GrainId = row.Grain,
             ReminderName = row.Name,
             StartAt = row.Reminder.Schedule.StartAt,
             Period = row.Reminder.Schedule.Period,

@@ -30,6 +30,21 @@ public sealed class ReminderTableTests : IAsyncDisposable
         await _other.DisposeAsync();
     }
 
+    [Theory]
+    [InlineData("Sales/Quote", "ada")]
+    [InlineData("Sales/Quote", "eu/ada")]
+    [InlineData("Sales", "Quote/ada")]
+    public async Task A_reminder_keeps_its_grain_whatever_has_slashes(string type, string key)
+    {
+        var entry = Entry(key, "due");
+        entry.GrainId = GrainId.Create(type, key);
+        await _one.UpsertRow(entry);
+
+        Assert.Equal(entry.GrainId, Assert.Single((await _other.ReadRows(0, 0)).Reminders).GrainId);
+        Assert.Equal(entry.GrainId, Assert.Single((await _other.ReadRows(entry.GrainId)).Reminders).GrainId);
+        Assert.Equal(entry.GrainId, (await _other.ReadRow(entry.GrainId, "due"))!.GrainId);
+    }
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_reminder_is_read_whole_and_removed_only_under_its_ETag()
     {
