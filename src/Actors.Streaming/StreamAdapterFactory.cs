@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
+using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
@@ -130,6 +131,14 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         return LogOf(_mapper.GetQueueForStream(stream));
     }
 
+    /// <summary>The same, for an entry that was never sent. One whose outcome is unknown must not be refused.</summary>
+    /// <exception cref="NoQuorumException">The disks are almost full.</exception>
+    public async Task<QueueLog> FindRoomAsync(StreamId stream)
+    {
+        await ClusterRoom.RequireAsync(Registers).ConfigureAwait(false);
+        return await FindLogAsync(stream).ConfigureAwait(false);
+    }
+
     /// <summary>That of a provider of this silo.</summary>
     public static StreamAdapterFactory Of(IServiceProvider services, object? provider) =>
         (StreamAdapterFactory)services.GetRequiredKeyedService<IQueueAdapterFactory>(provider);
@@ -137,7 +146,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     public LogSlots SlotsOf(string name) => new(Registers, $"{Prefix}/{name}");
 
     private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry) =>
-        await (await FindLogAsync(stream).ConfigureAwait(false)).AppendAsync(entry).ConfigureAwait(false);
+        await (await FindRoomAsync(stream).ConfigureAwait(false)).AppendAsync(entry).ConfigureAwait(false);
 
     private async Task SendAgainAsync(StreamId stream, Guid id, ReadOnlyMemory<byte> entry)
     {
