@@ -1,3 +1,4 @@
+using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
 
@@ -7,12 +8,15 @@ namespace Actors.ClusterClient.Orleans10;
 /// workers.</summary>
 internal sealed class LocalActivations(IServiceProvider services)
 {
-    private static readonly Type? Directory = typeof(GrainDirectoryOptions).Assembly.GetType("Orleans.Runtime.ActivationDirectory");
+    private static readonly MethodInfo? Method = typeof(GrainDirectoryOptions)
+        .Assembly.GetType("Orleans.Runtime.ActivationDirectory")
+        ?.GetMethod("FindTarget", [typeof(GrainId)]);
+
+    /// <summary>Whether this version of Orleans shows them.</summary>
+    public static bool AreShown => Method is not null;
 
     private Func<GrainId, IGrainContext?> FindTarget =>
-        field ??= Directory
-            ?.GetMethod("FindTarget", [typeof(GrainId)])
-            ?.CreateDelegate<Func<GrainId, IGrainContext?>>(services.GetRequiredService(Directory))
+        field ??= Method?.CreateDelegate<Func<GrainId, IGrainContext?>>(services.GetRequiredService(Method.ReflectedType!))
             ?? throw new NotSupportedException("This version of Orleans does not show the activations of a silo.");
 
     /// <summary>Null if the grain is not active here. One context stands for all copies of a stateless worker.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Actors.GrainState.Versions;
 
 namespace Actors.GrainState.Storage;
@@ -17,6 +18,8 @@ namespace Actors.GrainState.Storage;
 /// </summary>
 internal sealed class OpenWrites
 {
+    private static readonly ConditionalWeakTable<IGrainContext, SettledLogs> Settled = [];
+
     // By log, because a JournaledGrain reads with another object than it has written.
     private readonly ConcurrentDictionary<string, long> _slots = new();
 
@@ -30,15 +33,13 @@ internal sealed class OpenWrites
             _ = ForgetAsync(open.Key, writer.Deactivated);
     }
 
-    /// <summary>The logs that an activation has settled; null if it needs none. Call it on that activation.</summary>
-    public static SettledLogs? SettledBy(IGrainContext? activation, StateKind kind)
-    {
-        if (activation is null || kind is StateKind.Plain)
-            return null;
-        if (activation.GetComponent<SettledLogs>() is not { } settled)
-            activation.SetComponent(settled = new SettledLogs());
-        return settled;
-    }
+    /// <summary>The logs that an activation has settled; null if it needs none.</summary>
+    public static SettledLogs? SettledBy(IGrainContext? activation, StateKind kind) =>
+        activation is null || kind is StateKind.Plain ? null : Settled.GetOrAdd(activation, static _ => new());
+
+    /// <summary>Whether there is an activation, and it has yet to settle a log.</summary>
+    public static bool IsUnsettled(IGrainContext? activation, StateLog log) =>
+        activation is not null && !(Settled.TryGetValue(activation, out var settled) && settled.ContainsKey(log.Name));
 
     /// <summary>Settles what a reader must not leave open, and returns the version that is the latest then. An activation does so once for
     /// its predecessors: otherwise one that reads after a conflict would take the state back from its successor.</summary>
@@ -64,6 +65,6 @@ internal sealed class OpenWrites
         _slots.TryRemove(log, out _);
     }
 
-    /// <summary>A component of an activation.</summary>
+    /// <summary>The names of the logs that one activation has settled.</summary>
     internal sealed class SettledLogs() : ConcurrentDictionary<string, bool>(concurrencyLevel: 1, capacity: 1);
 }

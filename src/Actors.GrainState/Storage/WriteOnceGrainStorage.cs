@@ -36,6 +36,9 @@ internal sealed class WriteOnceGrainStorage(
     /// <summary>Whether states come from another storage. Then a cleared state keeps its log, or the old state would come again.</summary>
     public bool IsMoving { get; init; }
 
+    /// <summary>Finds the activation of a grain on this silo; null if that cannot be known.</summary>
+    public Func<GrainId, IGrainContext?>? ActivationOf { get; init; }
+
     /// <inheritdoc cref="StateCodec.BytesMax"/>
     public int BytesMax => codec.BytesMax;
 
@@ -57,7 +60,9 @@ internal sealed class WriteOnceGrainStorage(
         // An activation whose fence was taken over must not take the state back when it reads it again.
         if (fence is not null && !_positions.TryGetValue(grainState, out _))
             latest = await log.TakeAsync(latest).ConfigureAwait(false);
-        // Another grain only looks. A caller outside of all grains may be this one, behind a wrapper that has left its scheduler.
+        if (activation is null && kind is not StateKind.Plain && !MayBeLoading(grainId, log))
+            kind = StateKind.Plain;
+        // Another grain only looks.
         if (caller == activation || caller!.GrainId.IsClient())
             latest = await _open.SettleAsync(log, latest, kind, settled).ConfigureAwait(false);
         (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
@@ -181,6 +186,10 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <summary>Whether both are the same when they are serialized.</summary>
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
+
+    /// <summary>Whether a caller outside of all grains may be the grain itself, behind a wrapper that has left its scheduler. Any other
+    /// such caller only looks: if it settled the state, the grain's next write would be refused.</summary>
+    private bool MayBeLoading(GrainId grainId, StateLog log) => ActivationOf is null || OpenWrites.IsUnsettled(ActivationOf(grainId), log);
 
     private bool HasOpenTransaction<T>(string stateName, GrainId grainId, T? state, IGrainContext? caller) =>
         _kinds.Of<T>(stateName, grainId, caller) is StateKind.Transactional && TransactionRecords.MayBeOpen(state);

@@ -59,6 +59,8 @@ internal sealed record Difference(string Subject, IReadOnlyList<(string Value, I
                         or FeatureKinds.Reminders
                         or FeatureKinds.Streams
                         or FeatureKinds.Journals
+                        or FeatureKinds.Transactions
+                        or FeatureKinds.DurableJobs
                         or FeatureKinds.Directory
                 && classes[true].SelectMany(types => types).Intersect(classes[false].SelectMany(types => types)).Any();
         }

@@ -95,6 +95,8 @@ internal static class FeatureKinds
         Schedule = "schedule",
         Singleton = "singleton",
         Journals = "journals",
+        Transactions = "transactions",
+        DurableJobs = "durable jobs",
         Lease = "lease",
         Directory = "directory";
 }

@@ -15,6 +15,7 @@ internal static class DeclarationServices
         services.AddGrainService<DeclarationService>();
         services.AddSingleton<IGrainInterfacePropertiesProvider, DeclarationService.Mark>();
         services.AddSingleton<DeclaredSilos>();
+        services.Declare(OrleansFeatures.Of);
     }
 
     /// <summary>Adds features to the declaration of the silo. Of two with one kind and name, the first counts.</summary>

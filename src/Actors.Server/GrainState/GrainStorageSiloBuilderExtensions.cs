@@ -89,6 +89,7 @@ public static class GrainStorageSiloBuilderExtensions
         )
         {
             IsMoving = options.MoveFrom is not null,
+            ActivationOf = LocalActivations.AreShown ? new LocalActivations(services).Find : null,
         };
         return options.MoveFrom is { } other
             ? ActivatorUtilities.CreateInstance<MovingGrainStorage>(services, storage, MoveSource.Of(services, other))

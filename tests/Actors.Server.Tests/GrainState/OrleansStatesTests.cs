@@ -1,6 +1,8 @@
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
+using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
+using Actors.Server.Declarations;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
 using Orleans.Serialization;
@@ -40,10 +42,37 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
         Assert.Equal(!settles, await WinsAsync(before));
     }
 
+    [Fact]
+    public void A_silo_declares_that_it_has_transactions()
+    {
+        var own = silo.Services.GetRequiredService<OwnDeclaration>().Value;
+        Assert.NotNull(own.Find(FeatureKinds.Transactions));
+        Assert.Null(own.Find(FeatureKinds.DurableJobs));
+    }
+
+    /// <summary>As a page for administrators does. The grain is active here, or not.</summary>
+    [Fact]
+    public async Task A_look_at_a_transactional_state_from_outside_writes_nothing()
+    {
+        var notebook = NotebookOf(typeof(TransactionalNotebook), "watched");
+        await notebook.LoadAsync();
+        foreach (var grain in (GrainId[])[notebook.GetGrainId(), GrainId.Create(notebook.GetGrainId().Type, IdSpan.Create("elsewhere"))])
+        {
+            var (log, record) = (
+                Logs.StateOf(new GrainStateId(grain, "notebook", Default)),
+                new GrainState<TransactionalStateRecord<Notebook>>(new())
+            );
+            var before = await log.FindAsync(0);
+            await StorageOf(Default).ReadStateAsync("notebook", grain, record);
+            Assert.Equal(before.End, (await log.FindAsync(0)).End);
+        }
+        await notebook.SetAsync("2");
+    }
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Subscriptions_that_are_read_or_removed_are_not_changed_by_an_open_write()
     {
-        var (storage, grain, list) = (StorageOf(Default), GrainId.Create("list", "1"), new GrainState<Notebook>(new()));
+        var (storage, grain, list) = (StorageOf(Default), await ActivateAsync("list"), new GrainState<Notebook>(new()));
         var log = Logs.StateOf(new GrainStateId(grain, SubscriptionLists.StateName, Default));
         await storage.ReadStateAsync(SubscriptionLists.StateName, grain, list);
         var before = await log.FindAsync(0);
@@ -90,7 +119,7 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
     [MemberData(nameof(Records))]
     public async Task An_unfinished_transaction_is_found_without_class_and_serializer(string storage, string has, int bytes)
     {
-        var id = new GrainStateId(GrainId.Create("open", $"{has}-{bytes}"), "notebook", storage);
+        var id = new GrainStateId(await ActivateAsync($"{has}-{bytes}"), "notebook", storage);
         var record = new GrainState<TransactionalStateRecord<Notebook>>(new() { CommittedState = { Text = new('x', bytes) } });
         if (has == "commit")
             record.State!.Metadata.CommitRecords[Guid.NewGuid()] = new() { WriteParticipants = [] };
@@ -129,6 +158,14 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
     {
         var late = new Proposal(ProposalId.New(), StateRecord.Whole("{}"u8.ToArray())!);
         return (await after.Life.DecideAsync(after.End, late)).Id == late.Id;
+    }
+
+    /// <summary>A grain for which the test then calls the storage, as a wrapper does that has left the grain's scheduler.</summary>
+    private async Task<GrainId> ActivateAsync(string key)
+    {
+        var grain = NotebookOf(typeof(PlainNotebook), key);
+        await grain.LoadAsync();
+        return grain.GetGrainId();
     }
 
     private INotebookGrain NotebookOf(Type type, string key) =>
