@@ -1,4 +1,5 @@
 using Actors;
+using Microsoft.AspNetCore.Mvc;
 using Orleans.Configuration;
 using Orleans.Metadata;
 using Orleans.Streams;
@@ -12,13 +13,15 @@ bool Has(string part) => settings["Without"]?.Split(',').Contains(part) != true;
 
 builder.UseOrleans(silo =>
 {
-    silo.UseTransactions().Configure<TransactionalStateOptions>(o => o.RemoteTransactionPingFrequency = TimeSpan.FromSeconds(3));
+    if (Has("transactions"))
+        silo.UseTransactions().Configure<TransactionalStateOptions>(o => o.RemoteTransactionPingFrequency = TimeSpan.FromSeconds(3));
     if (Has("reminders") || sabotage == "share")
         silo.UseWriteOnceReminders().Configure<ReminderOptions>(o => o.MinimumReminderPeriod = Ticker.Period);
     if (Has("streams"))
         silo.AddWriteOnceStreams("events");
     if (!Has("classes"))
         silo.Services.PostConfigure<GrainTypeOptions>(o => o.Classes.RemoveWhere(grain => grain.Assembly == typeof(Ticker).Assembly));
+    silo.Services.PostConfigure<GrainTypeOptions>(o => o.Classes.Remove(settings["Renamed"] is null ? typeof(Letter) : typeof(Draft)));
     if (settings["Directory"] is { } directory)
         silo.AddWriteOnceGrainDirectory(directory).Services.AddSingleton<IGrainPropertiesProvider>(new OtherDirectory(directory));
     // A silo that takes a share of the reminders and does not tick them.
@@ -53,12 +56,12 @@ app.MapPut("/tickers/{id}", (string id, IGrainFactory grains) => grains.GetGrain
 app.MapPut("/events/{id}", (string id, IClusterClient client) =>
     client.GetStreamProvider("events").GetStream<string>("inbox", id).OnNextAsync(id)
 );
-app.MapPut("/transfers/{id}", (IGrainFactory grains, ITransactionClient transactions) =>
+app.MapPut("/transfers/{id}", (IGrainFactory grains, [FromServices] ITransactionClient transactions) =>
     transactions.RunTransaction(TransactionOption.Create, () =>
         Task.WhenAll(grains.GetGrain<IAccount>("ada").AddAsync(-1), grains.GetGrain<IAccount>("bob").AddAsync(1))
     )
 );
-app.MapGet("/sum", async (IGrainFactory grains, ITransactionClient transactions) =>
+app.MapGet("/sum", async (IGrainFactory grains, [FromServices] ITransactionClient transactions) =>
 {
     var sum = 0;
     await transactions.RunTransaction(TransactionOption.Create, async () =>
@@ -66,7 +69,14 @@ app.MapGet("/sum", async (IGrainFactory grains, ITransactionClient transactions)
     );
     return sum;
 });
+app.MapPut("/texts/{count}", (int count, IGrainFactory grains) => ForEachTextAsync(grains, count, text => text.WriteAsync()));
+app.MapGet("/texts/{count}", (int count, IGrainFactory grains) => ForEachTextAsync(grains, count, text => text.CheckAsync()));
 app.Run();
+
+Task ForEachTextAsync(IGrainFactory grains, int count, Func<IText, Task> call) =>
+    Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 32 }, (id, _) =>
+        new(call(grains.GetGrain<IText>(GrainId.Create(settings["Renamed"] is null ? "draft" : "letter", $"{id}"))))
+    );
 
 public interface IStored : IGrainWithStringKey
 {
@@ -97,6 +107,38 @@ public sealed class Cart([PersistentState("state", "carts")] IPersistentState<in
 public sealed class Visit([PersistentState("state", "visits")] IPersistentState<int> state) : Stored(state), IVisit;
 
 public sealed class Session([PersistentState("state", "sessions")] IPersistentState<int> state) : Stored(state), ISession;
+
+public interface IText : IGrainWithStringKey
+{
+    Task WriteAsync();
+
+    /// <summary>Throws unless the grain has what it has written, and its reminder.</summary>
+    Task CheckAsync();
+}
+
+public abstract class Text(IPersistentState<int> state) : Grain, IText, IRemindable
+{
+    private int Number => int.Parse(this.GetPrimaryKeyString()) + 1;
+
+    public async Task WriteAsync()
+    {
+        state.State = Number;
+        await state.WriteStateAsync();
+        await this.RegisterOrUpdateReminder("due", TimeSpan.FromDays(1), TimeSpan.FromDays(1));
+    }
+
+    public async Task CheckAsync()
+    {
+        if (state.State != Number || await this.GetReminder("due") is null)
+            throw new InvalidDataException($"{this.GetGrainId()} has lost its state or its reminder.");
+    }
+
+    public Task ReceiveReminder(string reminderName, TickStatus status) => Task.CompletedTask;
+}
+
+public sealed class Draft([PersistentState("state")] IPersistentState<int> state) : Text(state);
+
+public sealed class Letter([PersistentState("state")] IPersistentState<int> state) : Text(state);
 
 public interface ITicker : IGrainWithStringKey
 {
