@@ -8,9 +8,9 @@ namespace Actors.Log;
 /// <summary>The slots of a log, as registers.</summary>
 /// <param name="registers">The registers.</param>
 /// <param name="log">The name of the log.</param>
-/// <param name="life">For a log that may be purged: the life that all reads and trims must be of.</param>
+/// <param name="generation">For a log that may be purged: names the life that all reads and trims must be of.</param>
 /// <exception cref="ArgumentException">The registers cannot hold logs: see <see cref="ILogRegisters"/>.</exception>
-internal sealed class LogSlots(IRegisters registers, string log, LogLife? life = null)
+internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration? generation = null)
 {
     private readonly ILogRegisters _registers =
         registers as ILogRegisters
@@ -39,8 +39,8 @@ internal sealed class LogSlots(IRegisters registers, string log, LogLife? life =
 
     public string Name { get; } = new SlotKey(log, 0).Log;
 
-    /// <inheritdoc cref="LogLife.Generation"/>
-    public long? Generation => life?.Generation;
+    /// <inheritdoc cref="LifeGeneration.Value"/>
+    public long? Generation => generation?.Value;
 
     public RegisterKey Key(long slot) => new SlotKey(Name, slot).Key;
 
@@ -48,7 +48,7 @@ internal sealed class LogSlots(IRegisters registers, string log, LogLife? life =
     public SlotKey SlotAt(long slot) => new(Name, slot) { Generation = Generation };
 
     /// <summary>The slots of a log in the same registers.</summary>
-    public LogSlots Of(string name, LogLife? itsLife = null) => new(registers, name, itsLife);
+    public LogSlots Of(string name, LifeGeneration? itsGeneration = null) => new(registers, name, itsGeneration);
 
     /// <summary>Gets a slot decided.</summary>
     public Task<Outcome> ProposeAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken) =>
@@ -207,7 +207,7 @@ internal sealed class LogSlots(IRegisters registers, string log, LogLife? life =
 
     private Outcome InLife(Outcome read)
     {
-        life?.OnRead(read);
+        generation?.OnRead(read);
         return read;
     }
 }

@@ -8,7 +8,7 @@ namespace Actors.GrainState.Fences;
 /// <summary>The fencing tokens of one grain. Each has a slot of its own and is greater than the one before.</summary>
 /// <remarks>Tokens are entries of a log, so a restored backup continues with greater ones than any before: see
 /// <see cref="RestoreMark"/>.</remarks>
-internal sealed class FenceLog(GrainLog log)
+internal sealed class FenceLog(LogLife life)
 {
     /// <summary>Takes the next token.</summary>
     /// <param name="above">A token that it must exceed too.</param>
@@ -16,7 +16,7 @@ internal sealed class FenceLog(GrainLog log)
     public async Task<(long Slot, long Token)> TakeAsync(long above = 0)
     {
         var (end, last) = await FindLastAsync(0).ConfigureAwait(false);
-        var cursor = log.CursorAt(end);
+        var cursor = life.CursorAt(end);
         await cursor
             .AppendAsync(
                 propose: () => new Proposal(ProposalId.New(), Entry(cursor.Next, Math.Max(TokenIn(last), above) + 1)),
@@ -29,7 +29,7 @@ internal sealed class FenceLog(GrainLog log)
             )
             .ConfigureAwait(false);
         var slot = cursor.Next - 1;
-        log.Trims.OnWritten(slot - 1, slot, needed: slot, bytes: sizeof(long));
+        life.Trims.OnWritten(slot - 1, slot, needed: slot, bytes: sizeof(long));
         return (slot, TokenIn(last));
     }
 
@@ -47,12 +47,12 @@ internal sealed class FenceLog(GrainLog log)
 
     /// <summary>Whether the token in a slot is the last one.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public async Task<bool> IsLastAsync(long slot) => await log.ReadAsync(slot + 1).ConfigureAwait(false) is null;
+    public async Task<bool> IsLastAsync(long slot) => await life.ReadAsync(slot + 1).ConfigureAwait(false) is null;
 
     private async Task<(long End, Proposal? Last)> FindLastAsync(long known)
     {
-        var (end, last) = await log.FindLastAsync(known).ConfigureAwait(false);
-        return (end, last ?? await log.ReadRestoreMarkAsync().ConfigureAwait(false));
+        var (end, last) = await life.FindLastAsync(known).ConfigureAwait(false);
+        return (end, last ?? await life.ReadRestoreMarkAsync().ConfigureAwait(false));
     }
 
     private static long TokenIn(Proposal? last)

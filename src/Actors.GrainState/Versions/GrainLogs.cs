@@ -20,10 +20,10 @@ internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, Ti
 
     /// <summary>The log of a grain's fencing tokens.</summary>
     /// <inheritdoc cref="StateOf(GrainStateId, bool)" path="/exception"/>
-    public GrainLog FenceOf(GrainId grain) => Of(GrainLogNames.FenceOf(grain));
+    public LogLife FenceOf(GrainId grain) => Of(GrainLogNames.FenceOf(grain));
 
     /// <summary>The log with a name.</summary>
-    public GrainLog Of(string name) => new(new LogSlots(registers(), name, new LogLife()), timeout, time);
+    public LogLife Of(string name) => new(new LogSlots(registers(), name, new LifeGeneration()), timeout, time);
 
     /// <summary>The state in a hashed log; null if its name is not stored.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>

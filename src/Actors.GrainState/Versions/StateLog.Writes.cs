@@ -184,6 +184,6 @@ internal sealed partial class StateLog
         );
 
     /// <summary>Parts are forgotten with their version.</summary>
-    private static void Trim(GrainLog life, long before, long latest, RegisterValue record) =>
+    private static void Trim(LogLife life, long before, long latest, RegisterValue record) =>
         life.Trims.OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length);
 }

@@ -10,18 +10,18 @@ namespace Actors.GrainState.Versions;
 /// meets another writer's version. So it replaces only what it has read, and the log has no gaps.
 /// </summary>
 /// <param name="id">The state; null if the caller knows only the log.</param>
-/// <param name="log">The log.</param>
+/// <param name="first">The life in which it reads first.</param>
 /// <param name="keepsName">Whether the log must stay when this writer clears the state: a deposed activation of a fenced grain, or a move
 /// from another storage, would take a purged log for one that was never written.</param>
-internal sealed partial class StateLog(GrainStateId? id, GrainLog log, bool keepsName)
+internal sealed partial class StateLog(GrainStateId? id, LogLife first, bool keepsName)
 {
     /// <summary>The greatest size of a state: 16 MiB.</summary>
     public const int StateBytesMax = 16 * 1024 * 1024;
 
     // The life that was read last.
-    private GrainLog _life = log;
+    private LogLife _life = first;
 
-    /// <inheritdoc cref="GrainLog.Name"/>
+    /// <inheritdoc cref="LogLife.Name"/>
     public string Name => _life.Name;
 
     /// <summary>Whether this log has the versions of the given state.</summary>
@@ -98,7 +98,7 @@ internal sealed partial class StateLog(GrainStateId? id, GrainLog log, bool keep
     /// is written in the same generation.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     /// <exception cref="OtherGenerationException">That life may be over.</exception>
-    public Task NameAsync(GrainLog life) =>
+    public Task NameAsync(LogLife life) =>
         GrainLogNames.NameLogOf(Name) is { } names && id is not null && GrainLogNames.NameRecordOf(id.Value) is { } name
             ? life.Of(names, life.Generation).DecideAsync(0, new Proposal(ProposalId.New(), name))
             : Task.CompletedTask;
@@ -132,7 +132,7 @@ internal sealed partial class StateLog(GrainStateId? id, GrainLog log, bool keep
     /// <summary>A log that is closed for a later generation than was read ends there if that generation's list has it. Once the list is
     /// decided, a new life may have begun on other nodes. A writer gets it decided at once, so it waits for no collector.</summary>
     /// <exception cref="OtherGenerationException">The list is decided. A read in its generation shows the rest.</exception>
-    private static async ValueTask RequireAliveAsync(GrainLog life, long? closedFor, bool writes)
+    private static async ValueTask RequireAliveAsync(LogLife life, long? closedFor, bool writes)
     {
         if (closedFor is not { } generation || generation <= life.Generation)
             return;

@@ -20,7 +20,7 @@ internal sealed class StatePosition
     public StateLog Log { get; }
 
     /// <summary>The life of the log that the other members speak of.</summary>
-    public GrainLog Life { get; private set; }
+    public LogLife Life { get; private set; }
 
     /// <summary>The ETag that the activation has; null for none.</summary>
     public string? ETag { get; set; }
@@ -68,7 +68,7 @@ internal sealed class StatePosition
 /// <param name="Slot">Its slot; -1 if there is none.</param>
 /// <param name="Record">What it holds; null if there is none.</param>
 /// <param name="End">The first undecided slot. Between the two are only the parts of writes that were not finished.</param>
-internal sealed record StateVersion(GrainLog Life, long Slot, Proposal? Record, long End)
+internal sealed record StateVersion(LogLife Life, long Slot, Proposal? Record, long End)
 {
     /// <summary>The key under which the caller has written it; null if it has only read it.</summary>
     public SystemKey? Won { get; init; }

@@ -10,20 +10,20 @@ namespace Actors.GrainState.Versions;
 /// <param name="slots">Its slots.</param>
 /// <param name="timeout">How long each call asks.</param>
 /// <param name="time">The clock.</param>
-internal sealed class GrainLog(LogSlots slots, TimeSpan timeout, TimeProvider time)
+internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider time)
 {
     /// <summary>Trims it after the writes through this object.</summary>
     public GrainLogTrims Trims { get; } = new(slots, time);
 
     public string Name => slots.Name;
 
-    /// <inheritdoc cref="LogLife.Generation"/>
+    /// <inheritdoc cref="LifeGeneration.Value"/>
     public long? Generation => slots.Generation;
 
     public TimeProvider Time => time;
 
     /// <summary>A log in the same registers: in the life of a generation, or in the one that its first read finds.</summary>
-    public GrainLog Of(string name, long? generation = null) => new(slots.Of(name, new LogLife(generation)), timeout, time);
+    public LogLife Of(string name, long? generation = null) => new(slots.Of(name, new LifeGeneration(generation)), timeout, time);
 
     /// <summary>A writer that proposes for the given slot first.</summary>
     public AppendCursor CursorAt(long next) =>

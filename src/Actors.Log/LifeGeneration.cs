@@ -2,17 +2,17 @@ using Actors.Protocol.Register;
 
 namespace Actors.Log;
 
-/// <summary>One life of a log that may be purged: see <see cref="PurgeList"/>. The first answer to a read tells which one it is. What was
-/// read in two generations may be of two lives, and must not be put together.</summary>
+/// <summary>The generation that names one life of a log: see <see cref="PurgeList"/>. The first answer to a read tells which one it is.
+/// What was read in two generations may be of two lives, and must not be put together.</summary>
 /// <param name="generation">Null until there is an answer.</param>
-internal sealed class LogLife(long? generation = null)
+internal sealed class LifeGeneration(long? generation = null)
 {
     private const long Unknown = -1;
 
     private long _generation = generation ?? Unknown;
 
-    /// <summary>The generation that names it; null if nothing was read yet.</summary>
-    public long? Generation => Volatile.Read(ref _generation) is not Unknown and var known ? known : null;
+    /// <summary>Null if nothing was read yet.</summary>
+    public long? Value => Volatile.Read(ref _generation) is not Unknown and var known ? known : null;
 
     /// <summary>A read has ended.</summary>
     /// <exception cref="OtherGenerationException">It was answered in another generation than the first one.</exception>
