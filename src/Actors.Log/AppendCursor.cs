@@ -8,18 +8,13 @@ namespace Actors.Log;
 /// </summary>
 /// <param name="log">The name of the log.</param>
 /// <param name="decide">Gets a slot decided, and returns the winner.</param>
-/// <param name="next">The first slot that the writer does not know to be decided.</param>
-internal sealed class AppendCursor(string log, Func<SystemKey, Proposal, CancellationToken, Task<Proposal>> decide, long next = 0)
+internal sealed class AppendCursor(string log, Func<SystemKey, Proposal, CancellationToken, Task<Proposal>> decide)
 {
-    /// <inheritdoc cref="AppendCursor" path="/param[@name='next']"/>
-    public long Next { get; set; } = next;
+    // The key under which the writer has last won a slot, which makes it the owner of the next one.
+    private SystemKey? _won;
 
-    /// <summary>The key under which the writer has last won a slot, which makes it the owner of the next one; null if it has won
-    /// none.</summary>
-    public SystemKey? Won { get; set; }
-
-    /// <inheritdoc cref="SlotKey.Generation"/>
-    public long? Generation { get; init; }
+    /// <summary>The first slot that the writer does not know to be decided.</summary>
+    public long Next { get; set; }
 
     /// <summary>Proposes slot by slot until a proposal of this call wins.</summary>
     /// <param name="propose">The proposal for <see cref="Next"/>, with an id that no other writer uses; null gives up.</param>
@@ -39,7 +34,7 @@ internal sealed class AppendCursor(string log, Func<SystemKey, Proposal, Cancell
     {
         while (propose() is { } own)
         {
-            var key = new SystemKey(new SlotKey(log, Next) { Generation = Generation }, Won);
+            var key = new SystemKey(new SlotKey(log, Next), _won);
             var winner = await decide(key, own, cancellationToken).ConfigureAwait(false);
             if (findEnd is not null && winner == TrimmedSlot.Proposal)
             {
@@ -50,7 +45,7 @@ internal sealed class AppendCursor(string log, Func<SystemKey, Proposal, Cancell
             Next++;
             if (winner.Id != own.Id)
                 continue;
-            Won = key;
+            _won = key;
             return own;
         }
         return null;

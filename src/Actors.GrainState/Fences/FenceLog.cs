@@ -15,22 +15,18 @@ internal sealed class FenceLog(LogLife life)
     /// <exception cref="RegisterException">The outcome is unknown. The token, if there is one, is never used.</exception>
     public async Task<(long Slot, long Token)> TakeAsync(long above = 0)
     {
-        var (end, last) = await FindLastAsync(0).ConfigureAwait(false);
-        var cursor = life.CursorAt(end);
-        await cursor
-            .AppendAsync(
-                propose: () => new Proposal(ProposalId.New(), Entry(cursor.Next, Math.Max(TokenIn(last), above) + 1)),
-                learn: (_, winner) => last = winner,
-                findEnd: async () =>
-                {
-                    (end, last) = await FindLastAsync(cursor.Next).ConfigureAwait(false);
-                    return end;
-                }
-            )
-            .ConfigureAwait(false);
-        var slot = cursor.Next - 1;
-        life.Trims.OnWritten(slot - 1, slot, needed: slot, bytes: sizeof(long));
-        return (slot, TokenIn(last));
+        var (slot, last) = await FindLastAsync(0).ConfigureAwait(false);
+        while (true)
+        {
+            var own = new Proposal(ProposalId.New(), Entry(slot, Math.Max(TokenIn(last), above) + 1));
+            var winner = await life.DecideAsync(slot, own).ConfigureAwait(false);
+            if (winner.Id == own.Id)
+            {
+                life.Trims.OnWritten(slot - 1, slot, needed: slot, bytes: sizeof(long));
+                return (slot, TokenIn(winner));
+            }
+            (slot, last) = winner == TrimmedSlot.Proposal ? await FindLastAsync(slot).ConfigureAwait(false) : (slot + 1, winner);
+        }
     }
 
     /// <summary>Lets the tokens go on above those of another grain.</summary>

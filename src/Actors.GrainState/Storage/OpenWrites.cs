@@ -26,7 +26,7 @@ internal sealed class OpenWrites
     /// <summary>A write on this silo has ended, and may still win the next slot of its position.</summary>
     public void OnUnknown(StatePosition position, IGrainContext? writer)
     {
-        var open = KeyValuePair.Create(position.Log.Name, position.Cursor.Next);
+        var open = KeyValuePair.Create(position.Log.Name, position.Next);
         var isNew = _slots.TryAdd(open.Key, open.Value);
         _slots[open.Key] = open.Value;
         if (isNew && writer is not null)

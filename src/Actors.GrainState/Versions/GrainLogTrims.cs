@@ -1,4 +1,5 @@
 using Actors.Log;
+using Actors.Protocol.Register;
 
 namespace Actors.GrainState.Versions;
 
@@ -26,6 +27,10 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     private long? _trimmedAt;
     private long _writtenAt;
     private bool _waits;
+
+    /// <summary>The writer has won a slot with a version of a state. Parts are forgotten with their version.</summary>
+    public void OnVersion(long before, long latest, RegisterValue record) =>
+        OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length);
 
     /// <summary>The writer has won a slot. Unless readers ask for the last slot, it trims only now and then.</summary>
     /// <param name="before">The slot that counted before.</param>

@@ -4,9 +4,9 @@ using Actors.Protocol.Register;
 
 namespace Actors.GrainState.Versions;
 
-/// <summary>A log that belongs to a grain. It has no gaps and keeps few slots, because only the latest one counts. All calls retry until
-/// there is an answer, so a restart of nodes delays callers but causes no error.</summary>
-/// <remarks>It stands for one life of the log. Its calls throw <see cref="OtherGenerationException"/> when that may be over.</remarks>
+/// <summary>One life of a log that belongs to a grain: a purge ends it. It has no gaps and keeps few slots, because only the latest one
+/// counts. All calls retry until there is an answer, so a restart of nodes delays callers but causes no error.</summary>
+/// <remarks>Its reads throw <see cref="OtherGenerationException"/> when the life may be over.</remarks>
 /// <param name="slots">Its slots.</param>
 /// <param name="timeout">How long each call asks.</param>
 /// <param name="time">The clock.</param>
@@ -25,17 +25,53 @@ internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider tim
     /// <summary>A log in the same registers: in the life of a generation, or in the one that its first read finds.</summary>
     public LogLife Of(string name, long? generation = null) => new(slots.Of(name, new LifeGeneration(generation)), timeout, time);
 
-    /// <summary>A writer that proposes for the given slot first.</summary>
-    public AppendCursor CursorAt(long next) =>
-        new(Name, (key, own, _) => DecideAsync(key, own, doubts: false), next) { Generation = Generation };
+    /// <summary>The key for one proposal in this life.</summary>
+    /// <param name="slot">The slot.</param>
+    /// <param name="won">The key under which the writer has last won a slot, which makes it the owner of the next one.</param>
+    public SystemKey KeyAt(long slot, SystemKey? won = null) => new(slots.SlotAt(slot), won);
+
+    /// <summary>Proposes until the slot is decided, or the nodes refuse this life: see <see cref="Outcome.IsRefused"/>.</summary>
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public async Task<Outcome> ProposeAsync(SystemKey key, Proposal own)
+    {
+        var started = time.GetTimestamp();
+        try
+        {
+            // Not by AskAsync: the garbage collector moves every object that waits with a write.
+            return RequireKnown(key, await slots.ProposeAsync(key, own, CancellationToken.None).ConfigureAwait(false));
+        }
+        catch (RegisterException exception) when (TimeLeft(started) is { } left)
+        {
+            var outcome = await RegisterRetry.AgainAsync(Repetition(key, own), left, time, exception).ConfigureAwait(false);
+            // The attempts before may have left votes.
+            return outcome with { WentOn = true };
+        }
+    }
 
     /// <summary>Gets a slot decided, and returns the winner.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public Task<Proposal> DecideAsync(long slot, Proposal own) => DecideAsync(new SystemKey(slots.SlotAt(slot)), own, doubts: false);
+    /// <exception cref="OtherGenerationException">The nodes refuse this life.</exception>
+    public async Task<Proposal> DecideAsync(long slot, Proposal own)
+    {
+        var outcome = await ProposeAsync(KeyAt(slot), own).ConfigureAwait(false);
+        return outcome.IsRefused ? throw new OtherGenerationException(outcome.WentOn) : outcome.Proposal!;
+    }
 
-    /// <summary>Like <see cref="CursorAt"/>, for a writer whose caller must not be told that a write has lost if it may have won.</summary>
-    public AppendCursor CallersCursorAt(long next, SystemKey? won) =>
-        new(Name, (key, own, _) => DecideAsync(key, own, doubts: true), next) { Won = won, Generation = Generation };
+    /// <summary>Whether this life may have ended with its last version. A log that is closed for a later generation ends there if that
+    /// generation's list has it. Once the list is decided, a new life may have begun on other nodes, and only a new read tells.</summary>
+    /// <param name="closedFor">The generation for which that version closes the log; null if it does not.</param>
+    /// <param name="writes">A writer gets the list decided at once, so it waits for no collector.</param>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async ValueTask<bool> IsOverAsync(long? closedFor, bool writes)
+    {
+        if (closedFor is not { } generation || generation <= Generation)
+            return false;
+        var (lists, slot) = (Of(PurgeList.Log), PurgeList.SlotOf(generation).Slot);
+        var list = writes
+            ? await lists.DecideAsync(slot, PurgeList.Empty).ConfigureAwait(false)
+            : await lists.ReadAsync(slot).ConfigureAwait(false);
+        return list == TrimmedSlot.Proposal || (list is not null && PurgeList.Is(list.Value));
+    }
 
     /// <summary>The winner of a slot; null if it was undecided.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
@@ -58,39 +94,13 @@ internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider tim
     /// <inheritdoc cref="LogSlots.TrimAsync"/>
     public Task<int> TrimAsync(long below, CancellationToken cancellationToken) => slots.TrimAsync(below, cancellationToken);
 
-    /// <summary>A slot that is trimmed does not tell who won it. A proposal that may have got a vote may have won: another
-    /// writer may have read it, and written over it.</summary>
-    private async Task<Proposal> DecideAsync(SystemKey key, Proposal own, bool doubts)
-    {
-        var (started, isRepeated) = (time.GetTimestamp(), false);
-        Outcome outcome;
-        try
-        {
-            // Not by AskAsync: the garbage collector moves every object that waits with a write.
-            outcome = RequireDecided(key, await slots.ProposeAsync(key, own, CancellationToken.None).ConfigureAwait(false), isRepeated);
-        }
-        catch (RegisterException exception) when (TimeLeft(started) is { } left)
-        {
-            isRepeated = true;
-            outcome = await RegisterRetry.AgainAsync(Repetition(key, own), left, time, exception).ConfigureAwait(false);
-        }
-        return doubts && outcome.Proposal == TrimmedSlot.Proposal && (isRepeated || outcome.WentOn)
-            ? throw new UnknownOutcomeException(
-                $"{Name}: another activation of the grain has written later versions, and version {key.Slot.Slot} is trimmed. "
-                    + "It is unknown whether this write was that version.",
-                "Read the state again."
-            )
-            : outcome.Proposal!;
-    }
-
     private Func<CancellationToken, Task<Outcome>> Repetition(SystemKey key, Proposal own) =>
-        async token => RequireDecided(key, await slots.ProposeAsync(key, own, token).ConfigureAwait(false), isRepeated: true);
+        async token => RequireKnown(key, await slots.ProposeAsync(key, own, token).ConfigureAwait(false));
 
-    private static Outcome RequireDecided(SystemKey key, Outcome outcome, bool isRepeated)
+    private static Outcome RequireKnown(SystemKey key, Outcome outcome)
     {
-        if (outcome.IsRefused)
-            throw new OtherGenerationException(isRepeated || outcome.WentOn);
-        _ = outcome.Winner(key.Key);
+        if (!outcome.IsRefused)
+            _ = outcome.Winner(key.Key);
         return outcome;
     }
 

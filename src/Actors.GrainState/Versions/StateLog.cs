@@ -5,15 +5,12 @@ using Orleans.Storage;
 
 namespace Actors.GrainState.Versions;
 
-/// <summary>
-/// The versions of one grain's state. A writer starts behind the version that it has read, and proposes slot by slot until it wins one or
-/// meets another writer's version. So it replaces only what it has read, and the log has no gaps.
-/// </summary>
+/// <summary>The versions of one grain's state, each in a slot of its log. <see cref="StateWrite"/> appends one.</summary>
 /// <param name="id">The state; null if the caller knows only the log.</param>
 /// <param name="first">The life in which it reads first.</param>
 /// <param name="keepsName">Whether the log must stay when this writer clears the state: a deposed activation of a fenced grain, or a move
 /// from another storage, would take a purged log for one that was never written.</param>
-internal sealed partial class StateLog(GrainStateId? id, LogLife first, bool keepsName)
+internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
 {
     /// <summary>The greatest size of a state: 16 MiB.</summary>
     public const int StateBytesMax = 16 * 1024 * 1024;
@@ -23,6 +20,12 @@ internal sealed partial class StateLog(GrainStateId? id, LogLife first, bool kee
 
     /// <inheritdoc cref="LogLife.Name"/>
     public string Name => _life.Name;
+
+    /// <inheritdoc cref="StateLog" path="/param[@name='keepsName']"/>
+    public bool KeepsName => keepsName;
+
+    /// <summary>What this writer writes to clear the state.</summary>
+    public RegisterValue Tombstone => keepsName ? StateRecord.Kept : StateRecord.Cleared;
 
     /// <summary>Whether this log has the versions of the given state.</summary>
     public bool IsOf(string stateName, GrainId grainId) => id?.State == stateName && id.Value.Grain == grainId;
@@ -46,12 +49,33 @@ internal sealed partial class StateLog(GrainStateId? id, LogLife first, bool kee
                 // A trimmed version means that there is a later one by now.
                 if (slot >= 0 && (last is null || last == TrimmedSlot.Proposal))
                     continue;
-                await RequireAliveAsync(life, StateRecord.GenerationOf(last), writes: false).ConfigureAwait(false);
-                return new StateVersion(life, slot, last, end);
+                if (!await life.IsOverAsync(StateRecord.GenerationOf(last), writes: false).ConfigureAwait(false))
+                    return new StateVersion(life, slot, last, end);
             }
             catch (OtherGenerationException)
             {
-                _life = life.Of(Name);
+                // What was read may be of two lives.
+            }
+            _life = life.Of(Name);
+        }
+    }
+
+    /// <summary>The latest version, and the winner of a slot in the same life; null if that slot is undecided, or none is given.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<(StateVersion Latest, Proposal? Winner)> FindWithAsync(long? slot)
+    {
+        while (true)
+        {
+            var latest = await FindAsync(0).ConfigureAwait(false);
+            if (slot is null || slot >= latest.End)
+                return (latest, null);
+            try
+            {
+                return (latest, slot == latest.Slot ? latest.Record : await latest.Life.ReadAsync(slot.Value).ConfigureAwait(false));
+            }
+            catch (OtherGenerationException)
+            {
+                // The two may be of different lives.
             }
         }
     }
@@ -94,6 +118,59 @@ internal sealed partial class StateLog(GrainStateId? id, LogLife first, bool kee
         }
     }
 
+    /// <summary>Writes a state.</summary>
+    /// <param name="position">Where the writer stands.</param>
+    /// <param name="state">Its bytes.</param>
+    /// <param name="hasOpenTransaction">See <see cref="OpenTransactions"/>.</param>
+    /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
+    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state, bool hasOpenTransaction = false) =>
+        new StateWrite(this, position, OpenTransactions.NewId(hasOpenTransaction), state).RunAsync();
+
+    /// <summary>Notes that the state was cleared.</summary>
+    /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
+    public async Task ClearAsync(StatePosition position)
+    {
+        await new StateWrite(this, position, ProposalId.New(), state: null).RunAsync().ConfigureAwait(false);
+        position.Life.Trims.Trim(position.Version);
+    }
+
+    /// <summary>Writes the latest version once more. From then on, no activation that has read it before can write, and no write that is
+    /// under way can win.</summary>
+    /// <exception cref="RegisterException">The outcome is unknown.</exception>
+    public async Task<StateVersion> TakeAsync(StateVersion latest)
+    {
+        for (; ; latest = await FindAsync(latest.End).ConfigureAwait(false))
+        {
+            var life = latest.Life;
+            if (await life.IsOverAsync(StateRecord.GenerationOf(latest.Record), writes: true).ConfigureAwait(false))
+                continue;
+            for (var slot = latest.End; ; slot++)
+            {
+                var (key, copy, before) = (life.KeyAt(slot), CopyOf(latest.Record), latest.Slot);
+                var outcome = await life.ProposeAsync(key, copy).ConfigureAwait(false);
+                var winner = outcome.Proposal!;
+                // A copy that has won unseen does no harm.
+                if (outcome.IsRefused || winner == TrimmedSlot.Proposal || StateRecord.GenerationOf(winner) is not null)
+                    break;
+                if (!StateRecord.IsPart(winner, out _))
+                    latest = new StateVersion(life, slot, winner, slot + 1);
+                if (winner.Id != copy.Id)
+                    continue;
+                life.Trims.OnVersion(before, latest.Slot, latest.Record!.Value);
+                return latest with { Won = key };
+            }
+        }
+    }
+
+    /// <summary>Writes the parts of a state anew if its list has been taken often. A log is trimmed only below the first part, so the
+    /// copies of the list would pile up. On average, it adds at most one decision to each of them.</summary>
+    /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
+    public Task RenewAsync(StatePosition position, StateVersion taken, ReadOnlyMemory<byte> state) =>
+        StateRecord.PartsOf(taken.Record!.Value) is { Places: [.., var last] places }
+        && taken.Slot - last > Math.Max(GrainLogTrims.Every, places.Length)
+            ? WriteAsync(position, state, OpenTransactions.IsMarked(taken.Record))
+            : Task.CompletedTask;
+
     /// <summary>Stores the name of the state if its log has only a hash of it, so that lists can place it. It is purged with the log, so it
     /// is written in the same generation.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
@@ -129,18 +206,6 @@ internal sealed partial class StateLog(GrainStateId? id, LogLife first, bool kee
     private InconsistentStateException Foreign(string etag) =>
         new($"{Name}: no state here has the ETag '{etag}'. Read the state before it is written.", "", etag);
 
-    /// <summary>A log that is closed for a later generation than was read ends there if that generation's list has it. Once the list is
-    /// decided, a new life may have begun on other nodes. A writer gets it decided at once, so it waits for no collector.</summary>
-    /// <exception cref="OtherGenerationException">The list is decided. A read in its generation shows the rest.</exception>
-    private static async ValueTask RequireAliveAsync(LogLife life, long? closedFor, bool writes)
-    {
-        if (closedFor is not { } generation || generation <= life.Generation)
-            return;
-        var (lists, slot) = (life.Of(PurgeList.Log), PurgeList.SlotOf(generation).Slot);
-        var list = writes
-            ? await lists.DecideAsync(slot, PurgeList.Empty).ConfigureAwait(false)
-            : await lists.ReadAsync(slot).ConfigureAwait(false);
-        if (list == TrimmedSlot.Proposal || (list is not null && PurgeList.Is(list.Value)))
-            throw new OtherGenerationException();
-    }
+    private Proposal CopyOf(Proposal? version) =>
+        new(OpenTransactions.NewId(OpenTransactions.IsMarked(version)), StateRecord.IsState(version) ? version.Value : Tombstone);
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using Actors.Log;
 using Actors.Protocol.Register;
 
 namespace Actors.GrainState.Versions;
@@ -40,18 +39,21 @@ internal sealed class StatePosition
     /// <summary>When it came to that version.</summary>
     public long Since { get; private set; }
 
-    /// <summary>Where it writes next. No slot between this and <see cref="Version"/> has a version.</summary>
-    public AppendCursor Cursor { get; private set; }
+    /// <summary>The slot for which it proposes next. No slot between this and <see cref="Version"/> has a version.</summary>
+    public long Next { get; set; }
+
+    /// <summary>The key under which it has last won a slot; null if it has won none since its read.</summary>
+    public SystemKey? Won { get; set; }
 
     /// <summary>All versions that the activation has proposed for the next slot, with unknown outcome. If one of them has won, the
     /// activation recognises it as its own.</summary>
     public HashSet<ProposalId> Open { get; } = [];
 
     /// <summary>Goes on behind a version that was read.</summary>
-    [MemberNotNull(nameof(Life), nameof(Cursor))]
+    [MemberNotNull(nameof(Life))]
     public void MoveTo(StateVersion read)
     {
-        (Life, Cursor) = (read.Life, read.Life.CallersCursorAt(read.End, read.Won));
+        (Life, Next, Won) = (read.Life, read.End, read.Won);
         OnVersion(read.Slot, read.Record);
     }
 

@@ -1,0 +1,188 @@
+using Actors.Log;
+using Actors.Protocol.Log;
+using Actors.Protocol.Register;
+using Orleans.Storage;
+
+namespace Actors.GrainState.Versions;
+
+/// <summary>
+/// One write of a state or a tombstone. It proposes slot by slot from the writer's position, until it wins one or meets another writer's
+/// version. So it replaces only what was read, and the log has no gaps.
+/// </summary>
+/// <remarks>The methods named "Try" return false if the life of the log may be over. Then the writer reads again.</remarks>
+/// <param name="log">The log of the state.</param>
+/// <param name="position">Where the writer stands. The write moves it.</param>
+/// <param name="id">The id of the version, in all attempts.</param>
+/// <param name="state">The bytes of the state; null for a tombstone.</param>
+internal sealed class StateWrite(StateLog log, StatePosition position, ProposalId id, ReadOnlyMemory<byte>? state)
+{
+    /// <summary>A writer that has known for so long that there is no state reads again first. Otherwise two generations may have passed,
+    /// and a refusal would leave its outcome unknown.</summary>
+    private static readonly TimeSpan AbsentMax = PurgeList.Interval / 2;
+
+    // Null while a large state has no list of its parts.
+    private RegisterValue? _record;
+
+    // Whether a refused proposal may have got a vote.
+    private bool _wentOn;
+
+    private bool HasWon => position.VersionId == id;
+
+    /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
+    /// <exception cref="RegisterException">The outcome is unknown. The next write at this position finds it out.</exception>
+    public async Task RunAsync()
+    {
+        if (position.IsAbsent && position.Life.Time.GetElapsedTime(position.Since) > AbsentMax)
+            await ReadAgainAsync().ConfigureAwait(false);
+        long before;
+        do
+        {
+            before = position.Version;
+            if (!await TryWriteAsync().ConfigureAwait(false))
+                await ReadAgainAsync().ConfigureAwait(false);
+        } while (!HasWon);
+        position.ETag = state is null ? null : StateETag.Of(position.Version, id);
+        position.Life.Trims.OnVersion(before, position.Version, _record!);
+    }
+
+    private async Task<bool> TryWriteAsync()
+    {
+        // After a purge, a version behind the closing one would be confirmed and lost.
+        if (await position.Life.IsOverAsync(position.ClosedFor, writes: true).ConfigureAwait(false))
+            return false;
+        if (position.IsAbsent && state is not null && !await TryNameAsync().ConfigureAwait(false))
+            return false;
+        if (state is not { } bytes)
+            _record = log.Tombstone;
+        else if (StateRecord.Whole(bytes) is { } whole)
+            _record = whole;
+        else if (!await TryWritePartsAsync(bytes).ConfigureAwait(false))
+            return false;
+        while (!HasWon)
+        {
+            // Before it is sent, because it may win from then on.
+            position.Open.Add(id);
+            var key = position.Life.KeyAt(position.Next, position.Won);
+            var outcome = await position.Life.ProposeAsync(key, new Proposal(id, _record!)).ConfigureAwait(false);
+            if (!TryAdvance(key, id, outcome))
+                return false;
+        }
+        return true;
+    }
+
+    private async Task<bool> TryNameAsync()
+    {
+        try
+        {
+            await log.NameAsync(position.Life).ConfigureAwait(false);
+            return true;
+        }
+        catch (OtherGenerationException refusal)
+        {
+            _wentOn |= refusal.WentOn;
+            return false;
+        }
+    }
+
+    /// <summary>Writes the parts, and makes the record that lists them.</summary>
+    private async Task<bool> TryWritePartsAsync(ReadOnlyMemory<byte> bytes)
+    {
+        var places = new List<long>();
+        for (var rest = bytes; !rest.IsEmpty; )
+        {
+            var length = Math.Min(rest.Length, StateRecord.PartBytesMax);
+            var part = new Proposal(ProposalId.New(), StateRecord.Part(position.Version, rest[..length]));
+            var key = position.Life.KeyAt(position.Next, position.Won);
+            var outcome = await position.Life.ProposeAsync(key, part).ConfigureAwait(false);
+            if (!TryAdvance(key, part.Id, outcome))
+                return false;
+            // The list of a refused attempt has won that slot. The version must not win twice.
+            if (HasWon)
+                return true;
+            if (outcome.Proposal!.Id != part.Id)
+                continue;
+            places.Add(key.Slot.Slot);
+            rest = rest[length..];
+        }
+        _record = StateRecord.List(new([.. places], Blocks.Sha256Of(new(bytes))));
+        return true;
+    }
+
+    /// <summary>Moves the position past the slot for which it has proposed, unless another writer's version has won it.</summary>
+    private bool TryAdvance(SystemKey key, ProposalId proposed, Outcome outcome)
+    {
+        if (outcome.IsRefused)
+        {
+            _wentOn |= outcome.WentOn;
+            return false;
+        }
+        var winner = outcome.Proposal!;
+        // A trimmed slot does not tell who won it. Another writer may have read this proposal, and written over it.
+        if (winner == TrimmedSlot.Proposal && outcome.WentOn)
+            throw Unknown(
+                $"has written later versions, and version {position.Next} is trimmed. It is unknown whether this write was that version."
+            );
+        var isClosed = StateRecord.GenerationOf(winner) is not null;
+        // An earlier write of this activation whose outcome was unknown is no conflict. Nor is a part: it changes no state.
+        if (position.Open.Contains(winner.Id))
+            position.OnVersion(position.Next, winner);
+        else if (winner.Id != proposed && !isClosed && !StateRecord.IsPart(winner, out _))
+            throw log.Stale(position.ETag, position.Next, winner);
+        position.Open.Clear();
+        if (isClosed)
+            return false;
+        position.Next++;
+        if (winner.Id == proposed)
+            position.Won = key;
+        return true;
+    }
+
+    /// <summary>Moves the position to the present generation: to this write's version if that has won, or else to where it may be
+    /// proposed.</summary>
+    private async Task ReadAgainAsync()
+    {
+        var isOpen = position.Open.Contains(id);
+        var (latest, winner) = await log.FindWithAsync(isOpen ? position.Next : null).ConfigureAwait(false);
+        var write = new RefusedWrite(
+            BaseOf(position),
+            isOpen ? SentOf(winner) : SentVersion.NotOpen,
+            LatestOf(latest.Record),
+            Generations: latest.Life.Generation - position.Life.Generation ?? 0,
+            _wentOn,
+            log.KeepsName
+        );
+        switch (write.Judge())
+        {
+            case WriteVerdict.Won:
+                position.MoveTo(new StateVersion(latest.Life, position.Next, winner, position.Next + 1));
+                position.Open.Clear();
+                break;
+            case WriteVerdict.Continue:
+                position.MoveTo(latest);
+                break;
+            case WriteVerdict.Conflict:
+                throw log.Stale(position.ETag, latest.Slot, latest.Record);
+            default:
+                throw Unknown("may have read this write and cleared it. It is unknown whether it was made.");
+        }
+    }
+
+    private static BaseVersion BaseOf(StatePosition position) =>
+        position.VersionId is null ? BaseVersion.None
+        : position.IsAbsent ? BaseVersion.Tombstone
+        : BaseVersion.State;
+
+    private SentVersion SentOf(Proposal? winner) =>
+        winner?.Id == id ? SentVersion.Won
+        : winner == TrimmedSlot.Proposal ? SentVersion.Trimmed
+        : SentVersion.NotFound;
+
+    private LatestVersion LatestOf(Proposal? record) =>
+        record is null ? LatestVersion.None
+        : record.Id == position.VersionId || position.Open.Contains(record.Id) ? LatestVersion.Own
+        : StateRecord.GenerationOf(record) is not null ? LatestVersion.Closed
+        : LatestVersion.Other;
+
+    private UnknownOutcomeException Unknown(string what) =>
+        new($"{log.Name}: another activation of the grain {what}", "Read the state again.");
+}
