@@ -36,6 +36,7 @@ public sealed class HotReloadTests
         Reload();
         json.Serialize(Hold(1));
         Assert.Contains("Restart the application", Assert.Single(silos.Warnings), StringComparison.Ordinal);
+        Assert.Contains(silos.Log.All, line => line.Category == "Actors.Log.GrainStorage.Json.StateJson");
     }
 
     /// <summary>As <c>dotnet watch</c> does it.</summary>

@@ -66,7 +66,9 @@ public sealed class StateRefusalTests : IDisposable
             Assert.All([$"Member '{path}", remedy, "cart/17"], part => Assert.Contains(part, refusal.Message, StringComparison.Ordinal));
             RequireSendable(refusal);
             Assert.Equal(Facts.Of(Hold(good)), Facts.Of(await ReadAsync<Holder<T>>(_silo, name)));
-            Assert.Contains(_silos.Log.All, line => line.Level is LogLevel.Error && line.Text == refusal.Message);
+            Assert.Contains(_silos.Log.All, line =>
+                line is { Level: LogLevel.Error, Category: "Actors.Log.GrainStorage.StateCodec" } && line.Text == refusal.Message
+            );
         }
     }
 
