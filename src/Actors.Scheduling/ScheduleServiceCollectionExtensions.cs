@@ -16,7 +16,7 @@ public static class ScheduleServiceCollectionExtensions
     private const int NameMax = 200;
 
     /// <summary>
-    /// Runs a job at the times of a cron expression. Every occurrence takes effect once, whichever nodes die.
+    /// Runs a job at the times of a cron expression. Every occurrence gets one result, whichever nodes die.
     /// <code>
     /// builder.UseOrleans(silo => silo.UseWriteOnce(...));
     /// builder.Services.AddSchedule&lt;Invoicing&gt;("invoicing", "0 2 * * MON-FRI", o => o.TimeZone = "Europe/Berlin");
