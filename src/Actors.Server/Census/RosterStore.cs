@@ -3,6 +3,7 @@ using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Microsoft.Extensions.Options;
@@ -15,10 +16,7 @@ namespace Actors.Server.Census;
 /// <remarks>All calls throw <see cref="RegisterException"/> if there is no answer.</remarks>
 internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time) : IProblemSource
 {
-    /// <summary>Calls fail for a while when nodes restart.</summary>
-    private static readonly TimeSpan FailingMax = TimeSpan.FromMinutes(5);
-
-    private volatile Failure? _failure;
+    private readonly Failures _failures = new(time);
 
     /// <summary>Past any wrapper of the application.</summary>
     private readonly GrainLogs _logs = new(() => silo.Host ?? silo.Registers, options.Value.OperationTimeout, time);
@@ -26,35 +24,18 @@ internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions>
     /// <summary>Linearizable.</summary>
     /// <param name="change">Returns its argument if there is nothing to write. It is called again if another writer was first.</param>
     /// <param name="cancellationToken">Ends the repetitions.</param>
-    public async Task<Roster> ChangeAsync(Func<Roster, Task<Roster>> change, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var roster = await RepeatAsync(change, cancellationToken);
-            _failure = null;
-            return roster;
-        }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            _failure = new(_failure?.Since ?? time.GetTimestamp(), exception.Message);
-            throw;
-        }
-    }
+    public Task<Roster> ChangeAsync(Func<Roster, Task<Roster>> change, CancellationToken cancellationToken) =>
+        _failures.WatchAsync("roster", () => RepeatAsync(change, cancellationToken), failureOf: null, cancellationToken);
 
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<Finding>>(
-            _failure is { } failure && time.GetElapsedTime(failure.Since) is var age && age >= FailingMax
-                ?
-                [
-                    new(
-                        ProblemNames.SweepBehind,
-                        "roster",
-                        $"The roster of silos cannot be read or changed, so no state expires or moves in. {failure.Reason}",
-                        "Remove that cause; 'actors status' shows the nodes. The silo tries again by itself.",
-                        time.GetUtcNow() - age
-                    ),
-                ]
-                : []
+        Task.FromResult(_failures.Lasting(Failures.Patience, Describe));
+
+    private static Finding Describe(Failure failure) =>
+        new(
+            ProblemNames.SweepBehind,
+            failure.Subject,
+            $"The roster of silos cannot be read or changed, so no state expires or moves in. {failure.Reason}",
+            "Remove that cause; 'actors status' shows the nodes. The silo tries again by itself."
         );
 
     private async Task<Roster> RepeatAsync(Func<Roster, Task<Roster>> change, CancellationToken cancellationToken)
@@ -90,6 +71,4 @@ internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions>
 
         static Proposal Draw() => new(ProposalId.New(), RosterLogs.NameOf($"{Guid.NewGuid():N}"));
     }
-
-    private sealed record Failure(long Since, string Reason);
 }

@@ -11,7 +11,7 @@ namespace Actors.Server.Census;
 /// <param name="Running">The active silos.</param>
 /// <param name="Unknown">The silos whose settings and classes are unknown: they are active and do not answer, or are nodes that are down
 /// and have never declared.</param>
-internal sealed record Count(Roster Roster, IReadOnlyList<RunningSilo> Running, IReadOnlyList<string> Unknown)
+internal sealed record CountedSilos(Roster Roster, IReadOnlyList<RunningSilo> Running, IReadOnlyList<string> Unknown)
 {
     /// <inheritdoc cref="Roster.Expiring"/>
     public IReadOnlyDictionary<string, TimeSpan> Expiring => field ??= Roster.Expiring();
@@ -37,10 +37,10 @@ internal sealed class SiloCensus(
 
     // Since when this node has missed each silo. After its restart they count for longer, never for a shorter time.
     private Dictionary<SiloId, long> _missed = [];
-    private volatile Count? _latest;
+    private volatile CountedSilos? _latest;
 
     /// <summary>The result of the latest <see cref="TakeAsync"/>; null before the first.</summary>
-    public Count? Latest => _latest;
+    public CountedSilos? Latest => _latest;
 
     /// <summary>Whether a silo has been missed for so long that the next count drops it.</summary>
     public bool IsDue => Latest is { } count && Overdue(count.Roster).Count > 0;
@@ -51,7 +51,7 @@ internal sealed class SiloCensus(
 
     /// <summary>Counts. A silo that was admitted before the call is in the result.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public async Task<Count> TakeAsync(CancellationToken cancellationToken)
+    public async Task<CountedSilos> TakeAsync(CancellationToken cancellationToken)
     {
         var running = await declared.AllAsync(3 * options.Value.MessageTimeout, cancellationToken);
         var stored = await store

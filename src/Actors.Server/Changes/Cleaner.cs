@@ -1,105 +1,113 @@
-using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Background;
-using Actors.Server.Changes;
 using Actors.Server.Clustering;
 using Actors.Server.Membership;
-using Actors.Server.Node;
-using Microsoft.Extensions.DependencyInjection;
 
-namespace Actors.Server.Compaction;
+namespace Actors.Server.Changes;
+
+/// <summary>The files of the store with the application's registers.</summary>
+internal interface IStoreFiles
+{
+    /// <summary>Null for a store that is not ours.</summary>
+    long? SizeBytes { get; }
+
+    /// <summary>Removes from the files all that the store has deleted before this call.</summary>
+    /// <returns>Why some of it may be left; null if nothing is.</returns>
+    Task<string?> CompactAsync();
+}
 
 /// <summary>Once a change of the cluster is settled, deletes the registers that this node no longer accepts, and frees their space: see
 /// <see cref="CleanupPass"/>. The store of the clustering has only registers of identity, which stay.</summary>
 internal sealed class Cleaner(
-    Compactor compactor,
+    string node,
+    ClusterIdentity identity,
+    Reconfiguration reconfiguration,
+    VotingGate gate,
+    Func<RetryingRegisters> registers,
+    IStoreFiles files,
     CleanupHealth health,
-    [OwnClock] TimeProvider time,
-    JobHost host,
-    ISiloMembership? membership = null
-) : ServingWork(host)
+    TimeProvider time
+)
 {
     /// <summary>The rest after a step is so many times as long as the step, so that callers do not notice.</summary>
     private const int RestFactor = 3;
 
     /// <summary>A failed write makes the store reload, and votes wait for that. So retries are rare.</summary>
-    private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(10),
-        GatePause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(10);
 
-    public static void Add(IServiceCollection services)
+    /// <summary>Each configuration has a routine of its own, which the next one ends.</summary>
+    public async Task RunAsync(CancellationToken stopping)
     {
-        services.AddSingleton<CleanupHealth>();
-        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<CleanupHealth>());
-        services.AddHostedService<Cleaner>();
-    }
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        while (membership is MembershipHost node && !stoppingToken.IsCancellationRequested)
+        while (!stopping.IsCancellationRequested)
         {
-            var (moved, configuration) = (node.Cluster.Reconfiguration.Moved, node.Configuration);
-            using var epoch = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
-            var cleaning = RetryAsync(node, configuration, epoch.Token);
-            await moved.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var (moved, configuration) = (reconfiguration.Moved, reconfiguration.Present);
+            using var epoch = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+            var routine = new Routine(CleanupHealth.Subject, health.Failures, token => PassAsync(configuration, token))
+            {
+                Retry = failures => failures > 0 ? RetryPause : TimeSpan.Zero,
+            };
+            var cleaning = new Runner(time, epoch.Token).RunAsync(routine);
+            await moved.WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await epoch.CancelAsync();
-            await cleaning.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            health.Forget();
+            await cleaning;
         }
     }
 
-    private async Task RetryAsync(MembershipHost node, ClusterConfiguration configuration, CancellationToken cancellationToken)
+    private async Task<PassResult> PassAsync(ClusterConfiguration configuration, CancellationToken cancellationToken)
     {
-        while (true)
+        try
         {
-            try
-            {
-                await CleanAsync(node, configuration, cancellationToken);
-                return;
-            }
-            catch (Exception exception) when (exception is not OtherConfigurationException && !cancellationToken.IsCancellationRequested)
-            {
-                health.OnFailure(exception.Message);
-            }
-            await Task.Delay(RetryPause, time, cancellationToken);
+            return await CleanAsync(configuration, cancellationToken);
+        }
+        catch (OtherConfigurationException)
+        {
+            // The store has moved on, so the next routine is about to begin.
+            return new PassResult.Finished();
+        }
+        finally
+        {
+            health.OnEnd();
         }
     }
 
-    private async Task CleanAsync(MembershipHost node, ClusterConfiguration configuration, CancellationToken cancellationToken)
+    private async Task<PassResult> CleanAsync(ClusterConfiguration configuration, CancellationToken cancellationToken)
     {
-        var store = await node.Cluster.Reconfiguration.Stores.GetAsync(StoreIds.Registers, cancellationToken);
-        if (CleanupPass.Of(configuration, StoreIds.Registers, store.Layout, node.Name) is not { } pass)
-            return;
+        var store = await reconfiguration.Stores.GetAsync(StoreIds.Registers, cancellationToken);
+        if (CleanupPass.Of(configuration, StoreIds.Registers, store.Layout, node) is not { } pass)
+            return new PassResult.Finished();
         // A store that is refused stays as it is.
-        while (node.Voting.RegistersGate.NotVotingReason is not null)
-            await Task.Delay(GatePause, time, cancellationToken);
-        await Task.WhenAll(pass.Proofs.Select(proof => node.Registers.WaitAsync(proof, cancellationToken)));
+        if (gate.NotVotingReason is not null)
+            return new PassResult.Interrupted();
+        var clustering = reconfiguration.Stores.Require(StoreIds.Clustering);
+        await Task.WhenAll(pass.Proofs.Select(proof => clustering.WaitAsync(proof, cancellationToken)));
         // After a failure, this reads the store back.
         await store.HearAsync([]);
         if (!pass.ProgressOf(CleanupRecord.Of(store.Inspect)).IsWhole)
-            await RequireStoresAsync(node, configuration, cancellationToken);
+            await RequireStoresAsync(configuration, cancellationToken);
         var record = await DeleteAsync(store, pass, cancellationToken);
-        health.Forget();
-        if (!record.AwaitsCompaction)
-            return;
-        // The compactor reports its failures, and tries again.
-        var before = compactor.SizeBytes;
-        if (before is not null && await compactor.CompactAsync().WaitAsync(cancellationToken) is not null)
-            return;
-        await store.NoteAsync(NodeKeys.OwnCleanup, (record with { AwaitsCompaction = false }).ToProposal());
-        health.OnFreed(record.Deleted, before, compactor.SizeBytes);
+        health.OnDeleted();
+        if (record.AwaitsCompaction)
+            await FreeAsync(store, record, cancellationToken);
+        return new PassResult.Finished();
     }
 
-    private static async Task RequireStoresAsync(
-        MembershipHost node,
-        ClusterConfiguration configuration,
-        CancellationToken cancellationToken
-    )
+    private async Task FreeAsync(PaxosNode store, CleanupRecord record, CancellationToken cancellationToken)
     {
-        var history = new StoreHistory(configuration, node.Identity.Nodes);
-        if (await history.AskAsync(static known => known.NodesWithout(), node.Paxos.Identity, cancellationToken) is [var lacking, ..])
+        // The compactor reports its failures, and tries again.
+        var before = files.SizeBytes;
+        if (before is not null && await files.CompactAsync().WaitAsync(cancellationToken) is not null)
+            return;
+        await store.NoteAsync(NodeKeys.OwnCleanup, (record with { AwaitsCompaction = false }).ToProposal());
+        health.OnFreed(record.Deleted, before, files.SizeBytes);
+    }
+
+    private async Task RequireStoresAsync(ClusterConfiguration configuration, CancellationToken cancellationToken)
+    {
+        var history = new StoreHistory(configuration, identity.Nodes);
+        if (await history.AskAsync(static known => known.NodesWithout(), registers(), cancellationToken) is [var lacking, ..])
             throw new ClusteringException(
                 $"{lacking} has never had the store '{StoreIds.Registers}', so it lacks its share. Start it with {StoreKinds.Remedy}."
             );

@@ -1,57 +1,74 @@
+using System.Runtime.CompilerServices;
 using Actors.Infrastructure;
 using Actors.Runtime;
+using Actors.Server.Background;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
-namespace Actors.Server.Compaction;
+namespace Actors.Server.Changes;
 
 /// <summary>Logs the progress of a node's cleanup, and lists a problem while it fails or stalls.</summary>
-internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnClock] TimeProvider time, ILogger<Cleaner> logger)
+internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnClock] TimeProvider time, ILoggerFactory loggers)
     : IProblemSource
 {
+    public const string Subject = "cleanup";
+
+    /// <summary>Users filter by it.</summary>
+    private const string Category = "Actors.Server.Compaction.Cleaner";
+
     private static readonly TimeSpan StepMax = TimeSpan.FromMinutes(5);
 
+    private readonly ILogger _logger = loggers.CreateLogger(Category);
     private readonly LogThrottle _lines = new(time);
-    private volatile Attempt? _last;
+
+    /// <summary>When the present step began; null while nothing is being deleted.</summary>
+    private volatile StrongBox<long>? _stepAt;
+
+    public Failures Failures { get; } = new(time, failure =>
+        {
+            if (failure.IsNews)
+                LogFailure(loggers.CreateLogger(Category), silo.Value.SiloName, failure.Reason);
+        });
 
     private string Node => silo.Value.SiloName;
 
     /// <summary>The change is settled, and the node begins to read its store. An earlier failure counts until a step succeeds.</summary>
-    public void OnBegin() => _last ??= new(time.GetTimestamp(), null);
+    public void OnBegin() => _stepAt = new(time.GetTimestamp());
 
     public void OnStep(long deleted)
     {
-        _last = new(time.GetTimestamp(), null);
+        OnBegin();
+        Failures.Forget(Subject);
         if (deleted > 0 && _lines.IsDue(nameof(OnStep)))
-            LogProgress(logger, Node, deleted);
-    }
-
-    public void OnFailure(string problem)
-    {
-        if (_last?.Problem != problem)
-            LogFailure(logger, Node, problem);
-        _last = new(time.GetTimestamp(), problem);
+            LogProgress(_logger, Node, deleted);
     }
 
     /// <summary>All is deleted and compacted. The sizes are null for a store that is not ours.</summary>
     public void OnFreed(long deleted, long? bytesBefore, long? bytes) =>
         LogFreed(
-            logger,
+            _logger,
             Node,
             deleted,
             bytes is null ? "" : FormattableString.Invariant($" Its store has {bytes / 1e6:N1} MB, and had {bytesBefore / 1e6:N1} MB.")
         );
 
+    /// <summary>The last step has succeeded.</summary>
+    public void OnDeleted()
+    {
+        OnEnd();
+        Failures.Forget(Subject);
+    }
+
     /// <summary>Nothing is being deleted any more.</summary>
-    public void Forget() => _last = null;
+    public void OnEnd() => _stepAt = null;
 
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Finding>>(
-            _last switch
+            (Failures.Find(Subject), _stepAt) switch
             {
-                { Problem: { } problem } => [Behind(problem, "Fix the cause. The node tries again by itself.")],
-                { At: var at } when time.GetElapsedTime(at) is var idle && idle >= StepMax =>
+                ({ } failure, _) => [Behind(failure.Reason, "Fix the cause. The node tries again by itself.")],
+                (_, { } step) when time.GetElapsedTime(step.Value) is var idle && idle >= StepMax =>
                 [
                     Behind($"Its store has not answered for {(int)idle.TotalMinutes} minutes.", "Check its disk, and restart the node."),
                 ],
@@ -76,6 +93,4 @@ internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnCloc
         Message = "Node {Node} cannot delete the registers that it no longer accepts, and will try again: {Problem}"
     )]
     private static partial void LogFailure(ILogger logger, string node, string problem);
-
-    private sealed record Attempt(long At, string? Problem);
 }

@@ -1,6 +1,7 @@
+using System.Runtime.CompilerServices;
 using Actors.Infrastructure;
-using Actors.Protocol.Node;
 using Actors.Server.Background;
+using Actors.Server.Changes;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Storage.RocksDb;
@@ -21,20 +22,25 @@ internal sealed partial class Compactor(
     [OwnClock] TimeProvider time,
     JobHost host,
     ILogger<Compactor> logger
-) : ServingWork(host), IProblemSource
+) : ServingWork(host), IProblemSource, IStoreFiles
 {
     /// <summary>How many checks pass before a failed compaction is tried again, and before a node that was down is overdue.</summary>
     private const int PatienceChecks = 15;
 
+    private const string Subject = "compaction";
+
     private static readonly TimeSpan CheckMax = TimeSpan.FromMinutes(1);
 
     private readonly long _started = time.GetTimestamp();
-    private volatile Attempt? _last;
+    private readonly Failures _failures = new(time, failure => LogFailure(logger, failure.Reason));
+
+    /// <summary>When the last complete compaction of this process began.</summary>
+    private volatile StrongBox<long>? _began;
 
     /// <inheritdoc cref="StoreCompaction.Doing"/>
     public string? Doing => store.Files?.Compaction.Doing;
 
-    /// <inheritdoc cref="IRegisterStore.SizeBytes"/>
+    /// <inheritdoc/>
     public long? SizeBytes => store.Files?.SizeBytes;
 
     private TimeSpan Within => options.Value.CompactWithin;
@@ -44,7 +50,7 @@ internal sealed partial class Compactor(
     /// <summary>How long ago the last complete compaction began, by the clock that says more; null if that is not known.</summary>
     private TimeSpan? Age =>
         time.GetUtcNow() - store.Files?.Compaction.CleanAt is not { Ticks: >= 0 } age ? null
-        : _last is { Problem: null } last && time.GetElapsedTime(last.Began) is var elapsed && elapsed > age ? elapsed
+        : _began is { } began && time.GetElapsedTime(began.Value) is var elapsed && elapsed > age ? elapsed
         : age;
 
     public static void Add(IServiceCollection services)
@@ -55,24 +61,18 @@ internal sealed partial class Compactor(
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Compactor>());
     }
 
-    /// <summary>Removes from the files all that the store has trimmed before this call.</summary>
-    /// <returns>Why some of it may be left; null if nothing is.</returns>
+    /// <inheritdoc/>
     public async Task<string?> CompactAsync()
     {
-        if (store.Files is not { } files)
+        if (store.Files is null)
             return "Its store is no RocksDbRegisterStore, and no other can be compacted.";
-        var began = time.GetTimestamp();
         try
         {
-            await files.Compaction.RunAsync(time.GetUtcNow());
-            _last = new(began, null);
+            await _failures.WatchAsync(Subject, PassAsync, failureOf: null, Host.Stopping);
             return null;
         }
         catch (Exception exception)
         {
-            if (!Host.Stopping.IsCancellationRequested)
-                LogFailure(logger, exception.Message);
-            _last = new(began, exception.Message);
             return exception.Message;
         }
     }
@@ -80,29 +80,35 @@ internal sealed partial class Compactor(
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Finding>>(store.Files is not null && Find() is { } finding ? [finding] : []);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (store.Files is null)
-            return;
         // The rest is for the work itself. Nodes that were started together do not compact together.
         var due = Within * (0.5 + (Random.Shared.NextDouble() / 4));
-        using var checks = new PeriodicTimer(Check, time);
-        try
+        // The store ends a compaction when it closes.
+        var routine = new Routine(Subject, _failures, token => PassAsync().WaitAsync(token))
         {
-            while (await checks.WaitForNextTickAsync(stoppingToken))
-                if (_last is { Problem: not null } failed ? time.GetElapsedTime(failed.Began) >= PatienceChecks * Check : !(Age < due))
-                    await CompactAsync().WaitAsync(stoppingToken);
-        }
-        catch (OperationCanceledException)
-        {
-            // The store ends a compaction when it closes.
-        }
+            First = Check,
+            Check = Check,
+            // Operators and the cleaner compact too, so the last compaction may be theirs.
+            IsDue = (waited, pause) =>
+                waited >= pause
+                && (_failures.Find(Subject) is { } failure ? time.GetElapsedTime(failure.At) >= PatienceChecks * Check : !(Age < due)),
+        };
+        return store.Files is null ? Task.CompletedTask : new Runner(time, stoppingToken).RunAsync(routine);
+    }
+
+    private async Task<PassResult> PassAsync()
+    {
+        var began = time.GetTimestamp();
+        await store.Files!.Compaction.RunAsync(time.GetUtcNow());
+        _began = new(began);
+        return new PassResult.Done();
     }
 
     private Finding? Find()
     {
         var (node, running) = (silo.Value.SiloName, time.GetElapsedTime(_started));
-        if (_last?.Problem is { } problem)
+        if (_failures.Find(Subject) is { Reason: var problem })
             return new(
                 ProblemNames.CompactionFailed,
                 node,
@@ -122,6 +128,4 @@ internal sealed partial class Compactor(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Cleared state may stay in the files of this node. {Problem}")]
     private static partial void LogFailure(ILogger logger, string problem);
-
-    private sealed record Attempt(long Began, string? Problem);
 }

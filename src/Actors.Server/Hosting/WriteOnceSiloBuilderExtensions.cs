@@ -104,7 +104,7 @@ public static class WriteOnceSiloBuilderExtensions
         MapExpiry.Add(builder.Services);
         SweepService.Add(builder.Services);
         Compactor.Add(builder.Services);
-        Cleaner.Add(builder.Services);
+        CleanupService.Add(builder.Services);
         builder.Services.AddSingleton<CompactionJobs>();
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();

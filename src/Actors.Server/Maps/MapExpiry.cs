@@ -39,8 +39,7 @@ internal sealed partial class MapExpiry(
     ILoggerFactory loggers
 ) : ServingWork(host)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1),
-        PauseMax = TimeSpan.FromMinutes(5),
+    private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(5),
         PlacementCheck = TimeSpan.FromSeconds(10);
 
     private readonly ILogger _logger = loggers.CreateLogger<MapExpiry>();
@@ -57,24 +56,23 @@ internal sealed partial class MapExpiry(
         services.AddHostedService<MapExpiry>();
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         if (!options.Value.Votes)
-            return;
-        var (watches, own) = (new Dictionary<string, Task>(), hosted.Find());
-        await RepeatAsync("the list of maps", FollowListAsync, stoppingToken);
-        await Task.WhenAll(watches.Values);
+            return Task.CompletedTask;
+        var (runner, own) = (new Runner(time, stoppingToken), hosted.Find());
+        return runner.RunAsync(RoutineOf("the list of maps", FollowListAsync));
 
-        async Task FollowListAsync()
+        async Task FollowListAsync(CancellationToken stopping)
         {
             var list = new ExpiringMaps(Silo);
-            var (listed, next) = await list.ReadAsync(stoppingToken);
+            var (listed, next) = await list.ReadAsync(stopping);
             // 0.4 lists no map, so those whose names are known are watched in any case.
             foreach (var map in own.Select(map => map.Name).Append("kv").Select(name => new ExpiringMap(name)).Concat(listed))
                 _maps[map.Name] = map;
             foreach (var name in _maps.Keys)
                 Begin(name);
-            await foreach (var map in list.TailAsync(next, stoppingToken))
+            await foreach (var map in list.TailAsync(next, stopping))
             {
                 _maps[map.Name] = map;
                 Begin(map.Name);
@@ -83,17 +81,18 @@ internal sealed partial class MapExpiry(
 
         void Begin(string name)
         {
-            if (watches.ContainsKey(name))
-                return;
-            var service = own.FirstOrDefault(map => map.Name == name);
-            watches[name] = RepeatAsync($"map '{name}'", () => WatchAsync(name, service, stoppingToken), stoppingToken);
+            var watch = RoutineOf($"map '{name}'", token => WatchAsync(name, own.FirstOrDefault(map => map.Name == name), token));
+            runner.Begin(watch with { HasTurnAsync = () => Task.FromResult(IsAcceptorOf(name)), Interval = PlacementCheck });
         }
     }
 
+    private static TimeSpan PauseAfter(int failures) => TimeSpan.FromSeconds(Math.Min(Math.Pow(2, failures), PauseMax.TotalSeconds));
+
+    private bool IsAcceptorOf(string map) =>
+        Silo.Node.Layout is var layout && layout.AcceptorsOf(new SlotKey(map, 0).Key).Contains(layout.IndexOf(Silo.Name));
+
     private async Task WatchAsync(string name, KeyValueMap? service, CancellationToken stopping)
     {
-        while (Silo.Node.Layout is var layout && !layout.AcceptorsOf(new SlotKey(name, 0).Key).Contains(layout.IndexOf(Silo.Name)))
-            await Task.Delay(PlacementCheck, time, stopping);
         await Guard().WaitForUseAsync(stopping);
         service?.Keep();
         while (service is null)
@@ -102,34 +101,31 @@ internal sealed partial class MapExpiry(
         ExpiryGuard Guard() => new(new KeyValueMachine(Silo, name, _maps[name].ToOptions(), time, loggers));
     }
 
-    /// <summary>Repeats work until it ends or the node stops, whatever fails meanwhile.</summary>
-    private async Task RepeatAsync(string what, Func<Task> work, CancellationToken stopping)
+    /// <summary>Repeats work until it ends.</summary>
+    private Routine RoutineOf(string what, Func<CancellationToken, Task> work)
     {
-        for (var pause = Pause; !stopping.IsCancellationRequested; )
+        var failures = new Failures(time, failure => Log(LogLevel.Warning, failure.Reason, failure.Count));
+        return new(what, failures, PassAsync) { Retry = PauseAfter };
+
+        async Task<PassResult> PassAsync(CancellationToken stopping)
         {
             try
             {
-                await work();
-                return;
+                await work(stopping);
+                return new PassResult.Finished();
             }
-            catch (Exception exception)
-                when (exception is NoQuorumException or UnknownOutcomeException or OrleansException || stopping.IsCancellationRequested)
+            catch (Exception exception) when (exception is NoQuorumException or UnknownOutcomeException or OrleansException)
             {
                 // The health checks tell of a cluster that does not answer.
-                pause = Pause;
+                Log(LogLevel.Debug, exception.Message, 0);
+                return new PassResult.Interrupted();
             }
-            catch (Exception exception)
-            {
-                pause = 2 * pause < PauseMax ? 2 * pause : PauseMax;
-                LogCannotFollow(_logger, what, exception.Message, pause.TotalSeconds);
-            }
-            await Task.Delay(pause, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+
+        void Log(LogLevel level, string problem, int count) =>
+            LogCannotFollow(_logger, level, what, problem, PauseAfter(count).TotalSeconds);
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "This node cannot follow {What} to end the items that expire: {Problem} It tries again in {Seconds} s."
-    )]
-    private static partial void LogCannotFollow(ILogger logger, string what, string problem, double seconds);
+    [LoggerMessage(Message = "This node cannot follow {What} to end the items that expire: {Problem} It tries again in {Seconds} s.")]
+    private static partial void LogCannotFollow(ILogger logger, LogLevel level, string what, string problem, double seconds);
 }

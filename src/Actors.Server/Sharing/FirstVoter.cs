@@ -1,30 +1,13 @@
 using Actors.Server.Node;
 using Actors.Server.Transport;
 
-namespace Actors.Server.Sweeps;
+namespace Actors.Server.Sharing;
 
-/// <summary>The first node that votes runs the passes in the background. If two nodes do, they only waste work.</summary>
-internal sealed class SweepTurn(RegisterHost host, LiveNodes nodes, SweepHealth health)
+/// <summary>Gives the turn for work in the background to the first node that votes. Two nodes may both have it for a while, so the work
+/// must be safe to do twice.</summary>
+internal sealed class FirstVoter(RegisterHost host, LiveNodes nodes)
 {
-    /// <summary>Whether this node runs the passes of a subject. If another one does, this one forgets its failures.</summary>
-    /// <exception cref="Exception">It is unknown, which is reported as a failed pass.</exception>
-    public async Task<bool> IsOursAsync(string subject, CancellationToken cancellationToken)
-    {
-        try
-        {
-            if (await IsFirstAsync().WaitAsync(cancellationToken))
-                return true;
-        }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            health.OnFailed(subject, exception.Message);
-            throw;
-        }
-        health.Forget(subject);
-        return false;
-    }
-
-    private async Task<bool> IsFirstAsync()
+    public async Task<bool> HasTurnAsync()
     {
         var node = host.Node;
         if (node.NotVotingReason is not null)

@@ -4,8 +4,8 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
+using Actors.Server.Changes;
 using Actors.Server.Clustering;
-using Actors.Server.Compaction;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Transport;
@@ -97,7 +97,7 @@ public sealed class CleanerTests : IAsyncDisposable
     public async Task One_that_stalls_is_a_problem_until_it_goes_on()
     {
         var time = new FakeTimeProvider();
-        var health = new CleanupHealth(Options.Create(new SiloOptions { SiloName = "n1" }), time, new Logger<Cleaner>(_log));
+        var health = new CleanupHealth(Options.Create(new SiloOptions { SiloName = "n1" }), time, _log);
         health.OnBegin();
         time.Advance(TimeSpan.FromMinutes(4));
         Assert.Empty(await health.FindProblemsAsync(Token));

@@ -79,8 +79,7 @@ public sealed class CompactorTests : IAsyncLifetime
         Store.Reopen();
         Assert.NotNull(await compacting);
         Assert.Equal("compaction-failed", Assert.Single(await _compactor.FindProblemsAsync(Token)).Kind);
-        _time.Advance(TimeSpan.FromMinutes(15));
-        await Eventually.IsAsync("it has succeeded", async () => await _compactor.FindProblemsAsync(Token) is []);
+        await AdvanceUntilAsync("it has succeeded", () => _compactor.FindProblemsAsync(Token).Result is []);
         Assert.Empty(Files.With(_directory.Path, Secret));
     }
 

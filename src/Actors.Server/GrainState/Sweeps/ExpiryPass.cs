@@ -6,6 +6,7 @@ using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Census;
 using Actors.Server.Data;
 
@@ -26,7 +27,7 @@ internal sealed class ExpiryPass(
 {
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
     /// <exception cref="NotSupportedException">The cluster has not reached the format of lists.</exception>
-    public async Task RunAsync()
+    public async Task<PassResult> RunAsync()
     {
         string[] sections = [$"{GrainLogNames.States}{GrainLogNames.Escape(storage)}/", GrainLogNames.HashedStates];
         foreach (var section in sections.Distinct().Where(section => section.Length <= GrainLogNames.LengthMax))
@@ -47,6 +48,7 @@ internal sealed class ExpiryPass(
                 after = page.Upto;
             } while (after is not null);
         }
+        return pass.Result;
     }
 
     /// <summary>A note in the future was made while a clock was wrong and the others were no majority. It is made anew.</summary>
@@ -102,7 +104,7 @@ internal sealed class ExpiryPass(
         if (versions.Count == 0)
             return;
         // After the versions were read: an earlier time could be before a write, which would then expire early.
-        var seenAt = (await pass.AskAsync(ReadTermsAsync)).Now.Latest;
+        var seenAt = (await pass.AskAsync(() => clocks.ReadAsync(census.Latest!))).Latest;
         await pass.ForEachAsync(versions, async latest =>
         {
             var note = new ExpiryNote(latest.ETag!, seenAt).ToRecord(latest.Slot);

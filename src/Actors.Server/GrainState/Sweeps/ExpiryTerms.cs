@@ -6,7 +6,7 @@ using Actors.Server.Census;
 namespace Actors.Server.Sweeps;
 
 /// <summary>When the states of a storage expire, as of one count of the silos.</summary>
-internal sealed class ExpiryTerms(string storage, Count silos, AgreedTime now)
+internal sealed class ExpiryTerms(string storage, CountedSilos silos, AgreedTime now)
 {
     private readonly ConcurrentDictionary<string, StateRule?> _rules = new();
 

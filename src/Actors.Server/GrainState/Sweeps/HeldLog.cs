@@ -1,4 +1,3 @@
-using Actors.GrainState.Purges;
 using Actors.GrainState.Versions;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
@@ -35,3 +34,9 @@ internal sealed class HeldLog(SlotKey first)
             Needed = StateRecord.FirstSlotOf(record.Value, slot.Slot);
     }
 }
+
+/// <summary>The log of a state that ends with a tombstone.</summary>
+/// <param name="Log">Its name.</param>
+/// <param name="Slot">The slot of the tombstone.</param>
+/// <param name="Record">The tombstone. It may be only a vote.</param>
+internal sealed record ClearedLog(string Log, long Slot, Proposal Record);

@@ -9,7 +9,7 @@ namespace Actors.Server.Sweeps;
 internal sealed class NodeClocks(IGrainFactory grains, RegisterHost host, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
 {
     /// <exception cref="NoQuorumException">No majority of the nodes answers.</exception>
-    public async Task<AgreedTime> ReadAsync(Count silos)
+    public async Task<AgreedTime> ReadAsync(CountedSilos silos)
     {
         var nodes = silos.Running.Where(silo => silo.Declaration is not null).Select(silo => silo.Name).Intersect(host.Nodes);
         var answers = await Task.WhenAll(nodes.Select(AskAsync));

@@ -1,4 +1,5 @@
 using Actors.Protocol.Node;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 
 namespace Actors.Server.Sweeps;
@@ -39,6 +40,9 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
 
     /// <summary>Why it has failed on the last of them.</summary>
     public string? Failure { get; private set; }
+
+    /// <summary>What it has come to so far.</summary>
+    public PassResult Result => Failure is { } failure ? new PassResult.Failed(failure) : new PassResult.Done();
 
     /// <summary>The time since it began.</summary>
     public TimeSpan Elapsed => time.GetElapsedTime(_began);

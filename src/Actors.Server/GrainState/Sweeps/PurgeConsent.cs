@@ -80,7 +80,7 @@ internal sealed class PurgeConsent(RegisterHost host, LiveNodes members, SiloCen
     }
 
     /// <summary>The storages that have <c>MoveFrom</c> on a running silo.</summary>
-    private async Task<HashSet<string>> AskRunningAsync(Count silos)
+    private async Task<HashSet<string>> AskRunningAsync(CountedSilos silos)
     {
         if (silos.Unknown is [_, ..] unknown)
             throw PurgeWaitsException.For([.. unknown]);

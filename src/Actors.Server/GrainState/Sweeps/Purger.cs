@@ -3,6 +3,7 @@ using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Microsoft.Extensions.Options;
@@ -21,42 +22,47 @@ internal sealed class Purger(
     PurgeConsent consent,
     SweepHealth health,
     [OwnClock] TimeProvider time
-) : IClearedLogs, IProblemSource
+) : IProblemSource
 {
     /// <summary>Nodes are down for some minutes in each deployment.</summary>
     public static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(15);
 
     private const string All = "purges";
 
-    // By subject: what the pass under way waits for, and what the last whole one has.
-    private Dictionary<string, PurgeWaitsException> _ofPass = [];
-    private volatile Dictionary<string, Wait> _waits = [];
+    /// <summary>What the last whole pass has waited for.</summary>
+    private readonly Failures _waits = new(time);
 
     /// <summary>Past any wrapper of the application.</summary>
     private GrainLogs Logs => field ??= new(() => host, options.Value.OperationTimeout, time);
 
-    private PurgeCollector Collector => field ??= new(Logs, token => host.Node.Inquiries.GenerationsAsync(token), time);
+    private PurgeCollector Purges => field ??= new(Logs, token => host.Node.Inquiries.GenerationsAsync(token), time);
 
     /// <summary>Another node runs the passes, and reports what they wait for.</summary>
-    public void Forget() => _waits = [];
+    public void Forget() => Report([]);
 
-    /// <summary>Why names have stayed in the latest pass; null if none has, or only those that are meant to.</summary>
-    public string? Hindrance { get; private set; }
-
-    /// <summary>A pass begins. The one before may have ended early.</summary>
-    public void Begin() => (_ofPass, Hindrance) = ([], null);
+    /// <summary>The collector of one pass.</summary>
+    public Collector Begin()
+    {
+        var waits = new Dictionary<string, PurgeWaitsException>();
+        return (cleared, isLast, token) => TakeAsync(cleared, isLast, waits, token);
+    }
 
     /// <inheritdoc/>
-    public async Task TakeAsync(IReadOnlyList<ClearedLog> cleared, bool isLast, CancellationToken cancellationToken)
+    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
+        Task.FromResult(_waits.Lasting(WaitMax, wait => new(ProblemNames.PurgeWaiting, wait.Subject, wait.Reason, wait.Remedy!)));
+
+    private async Task<string?> TakeAsync(
+        IReadOnlyList<ClearedLog> cleared,
+        bool isLast,
+        Dictionary<string, PurgeWaitsException> waits,
+        CancellationToken cancellationToken
+    )
     {
         List<string> names = [.. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
         if (host.Format < PurgeList.Format)
-        {
-            if (names.Count > 0)
-                Hindrance = $"The ids of cleared states stay until format {PurgeList.Format} begins: see 'actors status'.";
-            return;
-        }
-        var (purged, givenUp) = (Collector.Purged, Collector.GivenUp);
+            return names.Count == 0 ? null : $"The ids of cleared states stay until format {PurgeList.Format} begins: see 'actors status'.";
+        string? hindrance = null;
+        var (purged, givenUp) = (Purges.Purged, Purges.GivenUp);
         try
         {
             // First, because a silo that has just died would keep the next question waiting.
@@ -64,49 +70,36 @@ internal sealed class Purger(
                 throw PurgeWaitsException.For(missing);
             var (allowed, classless) = await consent.AskAsync(Logs, names, cancellationToken);
             foreach (var type in classless)
-                _ofPass[type] = PurgeConsent.WaitForClass(type);
-            if (_ofPass.Count > 0)
-                Hindrance = string.Join(' ', _ofPass.Values.Select(wait => wait.Message));
-            await Collector.TakeAsync(allowed, isLast, cancellationToken);
-            if (Collector.GivenUp > givenUp)
-                Hindrance = "The ids of some cleared states stay, because others were written again meanwhile. Try again.";
+                waits[type] = PurgeConsent.WaitForClass(type);
+            if (waits.Count > 0)
+                hindrance = string.Join(' ', waits.Values.Select(wait => wait.Message));
+            await Purges.TakeAsync(allowed, isLast, cancellationToken);
+            if (Purges.GivenUp > givenUp)
+                hindrance = "The ids of some cleared states stay, because others were written again meanwhile. Try again.";
         }
-        catch (PurgeWaitsException waits)
+        catch (PurgeWaitsException exception)
         {
-            Hindrance = waits.Message;
+            hindrance = exception.Message;
             if (names.Count > 0)
-                _ofPass[All] = waits;
+                waits[All] = exception;
         }
         finally
         {
-            health.Count("purged", Collector.Purged - purged);
+            health.Count("purged", Purges.Purged - purged);
         }
         if (isLast)
-            _waits = _ofPass.ToDictionary(
-                wait => wait.Key,
-                wait => new Wait(_waits.GetValueOrDefault(wait.Key)?.Since ?? time.GetTimestamp(), wait.Value)
-            );
+            Report(waits);
+        return hindrance;
     }
 
-    /// <inheritdoc/>
-    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
+    private void Report(Dictionary<string, PurgeWaitsException> waits)
     {
-        var problems =
-            from wait in _waits
-            let age = time.GetElapsedTime(wait.Value.Since)
-            where age >= WaitMax
-            select new Finding(
-                ProblemNames.PurgeWaiting,
-                wait.Key,
-                wait.Value.Reason.Message,
-                wait.Value.Reason.Remedy,
-                time.GetUtcNow() - age
-            );
-        return Task.FromResult<IReadOnlyList<Finding>>([.. problems]);
+        foreach (var subject in _waits.Subjects.Except(waits.Keys))
+            _waits.Forget(subject);
+        foreach (var (subject, wait) in waits)
+            _waits.Add(subject, wait.Message, wait.Remedy);
     }
 
     private async Task<List<string>> MissingAsync(CancellationToken cancellationToken) =>
         [.. (await host.Node.Inquiries.GenerationsAsync(cancellationToken)).Where(node => node.Value is null).Select(node => node.Key)];
-
-    private sealed record Wait(long Since, PurgeWaitsException Reason);
 }

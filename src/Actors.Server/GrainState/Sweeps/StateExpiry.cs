@@ -1,6 +1,8 @@
+using Actors.Server.Background;
 using Actors.Server.Census;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using static Actors.Server.Sweeps.Pauses;
@@ -12,77 +14,69 @@ namespace Actors.Server.Sweeps;
 internal sealed class StateExpiry(
     IServiceProvider services,
     SiloCensus census,
-    SweepTurn turn,
+    FirstVoter turn,
     IOptions<WriteOnceOptions> options,
     SweepHealth health,
     TimeOfDay now,
     [OwnClock] TimeProvider time
 )
 {
-    private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
-
-    /// <summary>Each storage has a loop of its own, so a large one delays no other.</summary>
-    public async Task RepeatAsync(CancellationToken stopping)
+    /// <summary>Each storage has a routine of its own, so a large one delays no other.</summary>
+    public Task RepeatAsync(CancellationToken stopping)
     {
-        var loops = new Dictionary<string, Task>();
-        while (!stopping.IsCancellationRequested)
+        var runner = new Runner(time, stopping);
+        return runner.RunAsync(new("expiry", health.Failures, BeginAsync));
+
+        Task<PassResult> BeginAsync(CancellationToken _)
         {
             foreach (var storage in census.Latest?.Expiring.Keys ?? [])
-                if (loops.GetValueOrDefault(storage) is not { IsCompleted: false })
-                    loops[storage] = RepeatAsync(storage, stopping);
-            await Task.Delay(PauseMin, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                runner.Begin(RoutineOf(storage));
+            return Task.FromResult<PassResult>(new PassResult.Done());
         }
-        await Task.WhenAll(loops.Values);
     }
 
     /// <summary>Runs one pass on this node.</summary>
     /// <returns>Whether it has failed on no state.</returns>
     /// <inheritdoc cref="ExpiryPass.RunAsync" path="/exception"/>
-    public Task<bool> RunAsync(string storage, CancellationToken cancellationToken) =>
-        RunAsync(storage, NewPass(isPatient: false, cancellationToken));
-
-    private Pass NewPass(bool isPatient, CancellationToken token) =>
-        new(options.Value, isUrgent: false, time, token) { IsPatient = isPatient };
-
-    private Task<bool> RunAsync(string storage, Pass pass) => health.WatchAsync(SubjectOf(storage), pass, async () =>
-        {
-            var registers = services.GetRequiredService<SiloRegisters>().Registers;
-            await ActivatorUtilities.CreateInstance<ExpiryPass>(services, storage, pass, registers).RunAsync();
-            return pass.Failed == 0;
-        });
+    public async Task<bool> RunAsync(string storage, CancellationToken cancellationToken) =>
+        await PassAsync(storage, isPatient: false, cancellationToken) is PassResult.Done;
 
     private static string SubjectOf(string storage) => $"expiry/{storage}";
 
-    /// <summary>Ends when no state of the storage expires any more. The rule may change during a pause.</summary>
-    private async Task RepeatAsync(string storage, CancellationToken stopping)
+    private Routine RoutineOf(string storage)
     {
-        var (ended, pauseMax, lead) = (time.GetTimestamp(), Settling, Lead());
-        while (census.Latest!.Expiring.TryGetValue(storage, out var shortest))
+        var lead = Lead();
+        return new(SubjectOf(storage), health.Failures, token => PassAsync(storage, isPatient: true, token))
         {
-            if (time.GetElapsedTime(ended) + Max(Lead() - lead, TimeSpan.Zero) >= Min(shortest / 16, pauseMax))
+            HasTurnAsync = turn.HasTurnAsync,
+            First = Settling,
+            Interval = PauseMax,
+            Retry = _ => RetryMax,
+            IsWanted = () => census.Latest!.Expiring.ContainsKey(storage),
+            IsDue = (waited, pause) =>
             {
+                // The rule may change during a pause.
+                var shortest = census.Latest!.Expiring.GetValueOrDefault(storage, TimeSpan.MaxValue);
+                if (waited + Max(Lead() - lead, TimeSpan.Zero) < Min(shortest / 16, pause))
+                    return false;
                 lead = Lead();
-                pauseMax = await TryRunAsync(storage, stopping) ? PauseMax : RetryMax;
-                ended = time.GetTimestamp();
-            }
-            await Task.Delay(PauseMin, time, stopping);
-        }
-        health.Forget(SubjectOf(storage));
+                return true;
+            },
+        };
     }
 
     /// <summary>Grows when the time of day is set forward, as a test does. That counts as a part of the pause.</summary>
     private TimeSpan Lead() => now() - DateTimeOffset.UnixEpoch - time.GetElapsedTime(0);
 
-    private async Task<bool> TryRunAsync(string storage, CancellationToken stopping)
+    private Task<PassResult> PassAsync(string storage, bool isPatient, CancellationToken token)
     {
-        try
-        {
-            return !await turn.IsOursAsync(SubjectOf(storage), stopping) || await RunAsync(storage, NewPass(isPatient: true, stopping));
-        }
-        catch (Exception)
-        {
-            // The turn or the pass has reported it.
-            return false;
-        }
+        var pass = new Pass(options.Value, isUrgent: false, time, token) { IsPatient = isPatient };
+        var work = ActivatorUtilities.CreateInstance<ExpiryPass>(
+            services,
+            storage,
+            pass,
+            services.GetRequiredService<SiloRegisters>().Registers
+        );
+        return health.MeasureAsync(SubjectOf(storage), pass, work.RunAsync);
     }
 }

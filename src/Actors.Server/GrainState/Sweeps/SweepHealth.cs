@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using Actors.Infrastructure;
 using Actors.Runtime.Metrics;
+using Actors.Server.Background;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -12,9 +13,7 @@ namespace Actors.Server.Sweeps;
 internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock] TimeProvider time, ILogger<SweepHealth> logger)
     : IProblemSource
 {
-    /// <summary>Passes fail for a while when nodes restart.</summary>
-    private static readonly TimeSpan FailingMax = TimeSpan.FromMinutes(5),
-        DurationMax = TimeSpan.FromHours(12);
+    private static readonly TimeSpan DurationMax = TimeSpan.FromHours(12);
 
     private static readonly Meter Instruments = new(WriteOnceMeter.Name);
 
@@ -32,7 +31,13 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
     );
 
     private readonly ConcurrentDictionary<string, Pass> _running = new();
-    private readonly ConcurrentDictionary<string, (long Since, string Reason)> _failing = new();
+
+    /// <summary>The health checks tell of a cluster that does not answer for a moment, so only a failure that lasts is a warning.</summary>
+    public Failures Failures { get; } = new(time, failure =>
+        {
+            var level = time.GetElapsedTime(failure.Since) >= Failures.Patience ? LogLevel.Warning : LogLevel.Debug;
+            LogFailed(logger, level, failure.Subject, failure.Reason);
+        });
 
     private KeyValuePair<string, object?> Node => new(WriteOnceMeter.NodeTag, silo.Value.SiloName);
 
@@ -40,30 +45,15 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
     /// <param name="subject">What the pass is for, such as <c>trims</c>.</param>
     /// <param name="pass">Its rate and its failures.</param>
     /// <param name="run">Its work.</param>
-    public async Task<T> WatchAsync<T>(string subject, Pass pass, Func<Task<T>> run)
+    public async Task<T> MeasureAsync<T>(string subject, Pass pass, Func<Task<T>> run)
     {
         _running[subject] = pass;
-        pass.OnStall = reason =>
-        {
-            if (reason is null)
-                Forget(subject);
-            else
-                OnFailed(subject, reason);
-        };
+        pass.OnStall = reason => Failures.Note(subject, reason);
         try
         {
             var result = await run();
             Duration.Record(pass.Elapsed.TotalSeconds, Node, new("write_once.sweep", subject));
-            if (pass.Failure is { } failure)
-                OnFailed(subject, failure);
-            else
-                Forget(subject);
             return result;
-        }
-        catch (Exception exception) when (!pass.Token.IsCancellationRequested)
-        {
-            OnFailed(subject, exception.Message);
-            throw;
         }
         finally
         {
@@ -72,24 +62,18 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
         }
     }
 
-    /// <summary>Earlier failures no longer count: a pass has succeeded, or another silo runs them.</summary>
-    public void Forget(string subject) => _failing.TryRemove(subject, out _);
-
     public void Count(string outcome, long logs) => Logs.Add(logs, Node, new(WriteOnceMeter.OutcomeTag, outcome));
 
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
     {
-        var failing =
-            from each in _failing
-            let age = time.GetElapsedTime(each.Value.Since)
-            where age >= FailingMax
-            select new Finding(
+        var failing = Failures.Lasting(Failures.Patience, failure =>
+            new(
                 ProblemNames.SweepBehind,
-                each.Key,
-                $"The sweep keeps failing, so data stays that should go. {each.Value.Reason}",
-                "Remove that cause; 'actors status' shows the nodes. The sweep tries again by itself.",
-                time.GetUtcNow() - age
-            );
+                failure.Subject,
+                $"The sweep keeps failing, so data stays that should go. {failure.Reason}",
+                "Remove that cause; 'actors status' shows the nodes. The sweep tries again by itself."
+            )
+        );
         var lagging =
             from each in _running
             where each.Value.Elapsed >= DurationMax
@@ -103,14 +87,6 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
         return Task.FromResult<IReadOnlyList<Finding>>([.. failing.UnionBy(lagging, finding => finding.Subject)]);
     }
 
-    /// <summary>The health checks tell of a cluster that does not answer for a moment.</summary>
-    public void OnFailed(string subject, string reason)
-    {
-        var since = _failing.TryGetValue(subject, out var before) ? before.Since : time.GetTimestamp();
-        _failing[subject] = (since, reason);
-        LogFailed(time.GetElapsedTime(since) >= FailingMax ? LogLevel.Warning : LogLevel.Debug, subject, reason);
-    }
-
     [LoggerMessage(Message = "A pass of the sweep ({Subject}) has failed and will be retried: {Reason}")]
-    private partial void LogFailed(LogLevel level, string subject, string reason);
+    private static partial void LogFailed(ILogger logger, LogLevel level, string subject, string reason);
 }

@@ -1,6 +1,7 @@
 using Actors.Infrastructure;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
+using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
@@ -18,7 +19,7 @@ internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnce
         services.AddSingleton<PurgeConsent>();
         services.AddSingleton<Purger>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Purger>());
-        services.AddSingleton<SweepTurn>();
+        services.AddSingleton<FirstVoter>();
         services.AddSingleton<Sweeper>();
         services.TryAddSingleton<TimeOfDay>(static services => services.GetRequiredService<TimeProvider>().GetUtcNow);
         services.AddSingleton<NodeClocks>();

@@ -1,6 +1,8 @@
 using Actors.GrainState.Versions;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Server.Sharing;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Options;
 using static Actors.Server.Sweeps.Pauses;
@@ -11,7 +13,7 @@ namespace Actors.Server.Sweeps;
 internal sealed class Sweeper(
     RegisterHost host,
     LiveNodes nodes,
-    SweepTurn turn,
+    FirstVoter turn,
     SweepHealth health,
     IOptions<WriteOnceOptions> options,
     [OwnClock] TimeProvider time,
@@ -26,6 +28,10 @@ internal sealed class Sweeper(
     private readonly SemaphoreSlim _one = new(1);
     private volatile CancellationTokenSource? _background;
 
+    private TimeSpan Interval => options.Value.SweepInterval;
+
+    private TimeSpan Retry => Min(Interval, RetryMax);
+
     /// <summary>Runs a whole pass on this node, at the full rate of lists. It begins after the call, and ends one in the
     /// background.</summary>
     /// <param name="onLogs">Is told now and then how many logs of states it has passed.</param>
@@ -39,7 +45,8 @@ internal sealed class Sweeper(
         await alone;
         try
         {
-            return (await PassAsync(new(options.Value, isUrgent: true, time, cancellationToken), onLogs)).Result;
+            var pass = new Pass(options.Value, isUrgent: true, time, cancellationToken);
+            return await health.Failures.WatchAsync(Subject, () => SweepAsync(pass, onLogs), _ => pass.Failure, cancellationToken);
         }
         finally
         {
@@ -48,46 +55,54 @@ internal sealed class Sweeper(
     }
 
     /// <summary>Runs a pass now and then, and after a node has started.</summary>
-    public async Task RepeatAsync(CancellationToken stopping)
+    public Task RepeatAsync(CancellationToken stopping)
     {
-        var (interval, ended) = (options.Value.SweepInterval, time.GetTimestamp());
-        var (swept, pause) = (new HashSet<SiloAddress>(), interval);
-        while (true)
+        // The silos of the nodes at the last two checks: one that has started gets a check to settle.
+        var (before, seen) = (new HashSet<SiloAddress>(), new HashSet<SiloAddress>());
+        var routine = new Routine(Subject, health.Failures, PassAsync)
         {
-            HashSet<SiloAddress> silos = [.. host.Nodes.Select(nodes.Find).OfType<SiloAddress>()];
-            await Task.Delay(Min(interval, Settling), time, stopping);
-            if (!host.ReadsRanges || (silos.IsSubsetOf(swept) && time.GetElapsedTime(ended) < pause))
-                continue;
-            pause = await TryPassAsync(stopping) is { } rest ? Max(interval, rest) : Min(interval, RetryMax);
-            (swept, ended) = (silos, time.GetTimestamp());
-        }
+            HasTurnAsync = HasTurnAsync,
+            First = Interval,
+            Interval = Interval,
+            Retry = _ => Retry,
+            Check = Min(Interval, Settling),
+            IsDue = (waited, pause) =>
+            {
+                var (canList, hasStarted) = (host.ReadsRanges, !seen.IsSubsetOf(before));
+                (before, seen) = (canList ? seen : [], [.. host.Nodes.Select(nodes.Find).OfType<SiloAddress>()]);
+                return canList && (hasStarted || waited >= pause);
+            },
+        };
+        return new Runner(time, stopping).RunAsync(routine);
     }
 
-    /// <returns>For how long a large store should be left alone; null if the pass has left work.</returns>
-    private async Task<TimeSpan?> TryPassAsync(CancellationToken stopping)
+    private async Task<bool> HasTurnAsync()
+    {
+        if (await turn.HasTurnAsync())
+            return true;
+        purger.Forget();
+        return false;
+    }
+
+    private async Task<PassResult> PassAsync(CancellationToken stopping)
     {
         // Never disposed, because a caller may be about to cancel it.
         var displaced = _background = new CancellationTokenSource();
         if (!await _one.WaitAsync(0, stopping))
-            return null;
+            return new PassResult.Interrupted();
         try
         {
             using var either = CancellationTokenSource.CreateLinkedTokenSource(displaced.Token, stopping);
-            if (!await turn.IsOursAsync(Subject, either.Token))
-            {
-                purger.Forget();
-                return TimeSpan.Zero;
-            }
             var pass = new Pass(options.Value, isUrgent: false, time, either.Token) { IsPatient = true };
-            var (result, liveBytes) = await PassAsync(pass, onLogs: null);
-            return result.Failed > 0 || result.Missed.Any(node => nodes.Find(node) is not null)
-                ? null
-                : Min(PauseFactor * pass.TimeOf(liveBytes), PauseMax);
+            var result = await SweepAsync(pass, onLogs: null);
+            if (result.Failed > 0)
+                return pass.Result;
+            var rest = Max(Interval, Min(PauseFactor * pass.TimeOf(result.LiveBytes), PauseMax));
+            return new PassResult.Done(result.Missed.Any(node => nodes.Find(node) is not null) ? Retry : rest);
         }
-        catch (Exception)
+        catch (OperationCanceledException) when (displaced.IsCancellationRequested)
         {
-            // The turn or the pass has reported it.
-            return null;
+            return new PassResult.Interrupted();
         }
         finally
         {
@@ -95,13 +110,12 @@ internal sealed class Sweeper(
         }
     }
 
-    private async Task<(SweepResult Result, long LiveBytes)> PassAsync(Pass pass, Action<long>? onLogs)
+    private async Task<SweepResult> SweepAsync(Pass pass, Action<long>? onLogs)
     {
         var timeout = options.Value.OperationTimeout;
-        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger, pass, grace: timeout, onLogs);
-        purger.Begin();
-        var result = await health.WatchAsync(Subject, pass, trims.RunAsync) with { NamesStayBecause = purger.Hindrance };
+        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger.Begin(), pass, grace: timeout, onLogs);
+        var result = await health.MeasureAsync(Subject, pass, trims.RunAsync);
         health.Count("trimmed", result.Trimmed);
-        return (result, trims.LiveBytes);
+        return result;
     }
 }

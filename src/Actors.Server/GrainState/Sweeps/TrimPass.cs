@@ -1,4 +1,3 @@
-using Actors.GrainState.Purges;
 using Actors.GrainState.Versions;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -8,6 +7,13 @@ using Actors.Server.Node;
 
 namespace Actors.Server.Sweeps;
 
+/// <summary>Takes the next logs of cleared states. The pass waits for it, and two nodes may sweep at the same time.</summary>
+/// <param name="logs">As the stores showed them some time ago: each may have been written since.</param>
+/// <param name="isLast">Whether the pass has no more. It makes this call also without logs.</param>
+/// <param name="cancellationToken">Ends the pass.</param>
+/// <returns>Why names stay; null if none does, or only those that are meant to.</returns>
+internal delegate Task<string?> Collector(IReadOnlyList<ClearedLog> logs, bool isLast, CancellationToken cancellationToken);
+
 /// <summary>One pass over the stores of all nodes. It makes up for trims that a node has missed, or that a writer has never sent.</summary>
 /// <param name="host">The node that runs it.</param>
 /// <param name="logs">Reads and trims the logs of states.</param>
@@ -15,7 +21,7 @@ namespace Actors.Server.Sweeps;
 /// <param name="pass">Bounds the rate.</param>
 /// <param name="grace">For how long a writer may ask whether it has won a slot.</param>
 /// <param name="onLogs">Is told how many logs of states it has passed.</param>
-internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? collector, Pass pass, TimeSpan grace, Action<long>? onLogs)
+internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? collector, Pass pass, TimeSpan grace, Action<long>? onLogs)
 {
     private const string States = KeySpace.Log + GrainLogNames.States,
         FloorsOfStates = KeySpace.LogFloor + GrainLogNames.States;
@@ -28,13 +34,12 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
     private readonly List<(string Log, long Needed)> _overwritten = [];
     private TimeSpan _seenAt;
     private long _logs,
-        _trimmed;
+        _trimmed,
+        _liveBytes;
+    private string? _namesStayBecause;
 
     /// <summary>The most states that wait in memory. If there are more, their part of the stores is read again.</summary>
     public int WaitingMax { get; init; } = 100_000;
-
-    /// <summary>The bytes of the states that exist. Each pass reads them, however little it has to do.</summary>
-    public long LiveBytes { get; private set; }
 
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
     public async Task<SweepResult> RunAsync()
@@ -44,7 +49,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
         await TrimClearedAsync();
         await LevelFloorsAsync();
         await TrimOverwrittenAsync();
-        return new(_logs, _trimmed, pass.Failed, [.. _missed]);
+        return new(_logs, _trimmed, pass.Failed, [.. _missed], _liveBytes, _namesStayBecause);
     }
 
     private async Task TrimClearedAsync()
@@ -56,7 +61,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
             onLogs?.Invoke(_logs);
             if (log.Cleared is null)
             {
-                LiveBytes += log.Bytes;
+                _liveBytes += log.Bytes;
                 Remember(log);
                 continue;
             }
@@ -72,7 +77,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
             try
             {
                 if (collector is not null)
-                    await collector.TakeAsync([.. cleared.Select(log => log.Cleared!)], isLast, pass.Token);
+                    _namesStayBecause = await collector([.. cleared.Select(log => log.Cleared!)], isLast, pass.Token) ?? _namesStayBecause;
             }
             catch (Exception exception) when (!pass.Token.IsCancellationRequested)
             {
@@ -184,7 +189,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
         _missed.UnionWith(layout.Nodes.Where(node => answers.GetValueOrDefault(node) is not { Inherits: false }));
         var largest = answers.Values.Select(answer => answer.Page).MaxBy(page => page.Registers.Count)!;
         var omitted = kind is RangeKind.Outlines ? Math.Max(0, largest.Total - largest.Registers.Sum(PageCodec.SizeOf)) : 0;
-        LiveBytes += omitted;
+        _liveBytes += omitted;
         await pass.PayAsync(largest, omitted);
         return (layout, answers);
     }
@@ -195,8 +200,13 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, IClearedLogs? 
 /// <param name="Trimmed">How many logs it has trimmed.</param>
 /// <param name="Failed">How many it has left to the next pass.</param>
 /// <param name="Missed">The nodes that have not shown it all of their stores. They may still hold old slots.</param>
-internal sealed record SweepResult(long Logs, long Trimmed, long Failed, IReadOnlyList<string> Missed)
-{
-    /// <summary>Why it has not purged all that may be purged; null if it has.</summary>
-    public string? NamesStayBecause { get; init; }
-}
+/// <param name="LiveBytes">The bytes of the states that exist. Each pass reads them, however little it has to do.</param>
+/// <param name="NamesStayBecause">Why it has not purged all that may be purged; null if it has.</param>
+internal sealed record SweepResult(
+    long Logs,
+    long Trimmed,
+    long Failed,
+    IReadOnlyList<string> Missed,
+    long LiveBytes,
+    string? NamesStayBecause
+);

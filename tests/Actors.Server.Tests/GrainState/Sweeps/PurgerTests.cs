@@ -76,8 +76,7 @@ public sealed class PurgerTests : IAsyncDisposable
         await SweepUntilGoneAsync((await ClearedAsync("other", "ada")).Log);
         await StaysAsync();
         var purger = await WaitsForAsync("'swept'", logs[0]);
-        purger.Begin();
-        await purger.TakeAsync([], isLast: true, End);
+        await purger.Begin()([], isLast: true, End);
         Assert.Empty(await purger.FindProblemsAsync(End));
 
         async Task StaysAsync()
@@ -111,7 +110,7 @@ public sealed class PurgerTests : IAsyncDisposable
     {
         var clock = new WrongClock(TimeSpan.Zero);
         var purger = ActivatorUtilities.CreateInstance<Purger>(_nodes.Services("n1"), clock);
-        await purger.TakeAsync([new(log, 1, new(ProposalId.New(), StateRecord.Cleared))], isLast: true, End);
+        await purger.Begin()([new(log, 1, new(ProposalId.New(), StateRecord.Cleared))], isLast: true, End);
         Assert.Empty(await purger.FindProblemsAsync(End));
         clock.Pass(Purger.WaitMax);
         var problem = Assert.Single(await purger.FindProblemsAsync(End));

@@ -1,6 +1,7 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Sweeps;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -22,31 +23,43 @@ public sealed class SweepHealthTests
     [Fact]
     public async Task Passes_that_keep_failing_are_a_problem_until_one_succeeds()
     {
-        await Assert.ThrowsAsync<IOException>(() => _health.WatchAsync<int>("trims", NewPass(), () => throw new IOException("First.")));
+        var (passes, done) = (0, new List<int>());
+        using var stopping = new CancellationTokenSource();
+        var routine = new Routine("trims", _health.Failures, PassAsync)
+        {
+            Retry = _ => TimeSpan.FromMinutes(5),
+            Check = TimeSpan.FromMinutes(5),
+        };
+        var running = new Runner(_time, stopping.Token).RunAsync(routine);
         Assert.Empty(await _health.FindProblemsAsync(End));
 
-        _time.Advance(TimeSpan.FromMinutes(5));
-        var (pass, done) = (NewPass(), new List<int>());
-        await _health.WatchAsync("trims", pass, async () =>
-        {
-            await pass.ForEachAsync([1, 2], async log =>
-                done.Add(log == 1 ? throw new IOException("Second.") : await Task.FromResult(log))
-            );
-            return 0;
-        });
+        // Without the test's context, the runner goes on within the call.
+        await Task.Run(() => _time.Advance(TimeSpan.FromMinutes(5)), End);
         var problem = Assert.Single(await _health.FindProblemsAsync(End));
         Assert.Equal((ProblemNames.SweepBehind, "trims", 2), (problem.Kind, problem.Subject, Assert.Single(done)));
         Assert.EndsWith("Second.", problem.Detail);
 
-        await _health.WatchAsync("trims", NewPass(), () => Task.FromResult(0));
+        await Task.Run(() => _time.Advance(TimeSpan.FromMinutes(5)), End);
         Assert.Empty(await _health.FindProblemsAsync(End));
+        await stopping.CancelAsync();
+        await running;
+
+        async Task<PassResult> PassAsync(CancellationToken _)
+        {
+            var pass = ++passes == 1 ? throw new IOException("First.") : NewPass();
+            if (passes == 2)
+                await pass.ForEachAsync([1, 2], async log =>
+                    done.Add(log == 1 ? throw new IOException("Second.") : await Task.FromResult(log))
+                );
+            return pass.Result;
+        }
     }
 
     [Fact]
     public async Task A_pass_that_does_not_end_is_a_problem()
     {
         var end = new TaskCompletionSource<int>();
-        var running = _health.WatchAsync("trims", NewPass(), () => end.Task);
+        var running = _health.MeasureAsync("trims", NewPass(), () => end.Task);
         _time.Advance(TimeSpan.FromHours(13));
         Assert.Contains("13 hours", Assert.Single(await _health.FindProblemsAsync(End)).Detail);
         end.SetResult(0);
@@ -59,7 +72,7 @@ public sealed class SweepHealthTests
     {
         var (answer, end) = (new TaskCompletionSource<int>(), new TaskCompletionSource<int>());
         var pass = new Pass(new WriteOnceOptions(), isUrgent: false, _time, End) { IsPatient = true };
-        var running = _health.WatchAsync("trims", pass, async () =>
+        var running = _health.MeasureAsync("trims", pass, async () =>
             await pass.AskAsync(() => answer.Task.IsCompleted ? answer.Task : throw new NoQuorumException("Too few.", "Wait."))
             + await end.Task
         );

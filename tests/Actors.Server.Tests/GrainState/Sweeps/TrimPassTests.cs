@@ -1,5 +1,4 @@
 using System.Text;
-using Actors.GrainState.Purges;
 using Actors.GrainState.Versions;
 using Actors.Log;
 using Actors.Protocol.Register;
@@ -54,10 +53,10 @@ public sealed class TrimPassTests(SweptCluster cluster)
         // Its writer died before the trim.
         var tombstone = new Proposal(ProposalId.New(), StateRecord.Cleared);
         await Slots(cleared.Log).DecideAsync(1, tombstone, End);
-        var collector = new Collector();
+        var collector = new Receiver();
         using var end = CancellationTokenSource.CreateLinkedTokenSource(End);
 
-        var pass = SweepAsync(TimeSpan.FromDays(1), collector, end.Token);
+        var pass = SweepAsync(TimeSpan.FromDays(1), collector.TakeAsync, end.Token);
 
         await collector.Ended.Task.WaitAsync(End);
         Assert.Contains(new ClearedLog(cleared.Log, 1, tombstone), collector.Logs);
@@ -109,7 +108,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
 
         await Eventually.IsAsync("the old version is gone", async () =>
         {
-            Assert.NotEqual(0, (await SweepAsync(TimeSpan.Zero, new Collector { Fails = true }, End)).Failed);
+            Assert.NotEqual(0, (await SweepAsync(TimeSpan.Zero, new Receiver { Fails = true }.TakeAsync, End)).Failed);
             return cluster.SlotsOf(live.Log) is [1];
         });
     }
@@ -133,7 +132,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
     private Task<SweepResult> SweepAsync() => SweepAsync(TimeSpan.Zero, null, End);
 
     /// <summary>Few states wait at a time, so that the pass must read on.</summary>
-    private Task<SweepResult> SweepAsync(TimeSpan grace, IClearedLogs? collector, CancellationToken end)
+    private Task<SweepResult> SweepAsync(TimeSpan grace, Collector? collector, CancellationToken end)
     {
         var pass = new Pass(new WriteOnceOptions(), isUrgent: true, TimeProvider.System, end);
         return new TrimPass(cluster.Get<RegisterHost>(), cluster.Get<GrainLogs>(), collector, pass, grace, null)
@@ -142,7 +141,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
         }.RunAsync();
     }
 
-    private sealed class Collector : IClearedLogs
+    private sealed class Receiver
     {
         public bool Fails { get; init; }
 
@@ -150,12 +149,12 @@ public sealed class TrimPassTests(SweptCluster cluster)
 
         public TaskCompletionSource Ended { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public Task TakeAsync(IReadOnlyList<ClearedLog> logs, bool isLast, CancellationToken cancellationToken)
+        public Task<string?> TakeAsync(IReadOnlyList<ClearedLog> logs, bool isLast, CancellationToken cancellationToken)
         {
             Logs.AddRange(logs);
             if (isLast)
                 Ended.SetResult();
-            return Fails ? Task.FromException(new TimeoutException()) : Task.CompletedTask;
+            return Fails ? Task.FromException<string?>(new TimeoutException()) : Task.FromResult<string?>(null);
         }
     }
 }
