@@ -1,10 +1,8 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
-using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Census;
@@ -21,7 +19,6 @@ internal static class CensusServices
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, AdmissionStart>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Admission>());
         services.AddSingleton<SiloCensus>();
-        services.TryAddSingleton<JobHost>();
         services.AddHostedService<RosterKeeper>();
     }
 

@@ -6,7 +6,6 @@ using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -55,7 +54,6 @@ internal sealed partial class Compactor(
 
     public static void Add(IServiceCollection services)
     {
-        services.TryAddSingleton<JobHost>();
         services.AddSingleton<Compactor>();
         services.AddHostedService(static services => services.GetRequiredService<Compactor>());
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Compactor>());

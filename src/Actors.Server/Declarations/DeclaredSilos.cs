@@ -14,7 +14,7 @@ namespace Actors.Server.Declarations;
 internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManifest? Manifest, SiloDeclaration? Declaration)
 {
     /// <summary>A grain that every silo has since 0.5.</summary>
-    private static readonly GrainType OfLibrary = GrainType.Create("actors.data");
+    private const string OfLibrary = "actors.data";
 
     public SiloId Id => new(Name, Address.ToParsableString());
 
@@ -24,7 +24,7 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
     public bool IsEarlier { get; } = IsOfEarlier(Manifest);
 
     private static bool IsOfEarlier(GrainManifest? manifest) =>
-        manifest is not null && manifest.Grains.ContainsKey(OfLibrary) && !manifest.Interfaces.ContainsKey(DeclarationService.Interface);
+        manifest is not null && manifest.HasClass(OfLibrary) && !manifest.Interfaces.ContainsKey(DeclarationService.Interface);
 }
 
 /// <summary>Finds out what the active silos are. Each is asked once, and no answer needs a quorum.</summary>

@@ -20,7 +20,10 @@ internal static class GrainTypes
     public static string? MissingClassOf(string grain, HashSet<string> classes) =>
         ClassesOf(grain).Any(classes.Contains) ? null : ClassesOf(grain).FirstOrDefault();
 
-    /// <summary>Whether a silo has the class of the grain with this id.</summary>
-    public static bool HasClassOf(this GrainManifest silo, string grain) =>
-        ClassesOf(grain).Any(type => silo.Grains.ContainsKey(GrainType.Create(type)));
+    /// <summary>Whether a silo has the class of a grain type, with any type arguments.</summary>
+    public static bool HasClass(this GrainManifest silo, string type) =>
+        silo.Grains.ContainsKey(GrainType.Create(SiloDeclaration.ClassOf(type)));
+
+    /// <summary>The same for the grain with this id.</summary>
+    public static bool HasClassOf(this GrainManifest silo, string grain) => ClassesOf(grain).Any(silo.HasClass);
 }

@@ -3,6 +3,7 @@ using Actors.ClusterClient;
 using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
+using Actors.Server.Background;
 using Actors.Server.Backups;
 using Actors.Server.Census;
 using Actors.Server.Compaction;
@@ -83,6 +84,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<ServingWait>();
         builder.Services.AddSiloStart();
         builder.Services.AddDeclarations();
+        builder.Services.TryAddSingleton<JobHost>();
         builder.Services.AddCensus();
         StorageDeclarations.Add(builder.Services);
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, NodeGrains>();

@@ -52,7 +52,6 @@ internal sealed partial class MapExpiry(
     public static void Add(IServiceCollection services)
     {
         services.TryAddSingleton<HostedMaps>();
-        services.TryAddSingleton<JobHost>();
         services.AddHostedService<MapExpiry>();
     }
 

@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Server.Declarations;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
 using Orleans.Metadata;
@@ -16,7 +17,7 @@ internal sealed class ProblemGathering(
     ProblemServiceClient client,
     IClusterMembershipService members,
     LiveNodes nodes,
-    IClusterManifestProvider manifests,
+    DeclaredSilos declared,
     GrainInterfaceTypeResolver interfaces,
     ISiloMembership membership,
     ProblemPatience patience,
@@ -34,24 +35,25 @@ internal sealed class ProblemGathering(
         // Guests may share a name. Of the silos of a node, only the latest one runs.
         var active = members
             .CurrentSnapshot.Members.Values.Where(silo => silo.Status == SiloStatus.Active)
-            .Select(silo => (silo.Name, Address: silo.SiloAddress))
-            .Where(silo => !membership.Addresses.ContainsKey(silo.Name) || silo.Address.Equals(nodes.Find(silo.Name)))
+            .Where(silo => !membership.Addresses.ContainsKey(silo.Name) || silo.SiloAddress.Equals(nodes.Find(silo.Name)))
             .ToList();
-        var answers = await Task.WhenAll(active.Select(silo => AskAsync(silo.Name, silo.Address)));
+        var answers = await Task.WhenAll(active.Select(AskAsync));
         _silentSince = active
             .Zip(answers)
             .Where(asked => asked.Second.IsSilent)
-            .ToDictionary(asked => asked.First.Address, asked => asked.Second.Report.Listed[0].Since);
+            .ToDictionary(asked => asked.First.SiloAddress, asked => asked.Second.Report.Listed[0].Since);
         return answers;
     }
 
-    private async Task<SiloAnswer> AskAsync(string name, SiloAddress silo)
+    private async Task<SiloAnswer> AskAsync(ClusterMember member)
     {
+        var (name, silo) = (member.Name, member.SiloAddress);
         using var late = new CancellationTokenSource(patience.OfSilo, time);
         try
         {
+            var manifest = (await declared.FindAsync(member, patience.OfSilo, late.Token)).Manifest ?? throw new TimeoutException();
             // An earlier release would log an error for each call.
-            if ((await ManifestOfAsync(silo, late.Token)).Interfaces.ContainsKey(_service))
+            if (manifest.Interfaces.ContainsKey(_service))
                 return new(name, await client.FindAsync(silo).WaitAsync(late.Token));
             var earlier = new Finding(
                 ProblemNames.EarlierRelease,
@@ -73,14 +75,5 @@ internal sealed class ProblemGathering(
             var since = _silentSince.GetValueOrDefault(silo, membership.Heartbeats.LastAliveOf(name) ?? time.GetUtcNow());
             return new(name, ProblemReport.Of(ProblemReport.ProblemOf(unknown, since, name)), IsSilent: true);
         }
-    }
-
-    /// <summary>Waits for that of a silo that has just joined.</summary>
-    private async Task<GrainManifest> ManifestOfAsync(SiloAddress silo, CancellationToken cancellationToken)
-    {
-        GrainManifest? manifest;
-        while (!manifests.Current.Silos.TryGetValue(silo, out manifest))
-            await Task.Delay(TimeSpan.FromMilliseconds(50), time, cancellationToken);
-        return manifest;
     }
 }

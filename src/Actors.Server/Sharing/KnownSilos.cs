@@ -23,8 +23,7 @@ internal static class RunningSilos
         silo.Declaration?.ServiceId == serviceId ? silo.Declaration.Find(kind, name) : null;
 
     /// <summary>Whether Orleans can place a grain of a type there.</summary>
-    public static bool CanHost(this RunningSilo silo, GrainType type) =>
-        silo.Manifest!.Grains.ContainsKey(GrainType.Create(SiloDeclaration.ClassOf(type.ToString()!)));
+    public static bool CanHost(this RunningSilo silo, GrainType type) => silo.Manifest!.HasClass($"{type}");
 }
 
 /// <summary>Follows the membership for the features that share work among silos, from its first use on. A silo that joins counts once it

@@ -12,12 +12,11 @@ internal static class StateImportCommand
             Description = "From 'state export'; also indented, or as a JSON array. Default, or '-': the standard input.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var dryRun = new Option<bool>("--dry-run") { Description = "Show what would be created, replaced and left, and change nothing." };
-        var overwrite = new Option<bool>("--overwrite") { Description = "Also replace states that were written since the export." };
-        var keepNewer = new Option<bool>("--keep-newer")
-        {
-            Description = "Leave such states, and those that were cleared or have expired since. Import the others.",
-        };
+        var options = new OverwriteOptions(
+            dryRun: "Show what would be created, replaced and left, and change nothing.",
+            overwrite: "Also replace states that were written since the export.",
+            keepNewer: "Leave such states, and those that were cleared or have expired since. Import the others."
+        );
         var command = new ToolCommand(
             "import",
             "Create and replace the states of a file, and leave all others. All lines are checked first. Nothing is changed if one is "
@@ -28,17 +27,16 @@ internal static class StateImportCommand
         )
         {
             file,
-            dryRun,
-            overwrite,
-            keepNewer,
+            options.DryRun,
+            options.Overwrite,
+            options.KeepNewer,
         };
         command.Advice = "Some states may be written. Import the file again: it leaves those that it has written.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            if (parsed.GetValue(overwrite) && parsed.GetValue(keepNewer))
-                throw new UsageException("Use either --overwrite or --keep-newer.");
+            var (isDryRun, overwrites, keepsNewer) = options.Read(parsed);
             var (terminal, isShown, path) = (access.Runner.Terminal, !access.Runner.AsJson(parsed), parsed.GetValue(file));
-            using var import = new Import(data, parsed.GetValue(overwrite), parsed.GetValue(keepNewer));
+            using var import = new Import(data, overwrites, keepsNewer);
             using (var states = new Spool<ImportedState>(ImportedState.Write, ImportedState.Read))
             {
                 await using var input = FileArguments.OpenOrPiped(terminal, path, "Give a file from 'state export', or a pipe.");
@@ -49,7 +47,7 @@ internal static class StateImportCommand
                 );
             }
             var refusal = RefusalOf(import);
-            if (parsed.GetValue(dryRun))
+            if (isDryRun)
             {
                 if (isShown)
                     PrintPlan(import, terminal.Output);

@@ -12,9 +12,11 @@ internal static class StateRenameCommand
     {
         var from = new Argument<string>("FROM") { Description = "The old grain type, as 'state types' shows it." };
         var to = new Argument<string>("TO") { Description = "The new grain type: basket for the class BasketGrain." };
-        var dryRun = new Option<bool>("--dry-run") { Description = "Check and count what would be moved, and change nothing." };
-        var overwrite = new Option<bool>("--overwrite") { Description = "Replace the states and reminders that the new type has." };
-        var keepNewer = new Option<bool>("--keep-newer") { Description = "Where the new type has another state, leave both." };
+        var options = new OverwriteOptions(
+            dryRun: "Check and count what would be moved, and change nothing.",
+            overwrite: "Replace the states and reminders that the new type has.",
+            keepNewer: "Where the new type has another state, leave both."
+        );
         var state = new Option<string>("--state")
         {
             Description = "Also rename a state. That of a JournaledGrain has the full name of its class.",
@@ -35,21 +37,20 @@ internal static class StateRenameCommand
         {
             from,
             to,
-            dryRun,
-            overwrite,
-            keepNewer,
+            options.DryRun,
+            options.Overwrite,
+            options.KeepNewer,
             state,
             ignore,
         };
         command.Advice = "Nothing is lost, but some states may be moved. Run the same command again: it goes on with the others.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
-            if (parsed.GetValue(overwrite) && parsed.GetValue(keepNewer))
-                throw new UsageException("Use either --overwrite or --keep-newer.");
+            var (isDryRun, overwrites, keepsNewer) = options.Read(parsed);
             var names = parsed.GetValue(state)?.Split('=', 2);
             var rename = new TypeRename(parsed.GetRequiredValue(from), parsed.GetRequiredValue(to))
             {
-                Overwrites = parsed.GetValue(overwrite),
+                Overwrites = overwrites,
                 IgnoresTransactions = parsed.GetValue(ignore),
                 FromState = names?[0],
                 ToState = names?.ElementAtOrDefault(1),
@@ -57,16 +58,14 @@ internal static class StateRenameCommand
             if (rename.Problem() is { } problem)
                 throw new UsageException(problem);
             var plan = await RunAsync(plan: null);
-            var refusal = RefusalOf(plan, parsed.GetValue(keepNewer), "Nothing was changed.");
+            var refusal = RefusalOf(plan, keepsNewer, "Nothing was changed.");
             if (plan.IsEmpty)
-                return AnswerOf(rename, plan, parsed.GetValue(dryRun), null)
+                return AnswerOf(rename, plan, isDryRun, null)
                     .Noting($"empty: {await new StateSearch(data, cancellationToken).WhyEmptyAsync(rename.From)}");
-            if (refusal is not null || parsed.GetValue(dryRun))
-                return parsed.GetValue(dryRun)
-                    ? AnswerOf(rename, plan, isDryRun: true, refusal)
-                    : Answer.Failure(ExitCode.Lost, "refused", refusal!);
+            if (refusal is not null || isDryRun)
+                return isDryRun ? AnswerOf(rename, plan, isDryRun: true, refusal) : Answer.Failure(ExitCode.Lost, "refused", refusal!);
             var made = await RunAsync(plan);
-            return AnswerOf(rename, made, isDryRun: false, RefusalOf(made, parsed.GetValue(keepNewer), "The others are moved."));
+            return AnswerOf(rename, made, isDryRun: false, RefusalOf(made, keepsNewer, "The others are moved."));
 
             async Task<Totals> RunAsync(Totals? plan)
             {

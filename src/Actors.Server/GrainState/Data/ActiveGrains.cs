@@ -39,7 +39,7 @@ internal sealed partial class ActiveGrains(
         var asked = hosts.Select(services.Of).OfType<IDataService>().Select(silo => silo.DeactivateAsync(grain));
         var wasActive = (await Task.WhenAll(asked)).Contains(true);
         if (!wasActive && hosts.Find(silo => silo.HasAnswered && services.Of(silo) is null) is { Manifest: { } earlier })
-            wasActive = await AskOrleansAsync(GrainTypes.ReadingsOf(grain).First(id => earlier.HasClassOf($"{id.Type}/")));
+            wasActive = await AskOrleansAsync(GrainTypes.ReadingsOf(grain).First(id => earlier.HasClass($"{id.Type}")));
         return hosts.Find(silo => !silo.HasAnswered) is { } silent
             ? throw new TimeoutException($"Silo '{silent.Name}' does not answer.")
             : wasActive;

@@ -113,7 +113,7 @@ internal sealed class MissingClasses(
     private async Task<bool> HasTurnAsync() =>
         options.Value.Votes
         && Array.Find(await services.GetRequiredService<DeclaredSilos>().AllAsync(Patience, Host.Stopping), silo =>
-            silo.Declaration?.Find(FeatureKinds.Clustering) is not null && silo.Manifest!.Grains.ContainsKey(GrainType.Create("acceptor"))
+            silo.Declaration?.Find(FeatureKinds.Clustering) is not null && silo.Manifest!.HasClass("acceptor")
         )
             is { } first
         && first.Address.Equals(services.GetRequiredService<ILocalSiloDetails>().SiloAddress);

@@ -15,7 +15,7 @@ internal sealed class StateChanges(StateEditor here, StateClasses classes, Decla
             return await here.ChangeAsync(change).WaitAsync(cancellationToken);
         if (others.Of(silo) is { } service)
             return await DataServices.AskAsync(silo, () => service.ChangeAsync(change), cancellationToken);
-        return silo.Manifest!.Grains.ContainsKey(GrainType.Create(DataGrain.Type))
+        return silo.Manifest!.HasClass(DataGrain.Type)
             ? await DataServices.AskAsync(silo, () => grains.GetGrain<IDataGrain>(silo.Name).ChangeAsync(change), cancellationToken)
             : StateEditor.Refuse(change, "Only silos of an earlier release have the class of its grain. Upgrade one of them.");
     }

@@ -1,7 +1,6 @@
 using Actors.GrainState.Listing;
 using Actors.Infrastructure;
 using Actors.Operations;
-using Actors.Server.Background;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -35,7 +34,6 @@ internal sealed class StoredData(
         services.AddSingleton<StoredReminders>();
         services.AddSingleton<TypeRenamer>();
         services.AddSingleton<ClasslessStates>();
-        services.TryAddSingleton<JobHost>();
         services.AddSingleton<MissingClasses>();
         services.AddHostedService(static services => services.GetRequiredService<MissingClasses>());
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<MissingClasses>());

@@ -13,7 +13,6 @@ internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnce
 {
     public static void Add(IServiceCollection services)
     {
-        services.TryAddSingleton<JobHost>();
         services.AddSingleton<SweepHealth>();
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<SweepHealth>());
         services.AddSingleton<PurgeConsent>();
