@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
@@ -6,7 +5,6 @@ using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Declarations;
 using Actors.Server.Node;
-using Row = System.Collections.Generic.KeyValuePair<Actors.Protocol.Register.RegisterKey, Actors.Protocol.Register.AcceptorState>;
 
 namespace Actors.Server.Compaction;
 
@@ -41,18 +39,6 @@ internal sealed class KeptIds(SiloRegisters silo, GrainLogs logs, DeclaredSilos 
         return new(kept.Count, [.. kept.Order(StringComparer.Ordinal).Take(KeptGrains.NamedMax)]);
     }
 
-    private async IAsyncEnumerable<Row> HeadsAsync(string family, [EnumeratorCancellation] CancellationToken cancellationToken)
-    {
-        RegisterKey? after = null;
-        do
-        {
-            var page = await silo.Registers.ReadRangeAsync(
-                new(RangeKind.Heads, KeySpace.Log + family, after, int.MaxValue),
-                cancellationToken
-            );
-            foreach (var row in page.Registers)
-                yield return row;
-            after = page.Upto;
-        } while (after is not null);
-    }
+    private IAsyncEnumerable<KeyValuePair<RegisterKey, AcceptorState>> HeadsAsync(string family, CancellationToken cancellationToken) =>
+        silo.PagesAsync(RangeKind.Heads, KeySpace.Log + family, cancellationToken).SelectMany(page => page.Registers);
 }

@@ -34,6 +34,12 @@ public sealed class WireNamesTests
         Assert.Equal(File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "Golden", "wire-names.txt")), names);
     }
 
+    /// <summary>Orleans derives the address of a grain service from it, whatever its alias is.</summary>
+    [Theory]
+    [InlineData(typeof(Data.IDataService), "Actors.Server.Data.IDataService")]
+    [InlineData(typeof(Declarations.IDeclarationService), "Actors.Server.Declarations.IDeclarationService")]
+    public void A_grain_service_keeps_its_full_name(Type service, string name) => Assert.Equal(name, service.FullName);
+
     /// <summary>The types that a serializer is for.</summary>
     private static IEnumerable<Type> SerializedBy(Type serializer) =>
         serializer.GetInterfaces().Where(type => type.IsGenericType).Select(type => type.GetGenericArguments()[0]);

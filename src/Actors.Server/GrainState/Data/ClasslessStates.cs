@@ -83,15 +83,14 @@ internal sealed class ClasslessStates(SiloRegisters silo, StateListing states, [
     /// <summary>Hashes have no order, so a part of them is a fair sample.</summary>
     private async IAsyncEnumerable<string> HashedAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var (after, began) = ((RegisterKey?)null, time.GetTimestamp());
-        do
+        var began = time.GetTimestamp();
+        await foreach (var page in silo.PagesAsync(RangeKind.Rows, KeySpace.Log + GrainLogNames.Names, cancellationToken))
         {
-            var request = new RangeRequest(RangeKind.Rows, KeySpace.Log + GrainLogNames.Names, after, int.MaxValue);
-            var page = await silo.Registers.ReadRangeAsync(request, cancellationToken);
             foreach (var (_, row) in page.Registers)
                 if (GrainLogNames.Parse(row.Held) is { } id)
                     yield return id.Grain.ToString();
-            after = page.Upto;
-        } while (after is not null && time.GetElapsedTime(began) < SearchMax);
+            if (time.GetElapsedTime(began) >= SearchMax)
+                yield break;
+        }
     }
 }

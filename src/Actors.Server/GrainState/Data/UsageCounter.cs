@@ -102,13 +102,8 @@ internal sealed class UsageCounter(SiloRegisters silo, [OwnClock] TimeProvider t
         Ended ended;
         try
         {
-            RegisterKey? after = null;
-            do
-            {
-                var page = await ReadAsync("", after, _disposed.Token);
+            await foreach (var page in silo.PagesAsync(RangeKind.Rows, "", _disposed.Token))
                 count.Add(page.Registers);
-                after = page.Upto;
-            } while (after is not null);
             var keptFor = KeptForDurations * time.GetElapsedTime(started);
             ended = new(count.End(UsageBasis.EarlierCount, at), null, time.GetTimestamp(), keptFor > KeptForMin ? keptFor : KeptForMin);
         }
