@@ -2,6 +2,7 @@ using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
@@ -114,8 +115,8 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
         async Task<byte[]> ReadAtAsync(IClientEndpointGrain node) =>
             // Nodes without a cluster transport stay in epoch 0, and in the first format.
-            _proposers.Format < RangeRequest.Format
-            && await node.HandshakeAsync().ConfigureAwait(false) is { Epoch: > 0, Format: < RangeRequest.Format and var format }
+            _proposers.Format < FormatRange.Second
+            && await node.HandshakeAsync().ConfigureAwait(false) is { Epoch: > 0, Format: < FormatRange.Second and var format }
                 ? throw RangeRequest.TooEarly(format)
                 : await node.ReadRangeAsync(asked).ConfigureAwait(false);
     }
@@ -149,13 +150,14 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     bool ILogRegisters.AllowsPurges => true;
 
-    bool ILogRegisters.ReadsLast => _proposers.Format >= ReadLast.Format;
+    bool ILogRegisters.ReadsLast => _proposers.Format >= FormatRange.Second;
 
     async Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
     {
         try
         {
-            return await _proposers.GetAsync(log.Key, cancellationToken).ConfigureAwait(false) is { Format: >= ReadLast.Format } proposer
+            var proposer = await _proposers.GetAsync(log.Key, cancellationToken).ConfigureAwait(false);
+            return proposer is { Format: >= FormatRange.Second }
                 ? await proposer.ReadLastAsync(log, _timeout, cancellationToken).ConfigureAwait(false)
                 : Outcome.NoLastSlot;
         }

@@ -40,7 +40,7 @@ internal sealed class ClusterProposer : IDisposable
     public ClusterProposer(ClientEndpoint endpoint, Handshake handshake, Func<long, ClientEndpoint> routes, TimeProvider time)
     {
         (_waits, _time, _decided) = (endpoint.Waits, time, new SharedDecisions((key, winner) => _relayed?.OnDecided(key, winner)));
-        if (_waits is not null && handshake.Format >= RelayRequest.Format)
+        if (_waits is not null && handshake.Format >= FormatRange.Second)
         {
             var nodes = new RelayNodes(route => GreetAsync(routes(route), handshake.Fingerprint), time);
             _relayed = new RelayListener(nodes, _decided, LookAsync, End, time);

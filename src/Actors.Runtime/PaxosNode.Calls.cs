@@ -1,4 +1,5 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime.Tracing;
@@ -20,7 +21,7 @@ internal sealed partial class PaxosNode
     /// <exception cref="NodeStoppedException">The node has stopped.</exception>
     public Task<Outcome> ReadLastAsync(SlotKey log, CancellationToken cancellationToken)
     {
-        if (Layout.Format < ReadLast.Format)
+        if (Layout.Format < FormatRange.Second)
             return Task.FromResult(Outcome.NoLastSlot with { Slot = GuessLastSlot(log) });
         var observed = ObservedCall.BeginLast(Name, log);
         var call = Proposer.ReadLastAsync(log, _settings.OperationTimeout, cancellationToken);

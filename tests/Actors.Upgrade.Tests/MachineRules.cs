@@ -8,7 +8,7 @@ namespace Actors.Upgrade.Tests;
 /// <summary>Reads from their logs which rules our machines follow.</summary>
 internal static class MachineRules
 {
-    /// <summary>Those of format 5.</summary>
+    /// <summary>Those of format 10.</summary>
     public static (int Locks, int Reminders, int Directory) Latest => (2, 3, 3);
 
     /// <summary>The latest versions of their rules that the logs have taken.</summary>

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
@@ -28,7 +29,7 @@ public sealed class StoresTests
         Assert.True(await HasClearedAsync() || (await node.ReadAsync(PurgeList.KeyOf(1))).Kind != OutcomeKind.Undecided);
 
         await Eventually.IsAsync("the state that it has cleared is purged", async () =>
-            node.Format >= PurgeList.Format
+            node.Format >= FormatRange.Second
             && await application.Services.GetRequiredService<Sweeper>().RunAsync(onLogs: null, CancellationToken.None) is { Missed: [] }
             && !await HasClearedAsync()
         );

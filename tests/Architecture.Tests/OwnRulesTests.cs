@@ -10,10 +10,13 @@ public sealed partial class OwnRulesTests
     [Fact]
     public void No_machine_of_the_library_has_rules_that_wait_for_no_format() => Assert.Empty(FilesWith(LaterRules()));
 
-    /// <summary>0.4 reads format 3, and knows exactly these. Format 4 has no others.</summary>
+    /// <summary>0.4 knows exactly the rules of the first format, and 0.5 also those of the second.</summary>
     [Fact]
-    public void No_rules_are_added_to_a_format_that_a_release_reads() =>
-        Assert.Equal(["DirectoryMachine.cs", "KeyValueMachine.cs", "WriteOnceReminderTable.cs"], FilesWith(ClosedFormats()));
+    public void No_rules_are_added_to_a_format_that_a_release_reads()
+    {
+        Assert.Equal(["DirectoryMachine.cs", "KeyValueMachine.cs", "WriteOnceReminderTable.cs"], FilesWith(FirstFormat()));
+        Assert.Equal(["DirectoryMachine.cs", "LockMachine.cs", "WriteOnceReminderTable.cs"], FilesWith(SecondFormat()));
+    }
 
     private static IEnumerable<string> FilesWith(Regex code) =>
         from file in Repository.Files("*.cs")
@@ -26,6 +29,9 @@ public sealed partial class OwnRulesTests
     [GeneratedRegex(@"^(?!\s*///).*\bLaterRules =", RegexOptions.Multiline)]
     private static partial Regex LaterRules();
 
-    [GeneratedRegex(@"\(\s*Format: (3|4|FormatRange\.First),")]
-    private static partial Regex ClosedFormats();
+    [GeneratedRegex(@"\(\s*Format: (3|FormatRange\.First),")]
+    private static partial Regex FirstFormat();
+
+    [GeneratedRegex(@"\(\s*Format: ([4-9]|10|FormatRange\.Second),")]
+    private static partial Regex SecondFormat();
 }

@@ -45,7 +45,7 @@ public interface ILogRegisters : IRegisters
 
     /// <summary>Reads one page of a list from the stores of a quorum: see <see cref="RangeMerge.Merge"/>. Writes nothing.</summary>
     /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
-    /// <exception cref="NotSupportedException">The cluster has not reached <see cref="RangeRequest.Format"/>.</exception>
+    /// <exception cref="NotSupportedException">The cluster has not reached <see cref="FormatRange.Second"/>.</exception>
     internal Task<StorePage> ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
         throw RegisterListing.NotImplementedBy(this);
 

@@ -18,9 +18,6 @@ internal sealed record RelayRequest(
     [property: Id(4)] int LatestFormat = 0
 )
 {
-    /// <summary>The format of the cluster from which on all nodes relay.</summary>
-    public const int Format = 5;
-
     public const int KeysMax = 1000;
 
     /// <summary>How many requests of a session a node holds. With two, one is still there while the client follows up an answer. A third

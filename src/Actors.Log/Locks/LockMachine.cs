@@ -1,4 +1,5 @@
 using Actors.Log.Machines;
+using Actors.Protocol.Node.Identity;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Log.Locks;
@@ -18,7 +19,7 @@ internal sealed class LockMachine : IAsyncDisposable
         // The log keeps the system's clock. Otherwise a test that sets the time of leases would stop the log.
         _machine = new(registers, name, LockState.Empty, Apply, options.Machine, loggers: loggers)
         {
-            OwnRules = [(Format: 5, ApplyWithGroups)],
+            OwnRules = [(Format: FormatRange.Second, ApplyWithGroups)],
             // Only a process that holds several locks asks for groups. One that looks at locks writes nothing.
             IsPatient = true,
             Restored = static (state, least) => state.Restored(least),

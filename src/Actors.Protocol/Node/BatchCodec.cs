@@ -153,7 +153,8 @@ internal static class BatchCodec
         return new AcceptorAnswer(mark, heard, replies);
     }
 
-    private static bool HasGeneration(ClusterLayout layout, RegisterKey key) => layout.Format >= PurgeList.Format && PurgeList.Covers(key);
+    private static bool HasGeneration(ClusterLayout layout, RegisterKey key) =>
+        layout.Format >= FormatRange.Second && PurgeList.Covers(key);
 
     private static void Write(ArrayBufferWriter<byte> output, StoreMark mark)
     {

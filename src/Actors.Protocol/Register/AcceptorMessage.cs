@@ -37,8 +37,4 @@ internal sealed record ReadGeneration : AcceptorMessage;
 /// <summary>Report the last slot that you hold of the log of the slot that receives this, without a promise. It goes to all nodes, because
 /// each slot has its own acceptors.</summary>
 /// <param name="WithValue">Whether the reply has the value, or only its <see cref="ValueDigest"/>.</param>
-internal sealed record ReadLast(bool WithValue) : AcceptorMessage
-{
-    /// <summary>The first format in which nodes know this message.</summary>
-    public const int Format = 7;
-}
+internal sealed record ReadLast(bool WithValue) : AcceptorMessage;

@@ -11,9 +11,6 @@ namespace Actors.Protocol.Register;
 /// </summary>
 internal static class PurgeList
 {
-    /// <summary>The first format that has generations.</summary>
-    public const int Format = 9;
-
     /// <summary>The log whose slot g - 1 has the list of generation g.</summary>
     public const string Log = "system/purges";
 

@@ -30,9 +30,6 @@ internal sealed class ClusterRestores(
     // No machine gives out more numbers in a second. The result stays below 2^53 for a century, so JSON can represent it.
     private const int NumbersPerSecond = 1 << 20;
 
-    // Whatever the format of the backup: in an earlier one, a node may misread what a restore adds (RestoreHistory).
-    private const int FormatMin = 4;
-
     private static readonly TimeSpan FormatPause = TimeSpan.FromMilliseconds(100),
         FormatPatience = TimeSpan.FromSeconds(10);
 
@@ -52,7 +49,8 @@ internal sealed class ClusterRestores(
         // Before any node stops answering: the cluster may be in use, and the command a mistake.
         if (await FindOpenAsync(backup, cancellationToken) is { } open)
             return _attempt = new RestoreAttempt(open, null);
-        await RequireFormatAsync(Math.Max(format, FormatMin), cancellationToken);
+        // Whatever the format of the backup: in the first one, a node may misread what a restore adds (RestoreHistory).
+        await RequireFormatAsync(Math.Max(format, FormatRange.Second), cancellationToken);
         var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun);
         await requests.AskAllAsync(
             Wire.BeginRestore,

@@ -142,7 +142,7 @@ internal sealed class AutomaticChanges(
         if (nodes.Select(node => node.Formats!.Max).Concat(limits).Min() is var latest && latest > present.Format)
             return present.In(latest);
         var zones = NodeDescription.ZonesOf(nodes);
-        return present is { AwaitsZones: true, Format: >= ZoneRules.Format } && members is not null && members.ProblemOf(zones) is null
+        return present is { AwaitsZones: true, Format: >= FormatRange.Second } && members is not null && members.ProblemOf(zones) is null
             ? present.Planning(members, zones)
             : null;
     }

@@ -96,7 +96,7 @@ internal sealed partial class InheritanceLoop(
         if (!succession.Inherits(node))
             return;
         var (sweep, before, share) = (new InheritanceSweep(succession, node, noted), _registers, succession.ShareOf(node));
-        var heir = configuration.Format >= ZoneRules.Format ? node : null;
+        var heir = configuration.Format >= FormatRange.Second ? node : null;
         var sources = new PageSources(succession.Sources, (source, after) =>
             source == node
                 ? Task.FromResult(new PageAnswer(store.ReadPage(after, Wire.PageBytesMax)))

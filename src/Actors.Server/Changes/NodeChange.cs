@@ -167,9 +167,9 @@ internal sealed class NodeChange(
     }
 
     private string? ProblemOfFormat() =>
-        _present.Format >= ZoneRules.Format
+        _present.Format >= FormatRange.Second
             ? null
-            : $"Zones need format {ZoneRules.Format}, and the cluster works in format {_present.Format}. "
+            : $"Zones need format {FormatRange.Second}, and the cluster works in format {_present.Format}. "
                 + (
                     reconfiguration.Earlier is { Count: > 0 } earlier
                         ? $"Install this release on {string.Join(", ", earlier)} first."

@@ -3,6 +3,7 @@ using Actors.Log;
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
 using Actors.Protocol.Log;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Node;
 using Microsoft.Extensions.Logging;
 
@@ -43,7 +44,7 @@ internal sealed class DirectoryMachine : IAsyncDisposable
             OwnRules =
             [
                 (Format: 3, static (state, commands) => state.Apply(commands, rules: 2)),
-                (Format: 5, (state, commands) => state.Apply(commands, rules: 2, _limit.Allows)),
+                (Format: FormatRange.Second, (state, commands) => state.Apply(commands, rules: 2, _limit.Allows)),
             ],
             // A silo reads it at its start. That decides nothing, so the cluster still takes a backup.
             IsPatient = true,

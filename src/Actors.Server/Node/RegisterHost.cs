@@ -137,10 +137,7 @@ internal sealed class RegisterHost(
     ) => RegisterListing.ReadAsync(this, prefix, after, limit, cancellationToken);
 
     /// <summary>Without a membership, the nodes stay in the first format. Then a node of an earlier release counts as down.</summary>
-    public bool ReadsRanges => membership is null || Format >= RangeRequest.Format;
-
-    /// <summary>The same for <see cref="RangeKind.Outlines"/>.</summary>
-    public bool ReadsOutlines => membership is null || Format >= RangeRequest.OutlinesFormat;
+    public bool ReadsRanges => membership is null || Format >= FormatRange.Second;
 
     Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
         Ranges.ReadAsync(RequireRanges(), request, cancellationToken);
@@ -179,7 +176,7 @@ internal sealed class RegisterHost(
 
     bool ILogRegisters.AllowsPurges => true;
 
-    bool ILogRegisters.ReadsLast => Format >= ReadLast.Format;
+    bool ILogRegisters.ReadsLast => Format >= FormatRange.Second;
 
     Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>
         UnlessStopped(Node.ReadLastAsync(log, cancellationToken));

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Actors.Log.Machines;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -64,7 +65,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
                 OwnRules =
                 [
                     (Format: 3, (state, command) => state.ApplyWithTicks(Noted(command))),
-                    (Format: 5, (state, command) => state.ApplyWithin(_limit, Noted(command))),
+                    (Format: FormatRange.Second, (state, command) => state.ApplyWithin(_limit, Noted(command))),
                 ],
                 Limit = _limit,
                 Restored = static (state, least) => state with { Version = Math.Max(state.Version, least) },

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using Actors.Operations;
+using Actors.Protocol.Node.Identity;
 using Actors.Runtime.Metrics;
 using Actors.Server.Streaming;
 using Actors.Streaming.Queues;
@@ -27,9 +28,6 @@ internal sealed class FailureLog(
 {
     /// <summary>The most bytes that a failure takes besides its events.</summary>
     public const int OverheadBytes = 1024;
-
-    /// <summary>Before this format, a silo may run that trims all but the last slots, as many as a stream may have failures.</summary>
-    private const int KeepsAllFormat = 5;
 
     private const int TrimEvery = 64;
 
@@ -70,7 +68,8 @@ internal sealed class FailureLog(
         var (all, own, oldest) = await _index
             .LookAsync(left => (left.Count, left.CountOf(stream), left.Oldest), default)
             .ConfigureAwait(false);
-        var slotsAtRisk = log.Format < KeepsAllFormat && oldest is { } first ? next - log.Positions.SlotOf(first) : 0;
+        // In an earlier format, a silo may run that trims all but the last slots, as many as a stream may have failures.
+        var slotsAtRisk = log.Format < FormatRange.Second && oldest is { } first ? next - log.Positions.SlotOf(first) : 0;
         return new FailureRoom(ofStreamMax()).Takes(all, own, slotsAtRisk, wasOffered);
     }
 

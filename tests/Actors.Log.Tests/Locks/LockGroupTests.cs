@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Actors.Log.Locks;
 using Actors.Protocol.Log;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Log.Tests;
@@ -12,7 +13,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         Round = Lease / 3;
     private static readonly LockOptions Options = new() { Machine = new() { ObjectionTime = TimeSpan.FromMilliseconds(20) } };
 
-    private readonly SiloRegisters _silo = new() { Format = 5 };
+    private readonly SiloRegisters _silo = new() { Format = FormatRange.Second };
     private readonly SteppedTime _time = new();
     private readonly LockService _locks,
         _other;
@@ -54,12 +55,12 @@ public sealed class LockGroupTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Locks_are_renewed_alone_until_the_format_begins_and_are_kept_through_the_change()
     {
-        _silo.Format = 4;
+        _silo.Format = FormatRange.First;
         var held = await HoldAsync("a", "b");
         await RenewAsync(held);
         Assert.Equal([LockAction.Renew, LockAction.Renew], Renewals().Select(each => each.Action));
 
-        _silo.Format = 5;
+        _silo.Format = FormatRange.Second;
 
         await UntilAsync(() => Steps().Contains(VersionStepKind.Take));
         while (Renewals()[^1].Action != LockAction.RenewGroup)

@@ -67,8 +67,8 @@ public sealed class InterruptedRestoreTests : IDisposable
     }
 
     [Theory]
-    [InlineData(3, 3, 4)]
-    [InlineData(4, 5, 5)]
+    [InlineData(3, 3, 10)]
+    [InlineData(10, 11, 11)]
     public async Task A_cluster_in_which_an_earlier_release_may_run_takes_no_backup_and_goes_on(int format, int ofBackup, int needed)
     {
         await StartInAsync(format);

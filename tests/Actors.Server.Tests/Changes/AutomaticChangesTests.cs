@@ -12,7 +12,7 @@ namespace Actors.Server.Tests;
 /// <summary>Nodes that read one more format than the first, beside nodes that do not.</summary>
 public sealed class AutomaticChangesTests
 {
-    private const int Later = FormatRange.First + 1;
+    private const int Later = FormatRange.Second;
 
     private static readonly FormatRange Old = new(FormatRange.First, FormatRange.First),
         New = new(FormatRange.First, Later);
@@ -33,7 +33,7 @@ public sealed class AutomaticChangesTests
         nodes.Formats = Old;
         var refused = await Assert.ThrowsAsync<ClusteringException>(() => nodes.StartAsync("n3"));
         Assert.Equal(
-            "The cluster works in format 4, and this version reads formats 3 to 3. Install a later version here.",
+            "The cluster works in format 10, and this version reads formats 3 to 3. Install a later version here.",
             refused.Message
         );
         await nodes.StopAsync("n3");

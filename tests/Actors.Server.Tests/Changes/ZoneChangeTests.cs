@@ -97,10 +97,10 @@ public sealed class ZoneChangeTests
     [Fact]
     public async Task Zones_wait_for_their_format_and_for_the_command_and_wrong_ones_are_refused()
     {
-        await using var nodes = new BareNodes { Formats = new(FormatRange.First, ZoneRules.Format - 1) };
+        await using var nodes = new BareNodes { Formats = new(FormatRange.First, FormatRange.First) };
         await nodes.StartAllAsync();
         await DecideAllAsync(nodes["n1"], "shipped");
-        await RefusesAsync(Zones("abc"), "Zones need format 10, and the cluster works in format 9.");
+        await RefusesAsync(Zones("abc"), "Zones need format 10, and the cluster works in format 3.");
         await RefusesAsync(null, "No node has a zone in its settings.");
         nodes.Formats = FormatRange.Present;
         foreach (var (name, zone) in Zones("abc"))

@@ -1,9 +1,12 @@
 using System.Text;
 using Actors.GrainState.Versions;
 using Actors.Operations;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
+using Actors.Server.Node;
+using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -82,14 +85,29 @@ public sealed class ErasureTests : IAsyncDisposable
     [Fact]
     public async Task It_is_no_success_while_names_cannot_be_purged()
     {
-        await _nodes.StartInFormatAsync(PurgeList.Format - 1);
+        await _nodes.StartInFormatAsync(FormatRange.First);
         await ChangeAsync("ada", "a-secret");
         await ChangeAsync("ada", null);
         using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
-        await Eventually.IsAsync("it says why", async () =>
-            (await node.CompactAsync(_ => { }, Token)).SweepProblem?.Contains("ids of cleared states stay", StringComparison.Ordinal)
-            == true
+        await SaysAsync("need format 10");
+
+        await _nodes.UpgradeAsync();
+        await _nodes.StartGuestAsync("wrapped", silo =>
+            silo.Services.AddSingleton<IRegisters>(services => new WrappedRegisters(services.GetRequiredService<SiloRegisters>().Registers))
         );
+        await Eventually.IsAsync("all nodes know the guest", () =>
+            Task.FromResult(
+                _nodes.Nodes.Keys.All(name => _nodes.Services(name).GetRequiredService<LiveNodes>().Find("wrapped") is not null)
+            )
+        );
+        await ChangeAsync("bo", "a-secret");
+        await ChangeAsync("bo", null);
+        await SaysAsync("on wrapped");
+
+        Task SaysAsync(string why) =>
+            Eventually.IsAsync($"it says '{why}'", async () =>
+                (await node.CompactAsync(_ => { }, Token)).SweepProblem?.Contains(why, StringComparison.Ordinal) == true
+            );
     }
 
     private IGrainStorage Storage => _nodes.Services("n1").GetRequiredService<IGrainStorage>();

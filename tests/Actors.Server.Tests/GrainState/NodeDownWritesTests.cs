@@ -1,5 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,7 +14,7 @@ public sealed class NodeDownWritesTests
     public async Task Further_writes_need_no_classic_round_on_a_node_or_a_guest_also_through_a_wrapper()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartInFormatAsync(Rounds.OwnersFormat - 1);
+        await nodes.StartInFormatAsync(FormatRange.First);
         await nodes.StartGuestAsync("guest");
         var writers = await Task.WhenAll(BeginAsync("n1"), BeginAsync("guest"));
         await nodes.UpgradeAsync();

@@ -158,7 +158,7 @@ internal sealed record ClusterConfiguration(
     {
         var successions = (Members?.Acceptors.Keys ?? [StoreIds.Clustering]).Select(store => SuccessionOf(store, first)).ToList();
         // The nodes may have added the registers after a move to zones was planned, and these may have heirs where the clustering has none.
-        if (Format >= ZoneRules.Format && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
+        if (Format >= FormatRange.Second && Members?.Acceptors.ContainsKey(StoreIds.Registers) == false)
             successions.Add(SuccessionOf(StoreIds.Registers, AssumedLayout(first.Nodes)));
         return [.. LayoutOf(StoreIds.Clustering, first).Nodes.Where(node => successions.Any(kind => kind?.Inherits(node) == true))];
     }

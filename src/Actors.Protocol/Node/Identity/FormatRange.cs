@@ -9,6 +9,10 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>The format in which every cluster is set up: 3.</summary>
     public const int First = 3;
 
+    /// <summary>The format of 0.5, in which no silo of 0.3 or 0.4 takes part any more. Those know none of what it adds, such as lists,
+    /// owners of slots, purges and zones. No release has run in formats 4 to 9.</summary>
+    public const int Second = 10;
+
     /// <summary>From this format on, every silo declares what it is: no silo of 0.5 takes part any more.</summary>
     public const int Declarations = 11;
 
@@ -16,7 +20,7 @@ internal sealed record FormatRange(int Min, int Max)
     public static FormatRange Present { get; } = new(First, Declarations);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
-    public static (string Name, int Format) LastRelease { get; } = ("0.5", 10);
+    public static (string Name, int Format) LastRelease { get; } = ("0.5", Second);
 
     /// <summary>Why a build with this range cannot take part in a cluster, and what to do; null if it can.</summary>
     /// <param name="format">The format of the cluster; 0 if its nodes state none.</param>

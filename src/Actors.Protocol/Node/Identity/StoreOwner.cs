@@ -13,7 +13,7 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>
 /// <param name="Format">The format of that epoch; null for the first format.</param>
 /// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
-/// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>. Null before format <see cref="ZoneRules.Format"/>.</param>
+/// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>. Null before format <see cref="FormatRange.Second"/>.</param>
 internal sealed record StoreOwner(
     string Node,
     IReadOnlyList<string> Nodes,
@@ -45,7 +45,7 @@ internal sealed record StoreOwner(
             layout.Epoch,
             format,
             layout.Zones.Count > 0 ? layout.Zones : null,
-            format >= ZoneRules.Format ? layout.Quorums.Remaining : null
+            format >= FormatRange.Second ? layout.Quorums.Remaining : null
         );
         if (Of(store.Read) is { } bound && (bound.Epoch >= owner.Epoch || bound.Node != node))
             return owner.Conflict(bound);

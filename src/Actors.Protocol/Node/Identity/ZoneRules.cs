@@ -4,9 +4,6 @@ namespace Actors.Protocol.Node.Identity;
 /// Zones are given by the names of their nodes, and a node without one is a zone of its own.</summary>
 internal static class ZoneRules
 {
-    /// <summary>The first format with zones.</summary>
-    public const int Format = 10;
-
     /// <summary>How many acceptors of a register one zone may hold: 1 of 3, 2 of 5. It must not depend on the number of zones, or one
     /// new zone could give a register two new acceptors.</summary>
     public static int AcceptorsMax(int acceptors) => (acceptors - 1) / 2;

@@ -1,3 +1,4 @@
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Listing;
@@ -9,20 +10,14 @@ namespace Actors.Protocol.Node.Listing;
 /// <param name="RowsMax">About how many rows a store gives.</param>
 internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? After, int RowsMax)
 {
-    /// <summary>The first format in which nodes answer such requests.</summary>
-    public const int Format = 6;
-
-    /// <summary>The first format with <see cref="RangeKind.Outlines"/>.</summary>
-    public const int OutlinesFormat = 10;
-
     /// <summary>How many bytes of its value an outline has.</summary>
     public const int OutlineBytes = 64;
 
-    /// <summary>The error for a cluster that has not reached <see cref="Format"/>.</summary>
+    /// <summary>The error for a cluster that has not reached <see cref="FormatRange.Second"/>.</summary>
     public static NotSupportedException TooEarly(int format) =>
         new(
-            $"Lists need format {Format}, and the cluster still works in format {format}. Finish the upgrade of all nodes and guests: "
-                + "'actors status' names what it waits for."
+            $"Lists need format {FormatRange.Second}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
+                + "guests: 'actors status' names what it waits for."
         );
 
     /// <summary>A key after those that begin with a prefix, for a list that skips them. Only the last character of Unicode sorts

@@ -9,9 +9,6 @@ namespace Actors.Protocol.Node.Proposing;
 /// </summary>
 internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options, Random random)
 {
-    /// <summary>The format from which slots have owners. Earlier acceptors would let an owner's value replace a fast vote.</summary>
-    public const int OwnersFormat = 8;
-
     private readonly Queue<Operation> _ended = new();
 
     /// <summary>Takes an operation that has ended by itself since the last call; null if there is none.</summary>
@@ -31,8 +28,9 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             (fast, operation.Rounds) = (false, -1);
         else if (fast && operation.Own is not null)
             fast = peers.IsFastRoundBest(operation, static (peer, now) => peer.Distance(now), now);
+        // Acceptors of an earlier format would let an owner's value replace a fast vote.
         var asOwner =
-            owned is not null && !(fast && owned.IsShared) && peers.Layout is { Format: >= OwnersFormat, Quorums.AllowsOwners: true };
+            owned is not null && !(fast && owned.IsShared) && peers.Layout is { Format: >= FormatRange.Second, Quorums.AllowsOwners: true };
         if (asOwner)
             operation.Rounds = 0;
         Apply(operation, asOwner ? operation.Proposer.BeginAsOwner() : operation.Proposer.Begin(fast), toldBy: null, now);

@@ -2,6 +2,7 @@ using Actors.GrainState.Purges;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Log;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
@@ -59,8 +60,8 @@ internal sealed class Purger(
     )
     {
         List<string> names = [.. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
-        if (host.Format < PurgeList.Format)
-            return names.Count == 0 ? null : $"The ids of cleared states stay until format {PurgeList.Format} begins: see 'actors status'.";
+        if (host.Format < FormatRange.Second)
+            return names.Count == 0 ? null : $"The ids of cleared states stay until format {FormatRange.Second} begins: see 'actors status'.";
         string? hindrance = null;
         var (purged, givenUp) = (Purges.Purged, Purges.GivenUp);
         try

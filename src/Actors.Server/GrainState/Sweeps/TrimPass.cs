@@ -159,7 +159,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         HeldLog? log = null;
         do
         {
-            var (layout, answers) = await ReadAsync(host.ReadsOutlines ? RangeKind.Outlines : RangeKind.Rows, States, after);
+            var (layout, answers) = await ReadAsync(RangeKind.Outlines, States, after);
             // A node that lags by a purge has missed trims, too.
             var page = RangeMerge.MergeAllLives(layout, RangeKind.Rows, answers);
             foreach (var (key, row) in page.Registers)

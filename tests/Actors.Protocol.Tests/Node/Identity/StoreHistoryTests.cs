@@ -106,7 +106,7 @@ public sealed class StoreHistoryTests
             new Dictionary<string, int> { [StoreIds.Clustering] = 5 }
         );
         var zones = first.Nodes.Zip("aabbc").ToDictionary(node => node.First, node => $"{node.Second}");
-        var step = ClusterConfiguration.First.In(ZoneRules.Format).Planning(members, zones).NextZone().NextZone();
+        var step = ClusterConfiguration.First.In(FormatRange.Second).Planning(members, zones).NextZone().NextZone();
         Assert.Equal(first.Nodes, step.HeirsOf(first));
     }
 

@@ -151,9 +151,9 @@ public sealed class OwnedSlotTests
     }
 
     [Theory]
-    [InlineData(3, Rounds.OwnersFormat - 1)]
-    [InlineData(5, Rounds.OwnersFormat)]
-    [InlineData(1, Rounds.OwnersFormat)]
+    [InlineData(3, FormatRange.First)]
+    [InlineData(5, FormatRange.Second)]
+    [InlineData(1, FormatRange.Second)]
     public void Slots_have_no_owners_in_earlier_formats_or_with_other_quorums(int acceptors, int format)
     {
         var nodes = new Nodes(acceptors, format);
@@ -205,7 +205,7 @@ public sealed class OwnedSlotTests
         private readonly List<Batch> _late = [];
         private long _next;
 
-        public Nodes(int acceptors = 3, int format = Rounds.OwnersFormat, string proposer = "n1")
+        public Nodes(int acceptors = 3, int format = FormatRange.Second, string proposer = "n1")
         {
             var layout = new ClusterLayout(Enumerable.Range(1, acceptors).Select(number => $"n{number}"), acceptors, format: format);
             Engine = new ProposerEngine(layout, new ProposerIds(proposer, 1, new Random(1)), new ProposerOptions(), new Random(1));

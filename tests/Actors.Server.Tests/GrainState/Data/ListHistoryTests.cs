@@ -21,7 +21,7 @@ public sealed class ListHistoryTests
     public async Task Lists_keep_their_promise_from_the_format_before_through_a_kill_an_added_and_a_removed_node()
     {
         await using var nodes = new NodeSet();
-        await nodes.StartAsync(node => Build(nodes, node, node == "n3" ? RangeRequest.Format - 1 : FormatRange.Present.Max));
+        await nodes.StartAsync(node => Build(nodes, node, node == "n3" ? FormatRange.First : FormatRange.Present.Max));
         await nodes.StartGuestAsync("guest");
         var (guest, cluster) = (nodes.Services("guest"), nodes.Services("n1").GetRequiredService<IClusterOperator>());
         await WriteAsync(guest, "early", new(new()), "1");
@@ -31,7 +31,7 @@ public sealed class ListHistoryTests
         await WriteAsync(guest, "missed-by-n3", new(new()), "1");
         await nodes.StartAsync("n3", Build(nodes, "n3"));
         await Eventually.IsAsync("all list", () =>
-            Task.FromResult(nodes.Nodes.Keys.All(node => ((ILogRegisters)Host(node)).Format >= RangeRequest.Format))
+            Task.FromResult(nodes.Nodes.Keys.All(node => ((ILogRegisters)Host(node)).Format >= FormatRange.Second))
         );
 
         Assert.Contains("missed-by-n3 is listed as absent", ProblemOfOwnStore(Host("n3")), StringComparison.Ordinal);

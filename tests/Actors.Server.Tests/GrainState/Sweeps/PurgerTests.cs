@@ -1,5 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
@@ -26,7 +27,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_name_goes_once_all_nodes_can_purge_unless_a_guest_moves_its_storage()
     {
-        await _nodes.StartInFormatAsync(PurgeList.Format - 1);
+        await _nodes.StartInFormatAsync(FormatRange.First);
         await _nodes.StartGuestAsync("guest", silo =>
             silo.AddWriteOnceGrainStorage("old").AddWriteOnceGrainStorage(Moving, options => options.MoveFrom = "old")
         );
@@ -34,7 +35,7 @@ public sealed class PurgerTests : IAsyncDisposable
         // As a guest of 0.4 has left it: without the mark of a moving storage.
         var moved = GrainLogNames.Of(new GrainStateId(GrainId.Create("visit", "moved"), "state", Moving));
         await Get<GrainLogs>().Of(moved).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
-        Assert.Contains("format", (await Get<Sweeper>().RunAsync(onLogs: null, End)).NamesStayBecause, StringComparison.Ordinal);
+        await Assert.ThrowsAsync<NotSupportedException>(() => Get<Sweeper>().RunAsync(onLogs: null, End));
         Assert.True(IsStored(ada.Log));
 
         await _nodes.UpgradeAsync();
@@ -58,7 +59,7 @@ public sealed class PurgerTests : IAsyncDisposable
     [Fact(Timeout = Hang.AfterMs)]
     public async Task With_guests_only_the_names_of_grains_that_a_running_silo_has_go()
     {
-        await _nodes.StartInFormatAsync(PurgeList.Format - 1);
+        await _nodes.StartInFormatAsync(FormatRange.First);
         await _nodes.StartGuestAsync("guest");
         string[] logs = [LogOf("swept"), LogOf("retired")];
         foreach (var log in logs)

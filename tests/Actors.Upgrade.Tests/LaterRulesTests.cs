@@ -8,17 +8,17 @@ using Orleans.GrainDirectory;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>No release ends with format 4, but clusters have worked in it. Its stores were written by this program at commit 3773dbed, with
-/// <c>write 0.4</c>.</summary>
-public sealed class FormatFourTests
+/// <summary>Our machines take later rules while they are in use.</summary>
+public sealed class LaterRulesTests
 {
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
-    public async Task Its_stores_open_whole_and_the_cluster_goes_on_to_the_latest_format_with_its_locks_and_reminders()
+    public async Task A_cluster_with_the_stores_of_0_4_goes_on_to_the_latest_format_with_its_locks_and_reminders()
     {
+        var release = new Release("0.4");
         using var data = new TempDirectory();
-        await ZipFile.ExtractToDirectoryAsync(Path.Combine(AppContext.BaseDirectory, "Formats", "4", "stores.zip"), data.Path);
-        await using var application = await StoredApplication.StartAsync(new Release("0.4"), data.Path, silo =>
-            silo.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, 4)
+        await ZipFile.ExtractToDirectoryAsync(release.Stores, data.Path);
+        await using var application = await StoredApplication.StartAsync(release, data.Path, silo =>
+            silo.GetRequiredService<MembershipHost>().Formats = new FormatRange(FormatRange.First, FormatRange.First)
         );
         var node = application.Services.GetRequiredService<MembershipHost>();
         await using var locks = new LockService(application.Services.GetRequiredService<IRegisters>(), HeldLocks.Service);
@@ -34,7 +34,7 @@ public sealed class FormatFourTests
                 SiloAddress = application.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress,
             }
         );
-        Assert.Equal(4, node.Configuration.Format);
+        Assert.Equal(FormatRange.First, node.Configuration.Format);
 
         application.ExpectNoClients();
         node.Formats = FormatRange.Present;
