@@ -30,6 +30,7 @@ public sealed class StatePageTests(Application application)
     [Theory]
     [InlineData("9007199254740993.10", "json", "9007199254740993.10")]
     [InlineData("""{"\ud800":"\udc00"}""", "json", "\\udc00")]
+    [InlineData("""["a\u2028\u200f"]""", "json", "a\\u2028\\u200f")]
     [InlineData("""["Zo\u00eb\u202e"]""", "json", "Zoë\\u202e")]
     [InlineData("{}", "json", "{}")]
     [InlineData("<cart>{", "text", "<cart>{")]

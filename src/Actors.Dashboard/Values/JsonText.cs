@@ -34,8 +34,6 @@ internal static class JsonText
     {
         var indented = new ArrayBufferWriter<byte>();
         JsonBytes.Write(json, indented, indents: true, IndentsMax);
-        return string.Concat(
-            Encoding.UTF8.GetString(indented.WrittenSpan).Select(c => c != '\n' && ShownText.IsHidden(c) ? $"\\u{(int)c:x4}" : $"{c}")
-        );
+        return VisibleText.Of(Encoding.UTF8.GetString(indented.WrittenSpan));
     }
 }

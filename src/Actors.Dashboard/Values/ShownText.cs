@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
+using Actors.Operations;
 
 namespace Actors.Dashboard.Values;
 
@@ -10,20 +11,8 @@ internal static partial class ShownText
 {
     private const int RowBytes = 8;
 
-    /// <summary>Whether a character is invisible, reorders the text around it, or would not survive in HTML.</summary>
-    public static bool IsHidden(char c) => char.IsControl(c) || c is (>= '\u2028' and <= '\u202e') or (>= '\u2066' and <= '\u2069');
-
     /// <summary>One line, with escapes for hidden characters.</summary>
-    public static string Visible(string text) =>
-        text.Any(IsHidden)
-            ? string.Concat(
-                text.Select(c =>
-                    c == '\n' ? "\\n"
-                    : IsHidden(c) ? $"\\u{(int)c:x4}"
-                    : $"{c}"
-                )
-            )
-            : text;
+    public static string Visible(string text) => VisibleText.InLine(text.Replace("\n", @"\n"));
 
     public static string Cut(string text, int max) =>
         text.Length <= max ? text : $"{text[..(char.IsHighSurrogate(text[max - 1]) ? max - 1 : max)]}…";

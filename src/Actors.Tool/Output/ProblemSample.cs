@@ -1,3 +1,5 @@
+using Actors.Operations;
+
 namespace Actors.Tool;
 
 /// <summary>Counts problems, and keeps the first of them.</summary>

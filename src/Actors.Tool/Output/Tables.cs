@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Spectre.Console;
 
 namespace Actors.Tool;

@@ -1,4 +1,5 @@
 using System.Text;
+using Actors.Operations;
 
 namespace Actors.Tool;
 

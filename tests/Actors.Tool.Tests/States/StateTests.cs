@@ -44,6 +44,7 @@ public sealed class StateTests : DataTests
     [InlineData("state get cart/ada", "\u001b[2J", "00000000  1b 5b 32 4a")]
     [InlineData("state get cart/ada", "\"\u009b2J\u202e\"", @"\u009b2J\u202e")]
     [InlineData("state get cart/ada --json", "\"\u009b2J\u202e\"", @"\u009b2J\u202e")]
+    [InlineData("state get cart/ada", "\"\u2028\u200f\"", @"\u2028\u200f")]
     [InlineData("state export", "\"\u009b2J\u202e\"", @"\u009b2J\u202e")]
     public async Task A_stored_value_does_not_control_the_terminal(string command, string value, string shown)
     {

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Actors.Demo;
 using Actors.Log;
+using Actors.Operations;
 
 namespace Actors.Client.Tests;
 
