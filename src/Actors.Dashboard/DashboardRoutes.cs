@@ -43,7 +43,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
     /// <summary>The history changes each second, so the page is rendered while it is held.</summary>
     private async Task<IResult> ClusterAsync(Visit visit)
     {
-        var (status, problem) = await sources.Status.LookAsync().WaitAsync(visit.Context.RequestAborted);
+        var (status, problem) = await sources.Status.GetAsync().WaitAsync(visit.Context.RequestAborted);
         return await sources.History.ShowAsync(
             sources.Services.GetRequiredService<IClusterFigures>(),
             history =>

@@ -1,7 +1,9 @@
 using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Logs;
 using Actors.Log.Locks;
+using Actors.Operations;
 using Actors.Server.Clustering;
+using Actors.Server.Problems;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -26,9 +28,11 @@ internal sealed class Sources
         (Services, _application) = (services, services.GetRequiredService<IHostApplicationLifetime>());
         Time = services.GetService<TimeProvider>() ?? TimeProvider.System;
         History = new SharedHistory(Time);
-        Status = new SharedStatus(
+        Status = new(
             () => AskAsync(ended => services.GetRequiredService<IClusterOperator>().GetStatusAsync(ended), ShortPatience, default),
-            Time
+            TimeSpan.Zero,
+            Time,
+            staleMax: TimeSpan.FromSeconds(10)
         );
         Logs = new(name => new LogWatch(services.GetRequiredService<IRegisters>(), name, Time), Time);
         Locks = new(name => new LockService(services.GetRequiredService<IRegisters>(), name, LockOptions.OnlyShown, Time), Time);
@@ -48,7 +52,8 @@ internal sealed class Sources
 
     public SharedHistory History { get; }
 
-    public SharedStatus Status { get; }
+    /// <summary>While a node is down, the cluster takes seconds to say how it is, so an open page shows the answer before.</summary>
+    public SharedAnswer<(ClusterStatus? Status, string? Problem)> Status { get; }
 
     public Watched<LogWatch> Logs { get; }
 
