@@ -16,7 +16,7 @@ internal sealed class RaceTally
     private long _disagreed;
     private string? _firstFailure;
 
-    public LatencyHistogram Latencies { get; } = new();
+    public Latencies Latencies { get; } = new();
 
     /// <summary>Registers whose value at least one caller learned.</summary>
     public long Decided => _decided;

@@ -12,7 +12,7 @@ internal sealed class RouteTally
     private long _failuresWhileDown;
 
     /// <summary>Of the calls that decided a register.</summary>
-    public LatencyHistogram Latencies { get; } = new();
+    public Latencies Latencies { get; } = new();
 
     public GapMeter Gap { get; } = new();
 
