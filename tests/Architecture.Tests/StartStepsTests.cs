@@ -6,16 +6,17 @@ namespace Architecture.Tests;
 public sealed partial class StartStepsTests
 {
     [Fact]
-    public void The_design_and_the_class_give_each_step_the_same_number_and_name()
+    public void The_design_and_the_code_give_each_step_the_same_number_name_and_place()
     {
         var section = Read("docs/design.md").Split("## Starts and store identity")[1].Split("\n#")[0];
         var listed = StepsOf(InDesign(), section);
         Assert.NotEmpty(listed);
-        Assert.Equal(listed, StepsOf(InCode(), Read("src/Actors.Server/Hosting/SiloStart.cs")));
+        var code = Read("src/Actors.Server/Node/Start/NodeStart.cs") + Read("src/Actors.Server/Hosting/SiloStart.cs");
+        Assert.Equal(listed, StepsOf(InCode(), code));
     }
 
     private static List<(int Number, string Name)> StepsOf(Regex step, string text) =>
-        [.. step.Matches(text).Select(found => (int.Parse(found.Groups[1].Value), found.Groups[2].Value)).Order()];
+        [.. step.Matches(text).Select(found => (int.Parse(found.Groups[1].Value), found.Groups[2].Value))];
 
     private static string Read(string file) => File.ReadAllText(Path.Combine(Repository.Root, file));
 

@@ -12,7 +12,7 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Server.Node;
 
 /// <summary>The host of the membership on a node: it assembles the parts that work without a silo, and gives the silo its table. Each part
-/// knows only parts that are made before it. <see cref="Hosting.SiloStart"/> starts and stops them.</summary>
+/// knows only parts that are made before it. <see cref="Start.NodeStart"/> starts and stops them.</summary>
 internal sealed class MembershipHost : ISiloMembership
 {
     private readonly HeartbeatExchange _exchange;
