@@ -2,7 +2,6 @@ using System.Text;
 using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
-using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

@@ -1,7 +1,6 @@
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
-using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -3,7 +3,6 @@ using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Protocol.Node.Identity;
-using Actors.Protocol.Register;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
