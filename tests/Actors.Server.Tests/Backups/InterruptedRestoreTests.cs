@@ -59,7 +59,8 @@ public sealed class InterruptedRestoreTests : IDisposable
     [Theory]
     [InlineData(3)]
     [InlineData(4)]
-    public async Task A_restore_needs_only_format_4(int ofBackup)
+    [InlineData(10)]
+    public async Task A_restore_needs_only_the_second_format(int ofBackup)
     {
         await StartInAsync(format: 4);
         Assert.Null(await RestoreAsync(int.MaxValue, ofBackup));
