@@ -62,7 +62,7 @@ public sealed class InterruptedRestoreTests : IDisposable
     [InlineData(10)]
     public async Task A_restore_needs_only_the_second_format(int ofBackup)
     {
-        await StartInAsync(format: 4);
+        await StartInAsync(FormatRange.Second);
         Assert.Null(await RestoreAsync(int.MaxValue, ofBackup));
         AssertWhole();
     }

@@ -60,7 +60,9 @@ internal sealed class Purger(
     {
         List<string> names = [.. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
         if (host.Format < FormatRange.Second)
-            return names.Count == 0 ? null : $"The ids of cleared states stay until format {FormatRange.Second} begins: see 'actors status'.";
+            return names.Count == 0
+                ? null
+                : $"The ids of cleared states stay until format {FormatRange.Second} begins: see 'actors status'.";
         string? hindrance = null;
         var (purged, givenUp) = (Purges.Purged, Purges.GivenUp);
         try
