@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Orleans.Serialization;
 using Orleans.Streams;
 
@@ -51,6 +52,10 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
                 since ??= await appender.NextAsync(stream).ConfigureAwait(false);
                 await appender.AppendAsync(stream, id, since.Value, entry).ConfigureAwait(false);
                 return;
+            }
+            catch (NoQuorumException refusal) when (since is null && ClusterRoom.IsRefusal(refusal))
+            {
+                throw;
             }
             catch (Exception exception)
                 when (exception is OrleansException or TimeoutException or RegisterException && time.GetElapsedTime(started) < RepeatsFor)

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -39,6 +40,5 @@ public sealed class FullDiskTests
     }
 
     private static async Task<bool> IsRefusedAsync(Func<Task> call) =>
-        await Record.ExceptionAsync(call) is { } failure
-        && Assert.IsType<NoQuorumException>(failure).Message.Contains("disk-almost-full", StringComparison.Ordinal);
+        await Record.ExceptionAsync(call) is { } failure && ClusterRoom.IsRefusal(Assert.IsType<NoQuorumException>(failure));
 }

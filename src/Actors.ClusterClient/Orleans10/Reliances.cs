@@ -6,7 +6,8 @@ internal static class Reliances
     private const string Core = "Orleans.Core",
         Runtime = "Orleans.Runtime",
         Streaming = "Orleans.Streaming",
-        Transactions = "Orleans.Transactions";
+        Transactions = "Orleans.Transactions",
+        Undeclared = "the status does not name a silo that lacks this feature";
 
     /// <summary>Of each silo with the clustering or the registers.</summary>
     public static Reliance[] OfSilo { get; } =
@@ -98,6 +99,8 @@ internal static class Reliances
             Runtime,
             "Orleans.Runtime.ActivationDirectory FindTarget(GrainId)"
         ),
+        new("OrleansFeatures", GuardsData: false, Undeclared, Transactions, "Orleans.Transactions.Abstractions.ITransactionalStateFactory"),
+        new("OrleansFeatures", GuardsData: false, Undeclared, "Orleans.DurableJobs", "Orleans.DurableJobs.ILocalDurableJobManager"),
         new(
             "StateKinds",
             GuardsData: true,
