@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using static Actors.Storage.RocksDb.Tests.Sample;
