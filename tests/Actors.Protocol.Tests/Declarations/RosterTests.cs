@@ -175,6 +175,14 @@ public sealed class RosterTests
         Assert.Equal(JsonOf(roster), JsonOf(JsonSerializer.Deserialize(stored, DeclarationJson.Default.Roster)!));
     }
 
+    /// <summary>Each pass asks, and another roster would be stored.</summary>
+    [Fact]
+    public void A_purge_that_is_noted_already_leaves_the_roster_as_it_is()
+    {
+        var roster = Silos.Roster("n1 old S=<x; n1 old S=9").Purging([("S", "old")]);
+        Assert.Same(roster, roster.Purging([("S", "old")]));
+    }
+
     private static string JsonOf(Roster roster) => JsonSerializer.Serialize(roster, DeclarationJson.Default.Roster);
 
     private static void AssertRefusal(string? expected, string? refusal)

@@ -42,7 +42,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         operation.NoteReply(acceptor, message, reply);
         if (operation is { IsOvertaken: true, MayProveNoVotes: false })
             GiveUp(operation);
-        if (operation.IsOvertaken || reply is OtherGeneration)
+        if (operation.IsOvertaken)
             return;
         Advance(operation, acceptor, reply, now);
         if (reply is Report)

@@ -20,6 +20,9 @@ public sealed class PurgeTests
 
     private string Log => GrainLogNames.Of(new GrainStateId(_grain, "cart", "registers"));
 
+    private IEnumerable<Proposal> Proposed =>
+        _nodes.Sent.Select(sent => sent.Message.Message).OfType<Accept>().Select(vote => vote.Proposal);
+
     [Theory]
     [InlineData(3, 3, 1, 1)]
     [InlineData(3, 3, 500, 200_000)]
@@ -246,6 +249,70 @@ public sealed class PurgeTests
         await cart.WriteAsync("again");
     }
 
+    [Fact]
+    public async Task A_log_is_left_to_a_later_call_when_writers_have_ended_six_lists_that_had_it()
+    {
+        await WriteAndClearAsync();
+        var collector = NewCollector(new Hurried(), onProposal: key =>
+        {
+            var empty = new RegisterMessage(key.Key, new Accept(Ballot.Fast, PurgeList.Empty));
+            if (PurgeList.GenerationOf(key.Key) is not null)
+                _nodes.Repeat([(0, empty), (1, empty), (2, empty)]);
+        });
+
+        await _nodes.RunAsync(() => collector.TakeAsync([Log], isLast: true, default));
+
+        Assert.Equal((0, 1), (collector.Purged, collector.GivenUp));
+        Assert.Equal(6, Proposed.Select(StateRecord.GenerationOf).OfType<long>().Distinct().Count());
+    }
+
+    /// <summary>The first list only ages what was read. It is the one that writers propose, so neither ends that of the other.</summary>
+    [Fact]
+    public async Task A_purge_takes_an_empty_list_and_a_pause_before_its_own()
+    {
+        await WriteAndClearAsync();
+        var clock = new Standing();
+
+        await _nodes.RunAsync(() => NewCollector(clock).TakeAsync([Log], isLast: true, default));
+
+        Assert.Equal(PurgeList.Empty, Proposed.First(proposal => PurgeList.Is(proposal.Value)));
+        Assert.Contains(PurgeList.Interval, clock.Pauses);
+    }
+
+    [Fact]
+    public async Task No_generation_begins_for_a_state_that_is_not_cleared()
+    {
+        await (await ActivateAsync("n1")).WriteAsync("kept");
+        await PurgeAsync();
+        Assert.All(_nodes.Generations.Values, generation => Assert.Equal(0, generation));
+    }
+
+    [Fact]
+    public async Task Before_its_last_call_a_collector_asks_the_nodes_only_for_a_full_list()
+    {
+        var collector = NewCollector(new Hurried());
+        _nodes.Down = "n2";
+
+        await _nodes.RunAsync(() => collector.TakeAsync(Enumerable.Repeat(Log, PurgeList.LogsMax - 1), isLast: false, default));
+
+        await Assert.ThrowsAsync<PurgeWaitsException>(() => _nodes.RunAsync(() => collector.TakeAsync([Log], isLast: false, default)));
+    }
+
+    [Theory]
+    [InlineData(false, "another activation of the grain has written")]
+    [InlineData(true, "has been cleared or has expired")]
+    public async Task A_conflict_says_whether_the_state_was_cleared(bool isCleared, string reason)
+    {
+        var old = await ActivateAsync("guest");
+        await old.WriteAsync("old");
+        var other = await ActivateAsync("n1");
+        await (isCleared ? other.ClearAsync() : other.WriteAsync("new"));
+
+        var conflict = await Assert.ThrowsAsync<InconsistentStateException>(() => old.WriteAsync("stale"));
+
+        Assert.Contains(reason, conflict.Message, StringComparison.Ordinal);
+    }
+
     /// <summary>After a start, a node no longer knows which logs it has purged, and refuses all writers of earlier generations.</summary>
     [Theory]
     [InlineData(1)]
@@ -331,6 +398,34 @@ public sealed class PurgeTests
         Assert.Null(PurgeList.Decode(StateRecord.Cleared));
     }
 
+    /// <summary>The last name that fits would be cut off, and be that of another log.</summary>
+    [Fact]
+    public void A_list_that_is_too_long_names_no_log() =>
+        Assert.Empty(PurgeList.Decode(PurgeList.Encode([string.Join('\n', Enumerable.Repeat(Log, 100_000))])!)!);
+
+    [Theory]
+    [InlineData(PurgeList.Log, 4L)]
+    [InlineData(PurgeList.Log + "/other", null)]
+    public void Only_the_slots_of_the_log_of_purges_have_lists(string log, long? generation) =>
+        Assert.Equal(generation, PurgeList.GenerationOf(new SlotKey(log, 3).Key));
+
+    [Fact]
+    public void A_restore_opens_the_closed_logs_of_states_and_changes_no_other_register()
+    {
+        var closed = AcceptorState.Initial with { Chosen = new(ProposalId.New(), StateRecord.Closed(1)) };
+        Assert.Equal(StateRecord.Cleared, StateRecord.Restored(new(new SlotKey(Log, 0).Key, closed)).Value.Chosen!.Value);
+        Assert.Equal(closed, StateRecord.Restored(new(new RegisterKey("orders/17"), closed)).Value);
+    }
+
+    [Fact]
+    public void What_was_read_in_two_generations_is_not_put_together()
+    {
+        var (life, read) = (new LifeGeneration(), new Outcome(OutcomeKind.Undecided, null, 3, 0) { Generation = 1 });
+        life.OnRead(read);
+        life.OnRead(read);
+        Assert.Throws<OtherGenerationException>(() => life.OnRead(read with { Generation = 2 }));
+    }
+
     private async Task<Activation> ActivateAsync(string silo)
     {
         var cart = new Activation(this, new CartStorage(_nodes.Start(silo), _time).Open());
@@ -360,13 +455,18 @@ public sealed class PurgeTests
     /// <returns>How many logs are purged.</returns>
     private async Task<long> PurgeAsync(Func<int, Task>? onQuestion = null, Action<SystemKey>? onProposal = null)
     {
+        var collector = NewCollector(new Hurried(), onQuestion, onProposal);
+        await _nodes.RunAsync(() => collector.TakeAsync([Log], isLast: true, CancellationToken.None));
+        return collector.Purged;
+    }
+
+    private PurgeCollector NewCollector(TimeProvider clock, Func<int, Task>? onQuestion = null, Action<SystemKey>? onProposal = null)
+    {
         var questions = 0;
         var registers = onProposal is null
             ? _nodes.Start("n3")
             : (IRegisters)new WrappedRegisters(_nodes.Start("n3")) { OnKey = onProposal };
-        var collector = new PurgeCollector(new CartStorage(registers, _time).Logs, AskAsync, new Hurried());
-        await _nodes.RunAsync(() => collector.TakeAsync([Log], isLast: true, CancellationToken.None));
-        return collector.Purged;
+        return new(new CartStorage(registers, _time).Logs, AskAsync, clock);
 
         async Task<IReadOnlyDictionary<string, long?>> AskAsync(CancellationToken _)
         {
@@ -381,6 +481,20 @@ public sealed class PurgeTests
         private long _now;
 
         public override long GetTimestamp() => _now += TimestampFrequency;
+    }
+
+    /// <summary>A clock that stands, and ends each pause at once.</summary>
+    private sealed class Standing : TimeProvider
+    {
+        public List<TimeSpan> Pauses { get; } = [];
+
+        public override long GetTimestamp() => 0;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Pauses.Add(dueTime);
+            return new FakeTimeProvider().CreateTimer(callback, state, TimeSpan.Zero, period);
+        }
     }
 
     private sealed class Activation(PurgeTests test, WriteOnceGrainStorage storage)

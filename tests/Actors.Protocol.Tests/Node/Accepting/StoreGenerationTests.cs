@@ -139,6 +139,31 @@ public sealed class StoreGenerationTests
         Assert.Equal((1, List), (page.Generation, page.LastPurge));
     }
 
+    [Fact]
+    public void Of_the_pages_of_the_latest_generation_one_that_has_its_list_counts()
+    {
+        Apply(_n1, List);
+        var page = StoreGeneration.ReadPage(_n1, null, 100);
+        Assert.Equal(List, StoreGeneration.LatestOf([page with { LastPurge = null }, page]).List);
+    }
+
+    [Fact]
+    public void A_store_that_has_applied_a_list_keeps_the_new_life_of_its_logs()
+    {
+        var (generation, slot) = (new StoreGeneration(1, List), new SlotKey(Purged, 0).Key);
+        Assert.Equal((false, true), (generation.Keeps(0, slot), generation.Keeps(1, slot)));
+    }
+
+    [Fact]
+    public void A_store_that_is_read_back_in_its_generation_still_admits_the_writers_of_spared_logs()
+    {
+        _heir.Purges.Apply(1, List);
+        _heir.Purges.OnReopened();
+        var write = new Accept(Ballot.Fast, Proposal());
+        Assert.True(_heir.Purges.Admits(new(new SlotKey(Spared, 8).Key, write)));
+        Assert.False(_heir.Purges.Admits(new(new SlotKey(Purged, 8).Key, write)));
+    }
+
     private static InheritanceSweep NewSweep() => new(Replacing("n3", Three), "n3", null);
 
     private static Dictionary<string, StorePage> Pages(InheritanceSweep sweep, MemoryStore n1, MemoryStore n2, int size = 1) =>

@@ -72,6 +72,7 @@ public sealed class ZoneTests
     [InlineData("aaa", 3, 3, "No zone may hold more than 1 of 3 acceptors, so a (n1, n2, n3) has room for only 1.")]
     [InlineData("aaabc", 5, 3, "The membership has 5 acceptors. No zone may hold more than 2 of 5 acceptors")]
     [InlineData("aaabc", 3, 5, "The registers have 5 acceptors.")]
+    [InlineData("abc", 1, 1, "Zones need 3 or 5 acceptors.")]
     [InlineData("aabb-", 3, 3, "Every node needs a zone, and there is none for n5.")]
     public void Zones_without_room_for_the_acceptors_are_refused(string zones, int membership, int registers, string refusal) =>
         Assert.StartsWith(

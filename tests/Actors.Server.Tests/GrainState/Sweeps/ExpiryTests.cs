@@ -1,5 +1,8 @@
 using Actors.GrainState.Purges;
 using Actors.GrainState.Versions;
+using Actors.Protocol.Register;
+using Actors.Server.Census;
+using Actors.Server.Node;
 using Actors.Server.Sweeps;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -9,11 +12,13 @@ using static Actors.Server.Tests.SweptCluster;
 namespace Actors.Server.Tests;
 
 [Collection<OnSweptCluster>]
-public sealed class ExpiryTests(SweptCluster cluster)
+public sealed class ExpiryTests(SweptCluster cluster) : IDisposable
 {
     private static readonly TimeSpan Year = TimeSpan.FromDays(365);
 
     private static CancellationToken End => TestContext.Current.CancellationToken;
+
+    public void Dispose() => cluster.Told = null;
 
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_state_expires_from_its_first_sight_on_and_a_write_begins_anew()
@@ -106,6 +111,46 @@ public sealed class ExpiryTests(SweptCluster cluster)
         Assert.Null(await state.StoredAsync());
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_note_of_this_very_moment_stays()
+    {
+        var (state, now) = (await cluster.WriteAsync(Expiring, "moment", "1"), cluster.Clock("n1").GetUtcNow());
+        cluster.Told = _ => now;
+
+        await ExpireAsync();
+        await ExpireAsync();
+
+        Assert.Equal([0, 1], cluster.SlotsOf(state.Log));
+    }
+
+    /// <summary>Taken for clocks at the earliest time, they would have each new version expire at the next pass.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Nodes_that_do_not_tell_their_time_make_no_majority()
+    {
+        var silos = await cluster.Get<SiloCensus>().TakeAsync(End);
+        cluster.Told = node => node == "n1" ? cluster.Clock(node).GetUtcNow() : throw new IOException("No time.");
+        await Assert.ThrowsAsync<NoQuorumException>(() => cluster.Get<NodeClocks>().ReadAsync(silos));
+    }
+
+    /// <summary>Each node has it at another ballot, so no page shows that it is decided.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_version_whose_decision_no_node_knows_gets_its_note()
+    {
+        var version = (await LatestAsync(await cluster.WriteAsync(Expiring, "open", "1"))).Record!;
+        var log = (await cluster.WriteAsync(Expiring, "votes-only")).Log;
+        foreach (var (index, node) in cluster.Silos.Nodes.Index())
+        {
+            var vote = new Accept(new Ballot(index + 1, new ProposerId("gone", 1, 1)), version);
+            await cluster
+                .Get<RegisterHost>(node)
+                .Node.DoAsync(acceptors => acceptors.Process([new(new SlotKey(log, 0).Key, vote)], default));
+        }
+
+        await ExpireAsync();
+
+        Assert.Equal([0, 1], cluster.SlotsOf(log));
+    }
+
     [Theory]
     [InlineData(3, new[] { 10, 11, 99 }, 11, 11)]
     [InlineData(3, new[] { 10, 99 }, 10, 99)]
@@ -150,7 +195,7 @@ public sealed class ExpiryTests(SweptCluster cluster)
     private async Task NoteAsync(Activation state, ExpiryNote note)
     {
         var latest = await LatestAsync(state);
-        await latest.Life.DecideAsync(latest.End, new(Protocol.Register.ProposalId.New(), note.ToRecord(latest.Slot)));
+        await latest.Life.DecideAsync(latest.End, new(ProposalId.New(), note.ToRecord(latest.Slot)));
     }
 
     private void Advance(TimeSpan time)

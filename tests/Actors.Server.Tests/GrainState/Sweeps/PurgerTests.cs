@@ -36,6 +36,7 @@ public sealed class PurgerTests : IAsyncDisposable
         var moved = GrainLogNames.Of(new GrainStateId(GrainId.Create("visit", "moved"), "state", Moving));
         await Get<GrainLogs>().Of(moved).DecideAsync(0, new(ProposalId.New(), StateRecord.Cleared));
         await Assert.ThrowsAsync<NotSupportedException>(() => Get<Sweeper>().RunAsync(onLogs: null, End));
+        Assert.Contains("format", await Get<Purger>().Begin()([Tombstone(ada.Log)], isLast: true, End), StringComparison.Ordinal);
         Assert.True(IsStored(ada.Log));
 
         await _nodes.UpgradeAsync();
@@ -52,6 +53,7 @@ public sealed class PurgerTests : IAsyncDisposable
             Assert.Equal("again", await activation.StoredAsync());
         }
         await bo.ClearAsync();
+        Assert.Contains("n3", await Get<Purger>().Begin()([], isLast: false, End), StringComparison.Ordinal);
         await WaitsForAsync("n3", bo.Log);
     }
 
@@ -107,11 +109,13 @@ public sealed class PurgerTests : IAsyncDisposable
         Assert.True(IsStored(cleared.Log));
     }
 
+    private static ClearedLog Tombstone(string log) => new(log, 1, new(ProposalId.New(), StateRecord.Cleared));
+
     private async Task<Purger> WaitsForAsync(string what, string log)
     {
         var clock = new WrongClock(TimeSpan.Zero);
         var purger = ActivatorUtilities.CreateInstance<Purger>(_nodes.Services("n1"), clock);
-        await purger.Begin()([new(log, 1, new(ProposalId.New(), StateRecord.Cleared))], isLast: true, End);
+        await purger.Begin()([Tombstone(log)], isLast: true, End);
         Assert.Empty(await purger.FindProblemsAsync(End));
         clock.Pass(Purger.WaitMax);
         var problem = Assert.Single(await purger.FindProblemsAsync(End));

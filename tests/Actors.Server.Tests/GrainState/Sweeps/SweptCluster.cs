@@ -22,6 +22,9 @@ public sealed class SweptCluster : IAsyncLifetime
 
     public SiloCluster Silos { get; private set; } = null!;
 
+    /// <summary>While it is set, it tells the time of each node in place of its clock.</summary>
+    internal Func<string, DateTimeOffset>? Told { get; set; }
+
     /// <summary>The pages of their stores that the nodes have sent to each other.</summary>
     internal ConcurrentQueue<byte[]> Pages { get; } = new();
 
@@ -33,7 +36,7 @@ public sealed class SweptCluster : IAsyncLifetime
                     .AddWriteOnceGrainStorage(Expiring, options => options.ExpireAfter = ExpireAfter)
                     .AddIncomingGrainCallFilter(NotePageAsync)
                     .Services.AddSingleton<TimeOfDay>(services =>
-                        Clock(services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName).GetUtcNow
+                        () => TimeAt(services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName)
                     )
         );
 
@@ -71,6 +74,8 @@ public sealed class SweptCluster : IAsyncLifetime
                 .Distinct()
                 .Order(),
         ];
+
+    private DateTimeOffset TimeAt(string node) => Told?.Invoke(node) ?? Clock(node).GetUtcNow();
 
     private async Task NotePageAsync(IIncomingGrainCallContext call)
     {
