@@ -11,5 +11,15 @@ internal static class SmallSilos
     /// <summary>By default, each silo reserves a million places for the addresses of grains, and passes over all of them when another silo
     /// comes or goes.</summary>
     public static IServiceCollection AddSmallCaches(this IServiceCollection services) =>
-        services.Configure<GrainDirectoryOptions>(options => options.CacheSize = CachedGrains);
+        services
+            .Configure<GrainDirectoryOptions>(options => options.CacheSize = CachedGrains)
+            .AddKeyedSingleton<TimeProvider>(TimeProviderNames.GrainDirectory, new WithoutTimers());
+
+    /// <summary>A silo whose start fails never ends the timer that sweeps this cache every four minutes. It would stay in
+    /// memory by it, and slow the collection of all garbage with which each later silo starts.</summary>
+    private sealed class WithoutTimers : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+    }
 }
