@@ -42,7 +42,8 @@ public sealed class WriteOnceClusterTests
         // It does not start, and must have a path.
         builder.Configuration["DcpPublisher:DashboardPath"] = "none";
         var log = new LogLines();
-        builder.Services.AddSingleton<ILoggerProvider>(log);
+        // Thousands of lines would share the standard output with the results.
+        builder.Services.AddLogging(logging => logging.ClearProviders().AddProvider(log));
         var orders = builder.AddWriteOnceCluster<Orders>("orders", port: port);
         await using var application = await builder.BuildAsync(Token);
         await application.StartAsync(Token);
