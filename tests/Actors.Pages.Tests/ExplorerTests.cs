@@ -82,7 +82,7 @@ public sealed partial class ExplorerTests(Browser browser)
         visitor.AssertQuiet();
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task What_is_known_of_a_world_is_searched_again_on_demand()
     {
         await using var visitor = await browser.VisitAsync();

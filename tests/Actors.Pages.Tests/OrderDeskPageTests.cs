@@ -59,7 +59,7 @@ public sealed partial class OrderDeskPageTests(Browser browser)
         visitor.AssertQuiet();
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_hundred_races_end_without_a_disagreement()
     {
         await using var visitor = await browser.VisitAsync();

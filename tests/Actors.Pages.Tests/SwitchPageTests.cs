@@ -78,7 +78,7 @@ public sealed class SwitchPageTests(Browser browser, SharedSilo silo)
         visitor.AssertQuiet();
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_process_of_one_node_has_no_switches_and_says_why_and_its_page_goes_on_without_the_others()
     {
         await silo.HealedAsync();

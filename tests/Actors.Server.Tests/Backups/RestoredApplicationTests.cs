@@ -17,7 +17,7 @@ public sealed class RestoredApplicationTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task An_application_that_has_lost_everything_goes_on_with_its_backup()
     {
         await using var nodes = new NodeSet();

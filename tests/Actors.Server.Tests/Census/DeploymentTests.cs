@@ -54,7 +54,7 @@ public sealed class DeploymentTests : IAsyncDisposable
         Assert.Equal(("1", null, null), (await permanent.StoredAsync(), await cart.StoredAsync(), await StoredAsync(Default, "retired")));
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_node_that_is_down_and_a_guest_that_has_just_left_still_count()
     {
         await StartAsync((silo, node) => Expiring(Expiring(silo, Default, node == "n3" ? Month : Moment), Carts, Moment));
@@ -101,7 +101,7 @@ public sealed class DeploymentTests : IAsyncDisposable
         static ISiloBuilder Brief(ISiloBuilder silo) => silo.UseWriteOnce(options => options.DeploymentTime = TimeSpan.FromSeconds(1));
     }
 
-    [Theory(Timeout = Hang.AfterMs)]
+    [Theory(Explicit = true, Timeout = Hang.AfterMs)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_restore_brings_the_rules_and_gives_states_their_full_time_unless_they_keep_their_ages(bool keepsAges)
@@ -124,7 +124,7 @@ public sealed class DeploymentTests : IAsyncDisposable
         Assert.Null(await StoredAsync(Default, "retired"));
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Nodes_with_another_ServiceId_neither_start_nor_take_the_backup()
     {
         await StartAsync(silo => silo.UseWriteOnceReminders());

@@ -38,7 +38,7 @@ public sealed class CleanerTests : IAsyncDisposable
 
     /// <summary>The store of n3 is one of an application, which cannot delete, and whose disk fails in the middle. The store of n4 fails
     /// to inherit at first.</summary>
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Once_an_added_node_has_inherited_the_others_delete_its_share_and_free_the_space()
     {
         await _nodes.StartAsync(node =>

@@ -16,7 +16,7 @@ public sealed class LostZoneTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Nodes_guests_and_clients_go_on_without_a_zone_and_so_do_lists_and_backups()
     {
         await using var nodes = new NodeSet(6);

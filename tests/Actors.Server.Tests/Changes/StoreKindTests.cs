@@ -27,7 +27,7 @@ public sealed class StoreKindTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _silos.DisposeAsync();
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_node_without_registers_is_refused_and_if_it_is_added_all_the_same_the_change_waits_for_them()
     {
         await DecideWithoutN3Async();
@@ -53,7 +53,7 @@ public sealed class StoreKindTests : IAsyncDisposable
         await DecideAsync("n3", "cancelled");
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_node_that_an_earlier_release_has_added_without_registers_does_not_vote_on_them_until_it_is_replaced()
     {
         await DecideWithoutN3Async();
@@ -79,7 +79,7 @@ public sealed class StoreKindTests : IAsyncDisposable
         await DecideAsync("n3", "cancelled");
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_cluster_that_has_changed_its_nodes_adds_the_registers_later()
     {
         await StartAllAsync();

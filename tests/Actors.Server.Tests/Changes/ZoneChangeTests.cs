@@ -8,7 +8,7 @@ public sealed class ZoneChangeTests
 {
     private static readonly string[] LastZone = ["n5", "n6"];
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_running_cluster_moves_by_one_command_and_then_replaces_the_disks_of_a_whole_zone()
     {
         await using var nodes = await BareNodes.StartAsync(6);

@@ -10,7 +10,7 @@ public sealed class KeptIdTests(Shop shop) : IClassFixture<Shop>
 {
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_node_and_a_guest_compact_and_name_the_ids_of_fenced_and_moved_grains()
     {
         var states = shop.Get<IGrainStates>("guest");

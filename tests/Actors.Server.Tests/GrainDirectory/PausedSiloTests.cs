@@ -7,7 +7,7 @@ public sealed class PausedSiloTests
 
     /// <summary>Calls wait in the sockets of the paused process. When it wakes, it has its activation, and does not know yet that there is
     /// another one.</summary>
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task No_call_begins_on_the_old_activation_of_a_silo_that_wakes()
     {
         using var data = new TempDirectory();

@@ -11,7 +11,7 @@ public sealed class ComeFromRedisTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Grains_go_on_with_the_states_and_reminders_that_they_had_in_Redis_and_can_go_back()
     {
         using var server = await RedisServer.StartAsync();

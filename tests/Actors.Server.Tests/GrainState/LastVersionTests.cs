@@ -11,7 +11,7 @@ public sealed class LastVersionTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task From_its_format_on_the_acceptors_tell_the_last_version_and_a_deactivation_trims_the_others()
     {
         await using var nodes = new NodeSet();

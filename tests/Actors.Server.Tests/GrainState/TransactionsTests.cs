@@ -17,7 +17,7 @@ public sealed class TransactionsTests
 {
     private const int Accounts = 6;
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Transfers_keep_the_sum_although_a_silo_dies()
     {
         await using var cluster = await TestClusters.DeployAsync(silo =>

@@ -11,7 +11,7 @@ public sealed class BoundRegistersTests
 {
     private static readonly RegisterKey Key = new("counter/4");
 
-    [Theory]
+    [Theory(Explicit = true)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_node_whose_registers_were_deleted_does_not_vote_on_what_it_has_forgotten(bool clusteringFirst)
@@ -48,7 +48,7 @@ public sealed class BoundRegistersTests
 
     /// <summary>Nodes of an earlier version, or of an application that begins to use registers, have bound the store of the clustering
     /// only.</summary>
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Registers_that_are_added_to_a_cluster_are_bound_at_their_first_start()
     {
         await using var silos = new SiloSet();

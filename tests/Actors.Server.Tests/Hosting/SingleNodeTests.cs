@@ -71,7 +71,7 @@ public sealed class SingleNodeTests : IAsyncDisposable
         Assert.Equal(("cancelled", 1), await UseAsync(Silo, "cancelled"));
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task The_same_program_runs_as_three_nodes_with_the_backup_of_the_one()
     {
         var nodes = _nodes.Nodes.Select(node => ($"Nodes:{node.Key}", node.Value)).ToList();

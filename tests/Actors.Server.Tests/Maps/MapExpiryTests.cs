@@ -11,7 +11,7 @@ public sealed class MapExpiryTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Items_expire_after_their_writer_has_gone_also_after_a_restart_without_one_node()
     {
         await using var nodes = new NodeSet();

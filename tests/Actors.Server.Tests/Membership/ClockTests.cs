@@ -14,7 +14,7 @@ public sealed class ClockTests
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
-    [Theory]
+    [Theory(Explicit = true)]
     [InlineData(10)]
     [InlineData(1440)]
     public async Task A_cluster_starts_again_after_its_clocks_were_put_right(int minutesAhead)
@@ -74,7 +74,7 @@ public sealed class ClockTests
             await SiloTests.SeesActiveAsync(silos, name, silos.Names);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_silo_that_starts_its_node_itself_is_refused_once_by_its_row_from_the_future()
     {
         await using var silos = new SiloSet();

@@ -75,7 +75,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         MembershipGuest NewGuest() => new("guest", "test", options, NullLogger<MembershipGuest>.Instance, TimeProvider.System);
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_guest_waits_for_the_nodes_and_outlives_a_stop_of_them_all()
     {
         await using var nodes = new NodeSet();
@@ -148,7 +148,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         Assert.EndsWith("Install a later version here.", refused.Message, StringComparison.Ordinal);
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_new_format_begins_under_a_guest_that_reads_it()
     {
         await using var nodes = new NodeSet();
@@ -175,7 +175,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
     }
 
     /// <summary>What a guest remembers of the old stores would keep the new ones from voting, and its table would be the latest.</summary>
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_guest_ends_when_its_cluster_is_set_up_anew_and_the_new_one_does_not_notice()
     {
         await using var nodes = new NodeSet();

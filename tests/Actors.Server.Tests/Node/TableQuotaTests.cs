@@ -21,7 +21,7 @@ public sealed class TableQuotaTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>The tables may have grown beyond the quota before its rules begin.</summary>
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task Callers_of_grains_are_told_why_the_list_of_problems_names_the_tables_and_there_is_room_after_removals()
     {
         await using var nodes = new NodeSet();

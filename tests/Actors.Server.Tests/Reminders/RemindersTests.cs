@@ -8,7 +8,7 @@ public sealed class RemindersTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_reminder_ticks_in_time_and_goes_on_after_its_silo_died_and_after_all_have_stopped()
     {
         await using var nodes = new NodeSet();

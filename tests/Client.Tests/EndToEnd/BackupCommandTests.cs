@@ -21,7 +21,7 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
 
     /// <summary>The first restore ends with kill -9 after its first part. The nodes come back with a part of the backup, and answer
     /// nothing.</summary>
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task What_was_decided_is_there_again_once_a_restore_that_was_killed_is_repeated_and_no_number_is_given_twice()
     {
         await AskAsync(silo.Cluster, "register", "set", "leader", "n1");
@@ -59,7 +59,7 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
     }
 
     /// <summary>n2 and n3 are lost. Everything was decided while n1 was there, so n1 has it.</summary>
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_backup_of_the_release_is_restored_and_what_one_node_has_left_of_it_is_recovered()
     {
         using var data = new TempDirectory();

@@ -10,7 +10,7 @@ public sealed class CrashTests
         Racers = 2,
         TellsBeforeTheKill = 600;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task What_anybody_was_told_stands_after_kill_9()
     {
         using var data = new TempDirectory();

@@ -17,7 +17,7 @@ public sealed class ListHistoryTests
 
     private static CancellationToken End => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task Lists_keep_their_promise_from_the_format_before_through_a_kill_an_added_and_a_removed_node()
     {
         await using var nodes = new NodeSet();

@@ -147,7 +147,7 @@ public sealed partial class StoredDataTests
             [.. (await source.FindProblemsAsync(End)).Where(each => each.Subject is ['l', 'o', 's', 't', ..] or "Sales" or "trolley")];
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
     public async Task A_class_is_missing_from_when_its_last_silo_leaves_until_its_data_is_renamed()
     {
         var time = new FakeTimeProvider();

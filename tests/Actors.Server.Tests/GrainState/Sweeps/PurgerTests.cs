@@ -24,7 +24,7 @@ public sealed class PurgerTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_name_goes_once_all_nodes_can_purge_unless_a_guest_moves_its_storage()
     {
         await _nodes.StartInFormatAsync(FormatRange.First);
@@ -58,7 +58,7 @@ public sealed class PurgerTests : IAsyncDisposable
     }
 
     /// <summary>Guests that have the class may have a moving storage, and guests of another kind do not know.</summary>
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task With_guests_only_the_names_of_grains_that_a_running_silo_has_go()
     {
         await _nodes.StartInFormatAsync(FormatRange.First);

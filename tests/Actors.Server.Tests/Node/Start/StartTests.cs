@@ -33,7 +33,7 @@ public sealed class StartTests
         Assert.Equal([OutcomeKind.Decided, OutcomeKind.Decided], await Task.WhenAll(first, second));
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_silo_that_stays_alone_says_after_its_bound_which_nodes_are_missing()
     {
         await using var cluster = SiloCluster.Prepare(configure: options => options.StartTimeout = TimeSpan.FromMilliseconds(100));

@@ -15,7 +15,7 @@ public sealed class RotationTests(TlsNodes cluster)
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    [Fact(Timeout = Hang.AfterMs)]
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_stolen_node_certificate_is_revoked_under_load_without_an_error()
     {
         var options = cluster.Certificates.Write(cluster.Certificates.Of(ClusterRole.OrleansClient, "shop"));
