@@ -1,6 +1,7 @@
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Changes;
 
@@ -17,8 +18,9 @@ namespace Actors.Server.Changes;
 /// <param name="all">How many nodes there are at present.</param>
 /// <param name="zone">The zone in this node's settings; null if they name none.</param>
 /// <param name="members">The present nodes; null while this node does not know the acceptors of all stores.</param>
+/// <param name="logger">Gets the steps that fail.</param>
 /// <param name="time">The clock.</param>
-internal sealed class AutomaticChanges(
+internal sealed partial class AutomaticChanges(
     Reconfiguration reconfiguration,
     RetryingRegisters registers,
     FormatHold hold,
@@ -27,11 +29,15 @@ internal sealed class AutomaticChanges(
     Func<int> all,
     string? zone,
     Func<ClusterMembers?> members,
+    ILogger logger,
     TimeProvider time
 )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1),
         ZonePause = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Steps fail for a while when nodes restart. So many failures in a row, about a minute, are worth a warning.</summary>
+    internal const int FailuresPerWarning = 60;
 
     /// <summary>The configuration with which a new cluster begins to serve. If all nodes are there, it has their latest format at once, and
     /// callers meet no change.</summary>
@@ -49,7 +55,7 @@ internal sealed class AutomaticChanges(
     /// <summary>Takes them until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var (epoch, pause) = (0L, Pause);
+        var (epoch, pause, failures) = (0L, Pause, 0);
         while (true)
         {
             var (moved, present) = (reconfiguration.Moved, reconfiguration.Present);
@@ -67,10 +73,12 @@ internal sealed class AutomaticChanges(
             try
             {
                 await StepAsync(cancellationToken);
+                failures = 0;
             }
-            catch (Exception) when (!cancellationToken.IsCancellationRequested)
+            catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
             {
                 // Decided or not: the next look tells.
+                LogFailed(logger, ++failures % FailuresPerWarning == 0 ? LogLevel.Warning : LogLevel.Debug, exception.Message);
             }
         }
     }
@@ -146,4 +154,7 @@ internal sealed class AutomaticChanges(
             ? present.Planning(members, zones)
             : null;
     }
+
+    [LoggerMessage(Message = "This node cannot take the next step of an upgrade or a change of the cluster, and tries again: {Problem}")]
+    private static partial void LogFailed(ILogger logger, LogLevel level, string problem);
 }

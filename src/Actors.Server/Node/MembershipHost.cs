@@ -137,6 +137,7 @@ internal sealed class MembershipHost : ISiloMembership
         Paxos.Versions?.Abandon();
     }
 
+    /// <summary>The silo begins to stop. It needs the nodes until it has left the membership.</summary>
     public void BeginLeaving()
     {
         Barrier.Begin();
@@ -169,6 +170,7 @@ internal sealed class MembershipHost : ISiloMembership
             () => Cluster.Nodes.Count,
             Settings.Options.NamedZone,
             () => Store.AreOthersRunning ? Cluster.Members : null,
+            new SafeLogger(Settings.Loggers.CreateLogger(LogCategories.Start)),
             Settings.Time
         );
 

@@ -6,6 +6,8 @@ using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Actors.Server.Operator;
 using Actors.Server.Transport;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Server.Tests;
 
@@ -39,6 +41,39 @@ public sealed class AutomaticChangesTests
         await nodes.StopAsync("n3");
         await RestartAsync(nodes, New, "n3");
         Assert.Null(nodes["n3"].NotVotingReason);
+    }
+
+    [Fact]
+    public async Task A_step_that_fails_is_logged_and_one_that_keeps_failing_is_a_warning()
+    {
+        await using var nodes = await StartAsync(Old);
+        var (node, log, time) = (nodes["n1"], new LogLines(), new FakeTimeProvider());
+        node.Formats = New;
+        var changes = new AutomaticChanges(
+            node.Cluster.Reconfiguration,
+            node.Paxos.Identity,
+            node.Hold,
+            ask: _ => throw new ClusteringException("No way."),
+            guests: _ => throw new NotSupportedException(),
+            all: () => 3,
+            zone: null,
+            members: () => null,
+            log,
+            time
+        );
+        using var stop = new CancellationTokenSource();
+        var running = changes.RunAsync(stop.Token);
+
+        await Eventually.IsAsync("a warning is logged", () =>
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return Task.FromResult(log.All.Any(line => line.Level == LogLevel.Warning));
+        });
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        Assert.Equal(AutomaticChanges.FailuresPerWarning - 1, log.All.TakeWhile(line => line.Level == LogLevel.Debug).Count());
+        Assert.All(log.All, line => Assert.EndsWith("No way.", line.Text));
     }
 
     [Fact]
