@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Actors.Client.Cluster;
 using Actors.Operations;
 using Spectre.Console;
 
