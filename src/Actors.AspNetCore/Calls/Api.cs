@@ -14,43 +14,30 @@ namespace Actors.AspNetCore.Calls;
 
 /// <summary>What the calls of one <c>MapWriteOnceApi</c> share: the roles, and the services of the application. It asks for these when a
 /// request needs them, because a silo has them only after its start.</summary>
-internal sealed class Api
+internal sealed class Api(IServiceProvider services, WriteOnceApiOptions options)
 {
     private static readonly KeySpace NoOwnedKeys = new();
 
-    private readonly IServiceProvider _services;
-    private readonly WriteOnceApiOptions _options;
     private readonly Lock _lock = new();
     private KeyValueMap? _map;
     private LockService? _locks;
 
-    public Api(IServiceProvider services, WriteOnceApiOptions options)
-    {
-        (_services, _options) = (services, options);
-        Reader = new(nameof(options.ReaderPolicy), options.ReaderPolicy, followsGroup: true);
-        Writer = new(nameof(options.WriterPolicy), options.WriterPolicy, followsGroup: true);
-        // A group often admits every user that has logged in.
-        Operator = new(nameof(options.OperatorPolicy), options.OperatorPolicy, followsGroup: false);
-        Time = services.GetService<TimeProvider>() ?? TimeProvider.System;
-        Keys = services.GetService<KeySpace>() ?? NoOwnedKeys;
-        Stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-    }
+    public Role Reader { get; } = new(nameof(options.ReaderPolicy), options.ReaderPolicy, followsGroup: true);
 
-    public Role Reader { get; }
+    public Role Writer { get; } = new(nameof(options.WriterPolicy), options.WriterPolicy, followsGroup: true);
 
-    public Role Writer { get; }
+    // A group often admits every user that has logged in.
+    public Role Operator { get; } = new(nameof(options.OperatorPolicy), options.OperatorPolicy, followsGroup: false);
 
-    public Role Operator { get; }
-
-    public TimeProvider Time { get; }
+    public TimeProvider Time { get; } = services.GetService<TimeProvider>() ?? TimeProvider.System;
 
     /// <summary>Which registers are reserved.</summary>
-    public KeySpace Keys { get; }
+    public KeySpace Keys { get; } = services.GetService<KeySpace>() ?? NoOwnedKeys;
 
     /// <summary>Ends waits and watches.</summary>
-    public CancellationToken Stopping { get; }
+    public CancellationToken Stopping { get; } = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 
-    public IRegisters Registers => field ??= _services.GetRequiredService<IRegisters>();
+    public IRegisters Registers => field ??= services.GetRequiredService<IRegisters>();
 
     /// <summary>The application's map, or else the one with the default name.</summary>
     public KeyValueMap MapOf(HttpContext context)
@@ -58,7 +45,7 @@ internal sealed class Api
         if (context.RequestServices.GetService<KeyValueMap>() is { } given)
             return given;
         lock (_lock)
-            return _map ??= (_services.GetService<ApplicationMap>() ?? Own(new ApplicationMap(_services, Time))).Open();
+            return _map ??= (services.GetService<ApplicationMap>() ?? Own(new ApplicationMap(services, Time))).Open();
     }
 
     /// <summary>The application's locks, or else those with the default name.</summary>
@@ -67,16 +54,16 @@ internal sealed class Api
         if (context.RequestServices.GetService<LockService>() is { } given)
             return given;
         lock (_lock)
-            return _locks ??= Own(new LockService(Registers, time: Time, loggers: _services.GetService<ILoggerFactory>()));
+            return _locks ??= Own(new LockService(Registers, time: Time, loggers: services.GetService<ILoggerFactory>()));
     }
 
     public Task<ClusterStatus> GetStatusAsync(HttpContext context, CancellationToken cancellationToken) =>
-        _options.GetStatus?.Invoke(cancellationToken) ?? OfSilo<IClusterOperator>(context).GetStatusAsync(cancellationToken);
+        options.GetStatus?.Invoke(cancellationToken) ?? OfSilo<IClusterOperator>(context).GetStatusAsync(cancellationToken);
 
     /// <returns>The key.</returns>
     /// <exception cref="ProblemException">The caller may not change it.</exception>
     public string Writable(HttpContext context, string key) =>
-        _options.RefuseWrite?.Invoke(context, key) is { } reason ? throw Role.Forbidden(reason) : key;
+        options.RefuseWrite?.Invoke(context, key) is { } reason ? throw Role.Forbidden(reason) : key;
 
     /// <summary>A service that not every process with registers has.</summary>
     /// <exception cref="ProblemException">This one lacks it.</exception>
@@ -89,7 +76,7 @@ internal sealed class Api
     private T Own<T>(T opened)
         where T : IAsyncDisposable
     {
-        _services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopped.Register(() => _ = opened.DisposeAsync().AsTask());
+        services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopped.Register(() => _ = opened.DisposeAsync().AsTask());
         return opened;
     }
 }

@@ -21,7 +21,7 @@ internal sealed class MachineHealth(MachineHost host, SnapshotWatch snapshots, F
     public Exception StopFor(Exception misfit)
     {
         _stop = new Stop(misfit, host.Time.GetUtcNow());
-        host.Logger.Stopped(misfit);
+        host.Logger.Stopped(misfit.Message);
         return misfit;
     }
 

@@ -10,7 +10,7 @@ namespace Actors.Runtime.Metrics;
 /// What a node counts of itself. Counting is an addition or two and allocates nothing, so it is never switched off; histograms for
 /// exporters cost a little more, and only where a listener uses <see cref="WriteOnceMeter"/>.
 /// </summary>
-internal sealed class NodeMetrics : IObservedNode, IDisposable
+internal sealed class NodeMetrics : IDisposable
 {
     private Predicate<string> _suspects = _ => false;
     private readonly IRegisterStore _store;

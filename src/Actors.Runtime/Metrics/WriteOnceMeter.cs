@@ -17,7 +17,7 @@ public static class WriteOnceMeter
         RoundTag = "write_once.round";
 
     private static readonly Meter Shared = new(Name);
-    private static readonly ConcurrentDictionary<IObservedNode, byte> Nodes = new();
+    private static readonly ConcurrentDictionary<NodeMetrics, byte> Nodes = new();
 
     private static readonly InstrumentAdvice<double> Seconds = new()
     {
@@ -105,26 +105,10 @@ public static class WriteOnceMeter
         );
     }
 
-    internal static void Add(IObservedNode node) => Nodes[node] = 0;
+    internal static void Add(NodeMetrics node) => Nodes[node] = 0;
 
-    internal static void Remove(IObservedNode node) => Nodes.TryRemove(node, out _);
+    internal static void Remove(NodeMetrics node) => Nodes.TryRemove(node, out _);
 
-    private static IEnumerable<Measurement<long>> All(Func<IObservedNode, IEnumerable<Measurement<long>>> observe) =>
+    private static IEnumerable<Measurement<long>> All(Func<NodeMetrics, IEnumerable<Measurement<long>>> observe) =>
         Nodes.Keys.SelectMany(observe);
-}
-
-/// <summary>What the observable instruments of <see cref="WriteOnceMeter"/> ask of a node.</summary>
-internal interface IObservedNode
-{
-    IEnumerable<Measurement<long>> ObserveDecisions();
-
-    IEnumerable<Measurement<long>> ObserveSuspicions();
-
-    IEnumerable<Measurement<long>> ObserveSuspected();
-
-    IEnumerable<Measurement<long>> ObserveStoreSize();
-
-    IEnumerable<Measurement<long>> ObserveDecided();
-
-    IEnumerable<Measurement<long>> ObserveBackupTime();
 }

@@ -40,7 +40,4 @@ internal interface ISiloMembership
     /// the stop as after any crash.
     /// </summary>
     void Abandon();
-
-    /// <summary>The silo begins to stop. It needs the nodes until it has left the membership.</summary>
-    void BeginLeaving();
 }

@@ -120,9 +120,6 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     public void Abandon() => Versions.Abandon();
 
     /// <inheritdoc/>
-    public void BeginLeaving() => Versions.BeginLeaving();
-
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();

@@ -60,7 +60,7 @@ internal sealed class GuestStart(MembershipGuest guest, IServiceProvider silo) :
     public override Task TakeTurnAsync(CancellationToken cancellationToken) =>
         silo.GetRequiredService<JoinTurns>().TakeAsync(cancellationToken);
 
-    public override void BeginLeaving() => guest.BeginLeaving();
+    public override void BeginLeaving() => guest.Versions.BeginLeaving();
 
     public override ValueTask DisposeAsync() => guest.DisposeAsync();
 

@@ -4,39 +4,30 @@ using Spectre.Console;
 namespace Actors.Tool;
 
 /// <summary>Where a command reads and writes.</summary>
-internal sealed class Terminal
+/// <param name="output">The standard output.</param>
+/// <param name="error">The standard error.</param>
+/// <param name="input">Opens the standard input.</param>
+/// <param name="rawOutput">Opens the standard output for bytes.</param>
+/// <param name="isOutputTerminal">Whether a person sees the output; otherwise it is redirected.</param>
+/// <param name="isErrorTerminal">The same of the errors.</param>
+internal sealed class Terminal(
+    TextWriter output,
+    TextWriter error,
+    Func<Stream> input,
+    Func<Stream> rawOutput,
+    bool isOutputTerminal,
+    bool isErrorTerminal
+)
 {
     private const int WidthWhenRedirected = 200;
-
-    /// <param name="output">The standard output.</param>
-    /// <param name="error">The standard error.</param>
-    /// <param name="input">Opens the standard input.</param>
-    /// <param name="rawOutput">Opens the standard output for bytes.</param>
-    /// <param name="isOutputTerminal">Whether a person sees the output; otherwise it is redirected.</param>
-    /// <param name="isErrorTerminal">The same of the errors.</param>
-    public Terminal(
-        TextWriter output,
-        TextWriter error,
-        Func<Stream> input,
-        Func<Stream> rawOutput,
-        bool isOutputTerminal,
-        bool isErrorTerminal
-    )
-    {
-        (OpenInput, OpenRawOutput, IsOutputTerminal) = (input, rawOutput, isOutputTerminal);
-        Output = isOutputTerminal ? new VisibleWriter(output) : output;
-        Error = isErrorTerminal ? new VisibleWriter(error) : error;
-        Console = Create(output);
-        ErrorConsole = Create(error);
-    }
 
     public static Terminal System { get; } = ProcessStreams.Open();
 
     /// <summary>The standard output. Only a redirected output gets text unchanged; see <see cref="VisibleText"/>.</summary>
-    public TextWriter Output { get; private set; }
+    public TextWriter Output { get; private set; } = isOutputTerminal ? new VisibleWriter(output) : output;
 
     /// <summary>Whether a person sees <see cref="Output"/>.</summary>
-    public bool IsOutputTerminal { get; private set; }
+    public bool IsOutputTerminal { get; private set; } = isOutputTerminal;
 
     /// <summary>Whether a person types the standard input.</summary>
     public bool IsInputTerminal { get; init; }
@@ -44,17 +35,17 @@ internal sealed class Terminal
     /// <summary>Whether the standard output is a pipe whose reader has ended.</summary>
     public Func<bool> IsReaderGone { get; init; } = () => false;
 
-    public TextWriter Error { get; }
+    public TextWriter Error { get; } = isErrorTerminal ? new VisibleWriter(error) : error;
 
-    public Func<Stream> OpenInput { get; }
+    public Func<Stream> OpenInput { get; } = input;
 
-    public Func<Stream> OpenRawOutput { get; private set; }
+    public Func<Stream> OpenRawOutput { get; private set; } = rawOutput;
 
     /// <summary><see cref="Output"/>, for tables.</summary>
-    public IAnsiConsole Console { get; }
+    public IAnsiConsole Console { get; } = Create(output);
 
     /// <summary><see cref="Error"/>, for progress.</summary>
-    public IAnsiConsole ErrorConsole { get; }
+    public IAnsiConsole ErrorConsole { get; } = Create(error);
 
     /// <summary>Takes the standard output for a file's content, all of which must arrive. From now on, answers go to the standard
     /// error.</summary>
