@@ -9,8 +9,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace Actors.Server.Backups;
 
-/// <summary>The part of one node in making or restoring a backup. It keeps one frozen state at a time; the next
-/// backup replaces it.</summary>
+/// <summary>The part of one node in making or restoring a backup. The frozen state of a backup is replaced when the next one is
+/// released, and not when it is held: the request of an attempt that was given up may come late.</summary>
 /// <param name="registers">The running store of the application's registers.</param>
 /// <param name="time">The clock.</param>
 internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
@@ -18,9 +18,12 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     /// <summary>How long the state is kept after it was last read. An interrupted backup can continue within that time.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromMinutes(10);
 
+    /// <summary>How long the state of an attempt is kept that is neither released nor read.</summary>
+    private static readonly TimeSpan HeldFor = TimeSpan.FromMinutes(1);
+
     private readonly RestoreNode _restore = new(registers);
     private readonly Lock _lock = new();
-    private (Guid Backup, StoreHold Hold, ITimer End)? _frozen;
+    private readonly Dictionary<Guid, (StoreHold Hold, ITimer End)> _frozen = [];
 
     /// <summary>Whether this class answers an endpoint.</summary>
     public static bool Answers(string path) =>
@@ -45,7 +48,8 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
                 await HoldAsync(WireJson.Read(asked, WireJson.Default.HoldRequest));
                 return [];
             case Wire.Release:
-                return await Require(IdOf(asked)).ReleaseAsync() ? [] : throw Refused("It was held for too short a time.");
+                await ReleaseAsync(IdOf(asked));
+                return [];
             case Wire.FrozenPage:
                 return ReadPage(WireJson.Read(asked, WireJson.Default.FrozenPageRequest));
             case Wire.EndBackup:
@@ -75,7 +79,23 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
             hold.Dispose();
             throw Refused($"It is in epoch {hold.Epoch}.");
         }
-        Keep((asked.Backup, hold, time.CreateTimer(_ => End(asked.Backup), null, KeptFor, Timeout.InfiniteTimeSpan)));
+        lock (_lock)
+        {
+            End(asked.Backup);
+            _frozen[asked.Backup] = (hold, time.CreateTimer(_ => End(asked.Backup), null, HeldFor, Timeout.InfiniteTimeSpan));
+        }
+    }
+
+    private async Task ReleaseAsync(Guid backup)
+    {
+        if (!await Require(backup).ReleaseAsync())
+        {
+            End(backup);
+            throw Refused("It was held for too short a time.");
+        }
+        lock (_lock)
+            foreach (var other in _frozen.Keys.Where(id => id != backup).ToList())
+                End(other);
     }
 
     private byte[] ReadPage(FrozenPageRequest asked) =>
@@ -85,7 +105,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     {
         lock (_lock)
         {
-            if (_frozen is not { } frozen || frozen.Backup != backup)
+            if (!_frozen.TryGetValue(backup, out var frozen))
                 throw Refused("It does not have the state of that backup any more.");
             frozen.End.Change(KeptFor, Timeout.InfiniteTimeSpan);
             return frozen.Hold;
@@ -95,18 +115,11 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     private void End(Guid backup)
     {
         lock (_lock)
-            if (_frozen?.Backup != backup)
-                return;
-        Keep(null);
-    }
-
-    private void Keep((Guid, StoreHold, ITimer)? next)
-    {
-        (Guid Backup, StoreHold Hold, ITimer End)? last;
-        lock (_lock)
-            (last, _frozen) = (_frozen, next);
-        last?.End.Dispose();
-        last?.Hold.Dispose();
+            if (_frozen.Remove(backup, out var frozen))
+            {
+                frozen.End.Dispose();
+                frozen.Hold.Dispose();
+            }
     }
 
     private static BadHttpRequestException Refused(string reason) => new(reason, StatusCodes.Status409Conflict);
