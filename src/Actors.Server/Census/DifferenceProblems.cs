@@ -48,7 +48,7 @@ internal sealed class DifferenceProblems(
             $"{difference}.{EffectOf(difference)}",
             difference.MayLast ? "Nothing, if that is intended."
                 : lasts ? "Finish the deployment, or roll it back. If deployments take this long, raise DeploymentTime."
-                : $"Nothing during a deployment. After {limit} (DeploymentTime) it is a problem.",
+                : $"This is normal during a deployment. After {limit} (DeploymentTime) it is a problem.",
             since
         )
         {
