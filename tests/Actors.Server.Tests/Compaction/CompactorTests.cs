@@ -18,7 +18,7 @@ public sealed class CompactorTests : IAsyncLifetime
     private const string Secret = "ada@example.com";
 
     private readonly TempDirectory _directory = new();
-    private readonly FakeTimeProvider _time = new();
+    private readonly WatchedTime _time = new();
     private NodeStore _store = null!;
     private Compactor _compactor = null!;
 
@@ -73,13 +73,15 @@ public sealed class CompactorTests : IAsyncLifetime
     [Fact]
     public async Task One_that_has_failed_is_a_problem_and_is_repeated()
     {
+        await Eventually.IsAsync("it waits for its next check", () => Task.FromResult(_time.HasTimer));
         using var backup = Store.Freeze();
         Clear();
         var compacting = _compactor.CompactAsync();
         Store.Reopen();
         Assert.NotNull(await compacting);
         Assert.Equal("compaction-failed", Assert.Single(await _compactor.FindProblemsAsync(Token)).Kind);
-        await AdvanceUntilAsync("it has succeeded", () => _compactor.FindProblemsAsync(Token).Result is []);
+        _time.Advance(TimeSpan.FromMinutes(15));
+        await Eventually.IsAsync("it has succeeded", async () => await _compactor.FindProblemsAsync(Token) is []);
         Assert.Empty(Files.With(_directory.Path, Secret));
     }
 
@@ -118,5 +120,27 @@ public sealed class CompactorTests : IAsyncLifetime
     {
         await _compactor.StoppingAsync(Token);
         _store.Dispose();
+    }
+
+    /// <summary>A timer that is set after a step of the clock misses that step.</summary>
+    private sealed class WatchedTime : FakeTimeProvider
+    {
+        private int _timers;
+
+        /// <summary>Whether a timer is set, and has not fired.</summary>
+        public bool HasTimer => Volatile.Read(ref _timers) > 0;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(Fire, state, dueTime, period);
+            Interlocked.Increment(ref _timers);
+            return timer;
+
+            void Fire(object? itsState)
+            {
+                Interlocked.Decrement(ref _timers);
+                callback(itsState);
+            }
+        }
     }
 }
