@@ -22,8 +22,8 @@ internal static class ReminderList
         var from = Paging.PositionOf(after, First);
         var all = (await table.ReadAsync(cancellationToken))
             .State.Grains.Where(grain => grain.Key.StartsWith(prefix, StringComparison.Ordinal))
-            .SelectMany(grain => grain.Value.Named(grain.Key))
-            .Select(row => (Position: $"{First}{row.Grain}\0{row.Name}", Grain: $"{row.Grain}", row.Name, row.Reminder))
+            .SelectMany(grain => grain.Value.Reminders, (grain, each) => (Grain: grain.Key, Name: each.Key, Reminder: each.Value))
+            .Select(row => (Position: $"{First}{row.Grain}\0{row.Name}", row.Grain, row.Name, row.Reminder))
             .ToList();
         var page = all.Where(row => string.CompareOrdinal(row.Position, from) > 0)
             .OrderBy(row => row.Position, StringComparer.Ordinal)

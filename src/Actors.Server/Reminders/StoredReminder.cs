@@ -31,7 +31,7 @@ internal sealed record GrainReminders(uint Hash, ImmutableDictionary<string, Sto
     }
 
     /// <summary>The id of the grain. Its text does not tell where a type with a slash ends, but its hash does.</summary>
-    public GrainId IdOf(string grain) =>
+    private GrainId IdOf(string grain) =>
         GrainId.Parse(grain) is var parsed && parsed.GetUniformHashCode() == Hash
             ? parsed
             : GrainTypes.ReadingsOf(grain).FirstOrDefault(id => id.GetUniformHashCode() == Hash, parsed);
