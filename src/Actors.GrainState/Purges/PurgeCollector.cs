@@ -61,6 +61,16 @@ internal sealed class PurgeCollector(
         }
     }
 
+    /// <summary>The generations of all nodes.</summary>
+    /// <exception cref="PurgeWaitsException">A node cannot take part.</exception>
+    public async Task<IReadOnlyDictionary<string, long?>> RequireNodesAsync(CancellationToken cancellationToken)
+    {
+        var nodes = await generations(cancellationToken).ConfigureAwait(false);
+        return nodes.Where(node => node.Value is null).Select(node => node.Key).ToList() is [_, ..] missing
+            ? throw PurgeWaitsException.For(missing)
+            : nodes;
+    }
+
     private async Task DecideListAsync(CancellationToken cancellationToken)
     {
         var next = await EachAsync(TakeFitting(), ReadAsync, cancellationToken).ConfigureAwait(false);
@@ -93,9 +103,7 @@ internal sealed class PurgeCollector(
         var lists = logs.Of(PurgeList.Log);
         for (var looks = 1; ; looks++)
         {
-            var nodes = await generations(cancellationToken).ConfigureAwait(false);
-            if (nodes.Where(node => node.Value is null).Select(node => node.Key).ToList() is [_, ..] missing)
-                throw PurgeWaitsException.For(missing);
+            var nodes = await RequireNodesAsync(cancellationToken).ConfigureAwait(false);
             var lowest = nodes.Values.Min()!.Value;
             // The read also tells the list to the nodes that lack it.
             if (await lists.ReadAsync(PurgeList.SlotOf(lowest + 1).Slot).ConfigureAwait(false) is null)

@@ -68,8 +68,7 @@ internal sealed class Purger(
         try
         {
             // First, because a silo that has just died would keep the next question waiting.
-            if (await MissingAsync(cancellationToken) is [_, ..] missing)
-                throw PurgeWaitsException.For(missing);
+            await Purges.RequireNodesAsync(cancellationToken);
             var (allowed, classless) = await consent.AskAsync(Logs, names, cancellationToken);
             foreach (var type in classless)
                 waits[type] = PurgeConsent.WaitForClass(type);
@@ -101,7 +100,4 @@ internal sealed class Purger(
         foreach (var (subject, wait) in waits)
             _waits.Add(subject, wait.Message, wait.Remedy);
     }
-
-    private async Task<List<string>> MissingAsync(CancellationToken cancellationToken) =>
-        [.. (await host.Node.Inquiries.GenerationsAsync(cancellationToken)).Where(node => node.Value is null).Select(node => node.Key)];
 }
