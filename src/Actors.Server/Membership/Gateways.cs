@@ -10,6 +10,9 @@ namespace Actors.Server.Membership;
 /// <param name="time">The clock.</param>
 internal sealed class Gateways(TableVersions versions, RetryingRegisters registers, Func<string?> refusal, TimeProvider time)
 {
+    /// <summary>The role of <c>actors-node</c> in the table: Orleans writes the name of the program there.</summary>
+    private const string Server = "Actors.Node";
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
@@ -23,10 +26,13 @@ internal sealed class Gateways(TableVersions versions, RetryingRegisters registe
         var table = refusal() is null ? await ReadAsync().WaitAsync(cancellationToken) : versions.Known;
         if (table.Version == 0 && refusal() is { } reason)
             throw new ClusteringException($"This node does not know the gateways yet: {reason} Ask another node.");
+        var active = table.Rows.Where(row => row.Status == SiloStatus.Active && row.ProxyPort != 0).ToList();
+        // A gateway reads each call that it passes on, and a server lacks the application's types. It serves only if no other silo does.
+        var hasApplication = active.Exists(row => row.Role != Server);
         return
         [
-            .. table
-                .Rows.Where(row => row.Status == SiloStatus.Active && row.ProxyPort != 0)
+            .. active
+                .Where(row => !hasApplication || row.Role != Server)
                 .Select(row => SiloAddress.New(row.Silo.Endpoint.Address, row.ProxyPort, row.Silo.Generation).ToGatewayUri().ToString()),
         ];
     }
