@@ -1,3 +1,4 @@
+using Actors.Node.Configuration;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
 using Actors.Silo.Http.Pages;
@@ -17,10 +18,7 @@ internal static class Welcome
         var lines = nodes.Zip(problems).Where(each => each.Second is not null).Select(each => $"Not ready: {each.Second}");
         if (ready.Length > 0)
             lines = lines.Prepend($"Ready: {string.Join(", ", ready)}");
-        var url = urls.First()
-            .Replace("0.0.0.0", "localhost", StringComparison.Ordinal)
-            .Replace("[::]", "localhost", StringComparison.Ordinal)
-            .TrimEnd('/');
+        var url = HttpAddress.ToVisit(urls);
         Console.WriteLine(
             $"""
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Actors.Node.Configuration;
 using Actors.Server.Hosting;
 
 namespace Actors.Silo.Configuration;

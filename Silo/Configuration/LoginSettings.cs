@@ -1,5 +1,6 @@
 using System.Globalization;
 using Actors.ClusterClient.Tls;
+using Actors.Node.Configuration;
 using Actors.Silo.Http.Login;
 
 namespace Actors.Silo.Configuration;

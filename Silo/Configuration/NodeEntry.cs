@@ -1,3 +1,4 @@
+using Actors.Node.Configuration;
 using Actors.Server.Hosting;
 
 namespace Actors.Silo.Configuration;
@@ -15,17 +16,9 @@ internal sealed record NodeEntry(string Name, NodePorts Ports)
     /// <exception cref="SettingsException">The text has another form, or two nodes share a port.</exception>
     public static IReadOnlyList<NodeEntry> ParseList(string text)
     {
-        KeyValuePair<string, string>[] nodes = [.. text.Split(',', StringSplitOptions.TrimEntries).Select(Split)];
+        var nodes = SettingsCommand.NodesOf(text);
         if (NodePorts.Problem(nodes) is { } problem)
             throw new SettingsException($"--cluster: {problem}");
         return [.. nodes.Select(node => new NodeEntry(node.Key, NodePorts.Parse(node.Value)))];
-    }
-
-    private static KeyValuePair<string, string> Split(string text)
-    {
-        var equals = text.IndexOf('=');
-        if (equals <= 0)
-            throw new SettingsException($"--cluster: '{text}' is not of the form name=host:port, as in n1=127.0.0.1:7100.");
-        return new(text[..equals], text[(equals + 1)..]);
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.Node.Configuration;
 
 namespace Actors.Silo.Configuration;
 
@@ -36,10 +37,6 @@ internal static class OpenAddresses
     private static void Refuse(SiloSettings settings, string address, string options)
     {
         if (!settings.Insecure)
-            throw new SettingsException(
-                $"{address} can be reached from other machines, and without TLS and a login every caller can read and change everything. "
-                    + $"Use TLS ({options}; 'client cluster certificates --help' shows how to make certificates), or accept it with "
-                    + "--insecure."
-            );
+            throw SettingsException.Open(address, options, "client cluster");
     }
 }

@@ -1,21 +1,16 @@
-using System.CommandLine;
+using Actors.Node.Configuration;
 
 namespace Actors.Silo.Configuration;
 
-/// <summary>The command line. Every option sets a configuration key.</summary>
-internal sealed class SiloCommand
+/// <summary>The command line.</summary>
+internal sealed class SiloCommand : SettingsCommand
 {
-    /// <summary>All that can be typed.</summary>
-    public RootCommand Root { get; } =
-        new(
+    public SiloCommand()
+        : base(
             "Write-once registers decided by Paxos, with an HTTP API: one node of a cluster, or all of them in one process.\n"
                 + "Also set by appsettings.json and the environment "
                 + $"({Variable(SiloSettings.DataKey)}, {Variable(SiloSettings.UsersKey)}__0, ...)."
-        );
-
-    private readonly List<(Option<string?> Option, string Key)> _options = [];
-
-    public SiloCommand()
+        )
     {
         Add(
             "--node",
@@ -36,11 +31,11 @@ internal sealed class SiloCommand
             "Wait until the cluster adds this node: 'client cluster add'. Only with an empty --data; later it has no effect."
         );
         Add("--data", "DIR", SiloSettings.DataKey, $"Where the nodes keep their stores. [default: {SiloSettings.DefaultData}]");
-        Add("--urls", "URL", SiloSettings.UrlsKey, $"Where HTTP is served. [default: {SiloSettings.DefaultUrls}]");
+        Add("--urls", "URL", HttpSettings.UrlsKey, $"Where HTTP is served. [default: {HttpSettings.DefaultUrls}]");
         Add(
             "--allowed-hosts",
             "HOST",
-            SiloSettings.AllowedHostsKey,
+            HttpSettings.AllowedHostsKey,
             "The names of this server, as in actors.example.com or *.example.com, ';' "
                 + "between several; * for any. [default: localhost and IP addresses only]"
         );
@@ -120,47 +115,6 @@ internal sealed class SiloCommand
             "The nodes as name=host:port,...; each uses its port and the two above it. Names are "
                 + "fixed by the first start. [default: n1=127.0.0.1:7100,n2=127.0.0.1:7110,...]"
         );
-    }
-
-    /// <summary>The keys that the options set.</summary>
-    public IEnumerable<string> Keys => _options.Select(option => option.Key);
-
-    /// <returns>The exit code: 0 stopped or help shown, 1 could not run, 2 bad arguments.</returns>
-    public async Task<int> RunAsync(string[] args, Func<IReadOnlyDictionary<string, string?>, Task<int>> run)
-    {
-        Root.SetAction(
-            (parsed, _) =>
-                run(
-                    _options
-                        .Where(option => parsed.GetResult(option.Option) is not null)
-                        .ToDictionary(option => option.Key, string? (option) => parsed.GetValue(option.Option) ?? bool.TrueString)
-                )
-        );
-        var parsed = Root.Parse(args, new ParserConfiguration { ResponseFileTokenReplacer = null });
-        if (parsed.Errors.Count == 0)
-            return await parsed.InvokeAsync(
-                new InvocationConfiguration { ProcessTerminationTimeout = null, EnableDefaultExceptionHandler = false }
-            );
-        foreach (var error in parsed.Errors)
-            await Console.Error.WriteLineAsync(error.Message);
-        await Console.Error.WriteLineAsync("See --help.");
-        return 2;
-    }
-
-    /// <param name="name">The option.</param>
-    /// <param name="value">What it takes; null if it says enough by itself.</param>
-    /// <param name="key">What it sets.</param>
-    /// <param name="description">For the help.</param>
-    private void Add(string name, string? value, string key, string description)
-    {
-        var option = new Option<string?>(name)
-        {
-            HelpName = value,
-            Description = $"{description} ({key})",
-            Arity = value is null ? ArgumentArity.Zero : ArgumentArity.ExactlyOne,
-        };
-        _options.Add((option, key));
-        Root.Add(option);
     }
 
     private static string Variable(string key) => key.Replace(":", "__", StringComparison.Ordinal);

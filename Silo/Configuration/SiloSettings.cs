@@ -3,6 +3,7 @@ using System.Net;
 using Actors.ClusterClient.Tls;
 using Actors.Demo;
 using Actors.Log.Machines;
+using Actors.Node.Configuration;
 using Actors.Protocol.Node.Identity;
 using Actors.Silo.Nodes;
 
@@ -10,7 +11,7 @@ namespace Actors.Silo.Configuration;
 
 /// <summary>The settings. The command line wins over the environment, and the environment over appsettings.json.</summary>
 /// <param name="Data">The directory that holds the nodes' stores.</param>
-/// <param name="Urls">Where HTTP is served.</param>
+/// <param name="Http">Where HTTP is served, and under which names.</param>
 /// <param name="Acceptors">How many nodes keep each register.</param>
 /// <param name="Nodes">All nodes of the cluster.</param>
 /// <param name="Node">The node that this process is; null if it is all of them.</param>
@@ -21,13 +22,12 @@ namespace Actors.Silo.Configuration;
 /// <param name="Insecure">Whether other machines may reach it without TLS.</param>
 /// <param name="Login">Who may call over HTTP.</param>
 /// <param name="Connections">The limits of connections to this process.</param>
-/// <param name="AllowedHosts">The names of this server, besides localhost and all IP addresses.</param>
 /// <param name="Users">The first users on the list of users.</param>
 /// <param name="MapQuota">The quota of <c>/kv</c>.</param>
 /// <param name="LockQuota">The quota of <c>/locks</c>.</param>
 internal sealed record SiloSettings(
     string Data,
-    IReadOnlyList<string> Urls,
+    HttpSettings Http,
     int Acceptors,
     IReadOnlyList<NodeEntry> Nodes,
     string? Node,
@@ -38,7 +38,6 @@ internal sealed record SiloSettings(
     bool Insecure,
     LoginSettings Login,
     ConnectionSettings Connections,
-    IReadOnlyList<string> AllowedHosts,
     IReadOnlyList<string> Users,
     MachineQuota MapQuota,
     MachineQuota LockQuota
@@ -55,18 +54,12 @@ internal sealed record SiloSettings(
         TlsCertificateKey = "Actors:Tls:CertificateFile",
         TlsKeyKey = "Actors:Tls:KeyFile",
         InsecureKey = "Actors:Insecure",
-        UrlsKey = "Urls",
-        AllowedHostsKey = "AllowedHosts",
         UsersKey = "Users",
         MapQuotaKey = "Quotas:Map",
         LockQuotaKey = "Quotas:Locks";
 
     public const string DefaultData = "./data",
-        DefaultUrls = "http://127.0.0.1:5080",
-        DefaultAcceptors = "3",
-        AnyHost = "*";
-
-    private static readonly string[] PortKeys = ["HTTP_PORTS", "HTTPS_PORTS"];
+        DefaultAcceptors = "3";
 
     /// <summary>The keys that the command line does not set.</summary>
     public static IEnumerable<string> KeysWithoutOption =>
@@ -77,25 +70,24 @@ internal sealed record SiloSettings(
     /// <exception cref="SettingsException">A setting is invalid; the message names it.</exception>
     public static SiloSettings From(IConfiguration configuration)
     {
-        RequireLogLevels(configuration);
+        configuration.RequireLogLevels();
         var acceptors = Acceptance(configuration[AcceptorsKey] ?? DefaultAcceptors);
         var nodes = configuration[ClusterKey] is { } cluster ? NodeEntry.ParseList(cluster) : NodeEntry.Local(acceptors);
-        var urls = Several(UrlsOf(configuration));
+        var http = HttpSettings.From(configuration);
         var tls = TlsOf(configuration);
         var settings = new SiloSettings(
             configuration[DataKey] ?? DefaultData,
-            urls,
+            http,
             acceptors,
             nodes,
             configuration[NodeKey],
             configuration[ZoneKey],
-            Flag(configuration, JoinKey),
+            configuration.Flag(JoinKey),
             Address(configuration[ListenKey]),
             tls,
-            Flag(configuration, InsecureKey),
-            LoginSettings.From(configuration, tls, urls),
+            configuration.Flag(InsecureKey),
+            LoginSettings.From(configuration, tls, http.Urls),
             ConnectionSettings.From(configuration, configuration[NodeKey] is null ? nodes.Count : 1, Descriptors.Limit()),
-            Several(configuration[AllowedHostsKey] ?? ""),
             configuration.GetSection(UsersKey).Get<string[]>() ?? [],
             Quota(configuration, MapQuotaKey),
             Quota(configuration, LockQuotaKey)
@@ -109,40 +101,6 @@ internal sealed record SiloSettings(
 
     /// <summary>The directory of a node's stores. A process with one node uses the data directory for it alone.</summary>
     public string DataOf(string node) => Node is null ? Path.Combine(Data, node) : Data;
-
-    /// <summary>The framework ends a process for a level that it does not know, without a word of where it stands.</summary>
-    private static void RequireLogLevels(IConfiguration configuration)
-    {
-        foreach (var (key, level) in configuration.GetSection("Logging").AsEnumerable())
-            if (
-                key.Contains(":LogLevel:", StringComparison.Ordinal)
-                && level is { Length: > 0 }
-                && !Enum.TryParse<LogLevel>(level, true, out _)
-            )
-                throw new SettingsException(
-                    $"The setting {key} must be one of {string.Join(", ", Enum.GetNames<LogLevel>())}; it is '{level}'."
-                );
-    }
-
-    private static string[] Several(string text) => text.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-
-    private static bool IsHost(string text) =>
-        text == AnyHost
-        || Uri.CheckHostName(text.StartsWith("*.", StringComparison.Ordinal) ? text[2..] : text)
-            is UriHostNameType.Dns
-                or UriHostNameType.IPv4
-                or UriHostNameType.IPv6;
-
-    /// <summary>Refuses ports without an address, because ASP.NET Core would serve them on all addresses. If there are full addresses, the
-    /// ports are ignored.</summary>
-    private static string UrlsOf(IConfiguration configuration) =>
-        configuration[UrlsKey] is { } urls ? urls
-        : PortKeys.FirstOrDefault(key => !string.IsNullOrWhiteSpace(configuration[key])) is not { } ports ? DefaultUrls
-        : throw new SettingsException(
-            $"{ports}={configuration[ports]} names ports without an address, so they would be served on all addresses. Write --urls "
-                + $"{(ports == "HTTPS_PORTS" ? "https" : "http")}://0.0.0.0:"
-                + $"{configuration[ports]!.Split(';')[0]} if you mean that, or the IP address."
-        );
 
     private static int Acceptance(string text) =>
         text is "1" or "3" or "5"
@@ -163,14 +121,6 @@ internal sealed record SiloSettings(
                 CertificateFile = configuration[TlsCertificateKey] ?? throw new SettingsException("TLS needs --tls-cert."),
                 KeyFile = configuration[TlsKeyKey] ?? throw new SettingsException("TLS needs --tls-key."),
             };
-
-    private static bool Flag(IConfiguration configuration, string key) =>
-        configuration[key] is { } text
-        && (
-            bool.TryParse(text, out var value)
-                ? value
-                : throw new SettingsException($"The setting {key} must be true or false; it is '{text}'.")
-        );
 
     private static MachineQuota Quota(IConfiguration configuration, string key)
     {
@@ -204,15 +154,6 @@ internal sealed record SiloSettings(
             throw new SettingsException($"TLS: {untrusted}");
         if (string.IsNullOrWhiteSpace(Data))
             throw new SettingsException("--data must name a directory; it is empty.");
-        if (Urls.Count == 0)
-            throw new SettingsException($"--urls must name at least one address, as in {DefaultUrls}.");
-        if (Urls.Select(HttpAddress.ProblemOf).FirstOrDefault(problem => problem is not null) is { } wrong)
-            throw new SettingsException($"--urls: {wrong}");
-        if (AllowedHosts.FirstOrDefault(host => !IsHost(host)) is { } foreign)
-            throw new SettingsException(
-                $"--allowed-hosts: '{foreign}' is no host name, as in "
-                    + "actors.example.com or *.example.com; put ';' between several, and no port."
-            );
         if (UserList.ProblemOfFounders(Users) is { } problem)
             throw new SettingsException($"The setting {UsersKey}: {problem}");
         if (SingleNode.Problem([.. Nodes.Select(node => node.Name)], Acceptors, "--acceptors 1") is { } size)

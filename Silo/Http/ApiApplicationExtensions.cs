@@ -1,11 +1,10 @@
 using Actors.Demo;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
+using Actors.Node.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
-using Actors.Silo.Http.Health;
 using Actors.Silo.Http.Login;
-using Actors.Silo.Http.Metrics;
 using Actors.Silo.Http.Nodes;
 using Actors.Silo.Http.Orders;
 using Actors.Silo.Http.Pages;
@@ -13,21 +12,16 @@ using Actors.Silo.Http.Problems;
 using Actors.Silo.Http.Targets;
 using Actors.Silo.Http.Users;
 using Actors.Silo.Nodes;
-using Microsoft.AspNetCore.HostFiltering;
 
 namespace Actors.Silo.Http;
 
 /// <summary>The HTTP API and the pages beside it.</summary>
 internal static class ApiApplicationExtensions
 {
-    private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(2);
-
     public static void AddApi(this WebApplicationBuilder builder, SiloSettings settings)
     {
-        CallerLines.AddTo(builder.Services);
+        builder.AddHttp(settings.Http);
         builder.Listen(settings);
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = StopWithin);
-        builder.Services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
         builder.Services.AddSingleton<IProblemDetailsWriter, ProblemWriter>();
         builder.Services.AddProblemDetails();
         builder.Services.AddLogin(settings.Login);
@@ -58,10 +52,7 @@ internal static class ApiApplicationExtensions
             services.GetRequiredService<TimeProvider>(),
             services.GetRequiredService<UserList>().ReadAsync
         ));
-        builder.Services.AddMetricsExport();
         builder.AddPages(settings);
-        // The setting of this name is read by RequestHosts.
-        builder.Services.Configure<HostFilteringOptions>(hosts => hosts.AllowedHosts = [SiloSettings.AnyHost]);
     }
 
     public static void UseApi(this WebApplication application, SiloSettings settings)
@@ -78,7 +69,7 @@ internal static class ApiApplicationExtensions
                 return next(context);
             }
         );
-        application.Use(new RequestHosts(settings).CheckAsync);
+        application.Use(new RequestHosts(settings.Http).CheckAsync);
         application.Use(ForeignPages.RefuseAsync);
         application.Use(TargetKey.ReadAsync);
         application.UseRouting();
@@ -95,7 +86,7 @@ internal static class ApiApplicationExtensions
         served.MapOrderHistory();
         served.MapUserList();
         served.MapUserOfTheDay();
-        api.MapHealth();
+        api.MapHealth("/cluster");
         api.MapSwitches();
         api.MapMetricsExport();
         application.MapPages();

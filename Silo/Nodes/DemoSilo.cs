@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.Node.Lifetime;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Server.Node;

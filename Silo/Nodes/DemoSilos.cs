@@ -1,5 +1,6 @@
 using System.Net;
-using System.Net.Sockets;
+using Actors.Node.Configuration;
+using Actors.Node.Lifetime;
 using Actors.Pages.Tracing;
 using Actors.Silo.Configuration;
 
@@ -27,23 +28,6 @@ internal sealed class DemoSilos(NodeEntry node, SiloSettings settings, NodeCuts 
     {
         OpenAddresses.RefusePorts(settings, node, address);
         foreach (var port in node.Ports.All)
-            RequireFree(address, port);
-    }
-
-    private void RequireFree(IPAddress address, int port)
-    {
-        try
-        {
-            using var listener = new TcpListener(address, port);
-            listener.Start();
-        }
-        catch (SocketException exception)
-        {
-            throw new StartException(
-                $"Node {node.Name} cannot listen on {node.Ports.Base with { Port = port }}: "
-                    + $"{exception.Message}. Stop what uses it, or give other ports with --cluster.",
-                exception
-            );
-        }
+            ServerProcess.RequireFree(node.Name, new IPEndPoint(address, port));
     }
 }

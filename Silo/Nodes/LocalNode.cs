@@ -1,4 +1,6 @@
 using System.Net;
+using Actors.Node.Configuration;
+using Actors.Node.Lifetime;
 using Actors.Pages.Tracing;
 using Actors.Server.Node;
 using Actors.Server.Operator;

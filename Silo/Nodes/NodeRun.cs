@@ -1,10 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
+using Actors.Node.Configuration;
+using Actors.Node.Lifetime;
 using Actors.Protocol.Node;
 using Actors.Runtime;
 using Actors.Server.Node;
 using Actors.Server.Operator;
-using Actors.Silo.Configuration;
 
 namespace Actors.Silo.Nodes;
 

@@ -30,6 +30,7 @@ public sealed class RoomsTests
         ],
         ["Actors.AspNetCore"] = ["Actors.Server"],
         ["Actors.Dashboard"] = ["Actors.Server"],
+        ["Actors.Node"] = ["Actors.AspNetCore", "Actors.Dashboard", "Actors.Server"],
         ["Actors.Scheduling"] = ["Actors.Log", "Actors.Server"],
         ["Actors.Streaming"] = ["Actors.Log", "Actors.Server"],
         ["Actors.Aspire.Hosting"] = [],
@@ -49,7 +50,16 @@ public sealed class RoomsTests
         ["Orders"] = [],
         ["Orders.Tests"] = ["Orders"],
         ["Seats.Tests"] = [],
-        ["Silo"] = ["Actors.Abstractions", "Actors.AspNetCore", "Actors.Demo", "Actors.Log", "Actors.Pages", "Actors.Server"],
+        ["Silo"] =
+        [
+            "Actors.Abstractions",
+            "Actors.AspNetCore",
+            "Actors.Demo",
+            "Actors.Log",
+            "Actors.Node",
+            "Actors.Pages",
+            "Actors.Server",
+        ],
         ["Client"] =
         [
             "Actors.Abstractions",
@@ -91,6 +101,20 @@ public sealed class RoomsTests
     {
         Assert.True(Allowed.TryGetValue(project, out var allowed), $"{project} is not in the table of rooms.");
         Assert.Empty(References(project).Except(allowed));
+    }
+
+    /// <summary>A team can build a server of its own just like it.</summary>
+    [Fact]
+    public void The_server_is_built_from_public_packages_alone()
+    {
+        var projects = Files().Select(file => (Name: Path.GetFileNameWithoutExtension(file), Text: XDocument.Load(file))).ToList();
+        Assert.Empty(
+            from project in projects
+            from friend in project.Text.Descendants("InternalsVisibleTo")
+            where friend.Attribute("Include")!.Value.Split(';').Contains("Actors.Node")
+            select project.Name
+        );
+        Assert.Empty(projects.Single(project => project.Name == "Actors.Node").Text.Descendants("Compile"));
     }
 
     /// <summary>The folders of the rules: which namespace may use which. A register knows nothing of nodes and logs, and neither knows of

@@ -1,5 +1,5 @@
+using Actors.Node.Http;
 using Actors.Server.Http;
-using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
 using Microsoft.AspNetCore.Authorization;
 

@@ -1,6 +1,4 @@
 using Actors.Server.Http;
-using Actors.Server.Operator;
-using Actors.Silo.Http.Problems;
 
 namespace Actors.Silo.Http.Callers;
 
@@ -18,17 +16,12 @@ internal static class ForeignPages
     private const string UserOfTheDay = "/user-of-the-day";
 
     /// <exception cref="ProblemException">The request comes from a page of another server.</exception>
-    public static Task RefuseAsync(HttpContext context, RequestDelegate next) =>
-        CanChange(context.Request) && context.Request.IsOfForeignPage()
-            ? throw new ProblemException(
-                StatusCodes.Status403Forbidden,
-                DemoProblems.ForeignPage,
-                "This comes from a page of another server",
-                $"The browser says Origin '{context.Request.Headers.Origin}', {BrowserRequest.FetchSite} "
-                    + $"'{context.Request.Headers[BrowserRequest.FetchSite]}', and the request is for '{context.Request.Host}'. "
-                    + "Only pages of this server may do that. A proxy in front of it must pass the header Host on."
-            )
-            : next(context);
+    public static Task RefuseAsync(HttpContext context, RequestDelegate next)
+    {
+        if (CanChange(context.Request))
+            context.Request.RefuseForeignPage();
+        return next(context);
+    }
 
     private static bool CanChange(HttpRequest request) =>
         !(

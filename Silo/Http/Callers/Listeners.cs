@@ -1,8 +1,5 @@
-using Actors.ClusterClient.Tls;
-using Actors.Protocol.Register;
 using Actors.Server.Transport;
 using Actors.Silo.Configuration;
-using Actors.Silo.Http.Login;
 using Actors.Silo.Nodes;
 
 namespace Actors.Silo.Http.Callers;
@@ -13,11 +10,8 @@ internal static class Listeners
     public static void Listen(this WebApplicationBuilder builder, SiloSettings settings)
     {
         SiloClustering.AddCertificates(builder.Services, settings);
-        builder.WebHost.UseUrls([.. settings.Urls]);
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
-            kestrel.AddServerHeader = false;
-            kestrel.Limits.MaxRequestBodySize = RegisterValue.MaxBytes;
             kestrel.Limits.KeepAliveTimeout = settings.Connections.Idle;
             var services = kestrel.ApplicationServices;
             var limit = new ConnectionLimit(
@@ -27,22 +21,8 @@ internal static class Listeners
                 services.GetRequiredService<ILogger<ConnectionLimit>>(),
                 services.GetRequiredService<TimeProvider>()
             );
-            var certificates = services.GetService<ClusterCertificates>();
-            var areShown = settings.Login.Kind == LoginKind.Certificates;
-            kestrel.ConfigureEndpointDefaults(listen =>
-            {
-                listen.Use(limit.Bound);
-                if (areShown)
-                    listen.Use(next => connection => CertifiedCallers.WatchAsync(certificates!, connection, next));
-            });
-            if (certificates is not null)
-                kestrel.ConfigureHttpsDefaults(https =>
-                {
-                    https.ServerCertificateSelector = (_, _) => certificates.Own;
-                    https.OnAuthenticate = (_, tls) => certificates.ShowTo(tls);
-                    if (areShown)
-                        CertifiedCallers.Demand(https, certificates);
-                });
+            kestrel.ConfigureEndpointDefaults(listen => listen.Use(limit.Bound));
+            kestrel.UseClusterCertificates(asksCallers: settings.Login.Kind == LoginKind.Certificates);
         });
     }
 }

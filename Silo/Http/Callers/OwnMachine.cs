@@ -1,3 +1,4 @@
+using Actors.Node.Configuration;
 using Actors.Silo.Configuration;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;

@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using System.Threading.RateLimiting;
+using Actors.Node.Http;
 using Actors.Runtime;
 using Actors.Server.Http;
 using Actors.Server.Operator;

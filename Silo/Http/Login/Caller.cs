@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Actors.Node.Http;
 
 namespace Actors.Silo.Http.Login;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Actors.Node.Http;
 using Actors.Settings;
 
 namespace Actors.Silo.Http.Login;

@@ -1,3 +1,4 @@
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Problems;
@@ -12,7 +13,7 @@ internal sealed class Denials(SiloSettings settings, Audit audit) : IAuthorizati
 {
     /// <summary>The problem of a caller whose role or keys are too few.</summary>
     public static ProblemException Forbidden(string reason) =>
-        new(StatusCodes.Status403Forbidden, DemoProblems.Forbidden, "The caller may not do this", reason);
+        new(StatusCodes.Status403Forbidden, NodeProblems.Forbidden, "The caller may not do this", reason);
 
     public async Task HandleAsync(RequestDelegate next, HttpContext context, AuthorizationPolicy policy, PolicyAuthorizationResult result)
     {
@@ -46,7 +47,7 @@ internal sealed class Denials(SiloSettings settings, Audit audit) : IAuthorizati
         settings.Login.Kind == LoginKind.Certificates
             ? new ProblemException(
                 StatusCodes.Status403Forbidden,
-                DemoProblems.NoCertificate,
+                NodeProblems.NoCertificate,
                 "Show a certificate",
                 context.Request.IsHttps
                     ? "This server answers only callers with a certificate of its cluster: "

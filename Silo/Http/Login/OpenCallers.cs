@@ -1,3 +1,5 @@
+using Actors.Node.Http;
+
 namespace Actors.Silo.Http.Login;
 
 /// <summary>Without a login every caller may do everything. Parts that need one are not served where other machines reach them:

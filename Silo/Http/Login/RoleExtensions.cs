@@ -1,3 +1,4 @@
+using Actors.Node.Http;
 using Microsoft.AspNetCore.Authorization;
 
 namespace Actors.Silo.Http.Login;

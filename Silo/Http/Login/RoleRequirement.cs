@@ -1,3 +1,4 @@
+using Actors.Node.Http;
 using Actors.Silo.Http.Targets;
 using Microsoft.AspNetCore.Authorization;
 

@@ -1,5 +1,5 @@
+using Actors.Node.Http;
 using Actors.Server.Http;
-using Actors.Silo.Http.Problems;
 using Actors.Silo.Nodes;
 
 namespace Actors.Silo.Http.Nodes;
@@ -16,7 +16,7 @@ internal static class RequireNodeExtensions
         if (NodesOf(context).StartingBecause is { } reason)
             throw new ProblemException(
                 StatusCodes.Status503ServiceUnavailable,
-                DemoProblems.Starting,
+                NodeProblems.Starting,
                 "The node is starting",
                 $"{reason} Ask again, or ask another node."
             );

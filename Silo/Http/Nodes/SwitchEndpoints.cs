@@ -1,3 +1,4 @@
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;

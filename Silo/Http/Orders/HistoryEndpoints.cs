@@ -1,8 +1,8 @@
 using System.ComponentModel;
 using Actors.Demo;
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Http.Login;
-using Actors.Silo.Http.Problems;
 
 namespace Actors.Silo.Http.Orders;
 
@@ -37,7 +37,7 @@ internal static class HistoryEndpoints
         if (first < 0)
             throw new ProblemException(
                 StatusCodes.Status400BadRequest,
-                DemoProblems.MalformedRequest,
+                NodeProblems.MalformedRequest,
                 "The request is malformed",
                 $"Slots are numbered from 0; from is {first}."
             );

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Actors.Demo;
+using Actors.Node.Http;
 using Actors.Protocol.Register;
 using Actors.Server.Http;
 using Actors.Silo.Http.Login;

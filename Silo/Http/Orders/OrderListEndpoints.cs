@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Actors.Demo;
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
@@ -76,7 +77,7 @@ internal static class OrderListEndpoints
         };
 
     private static ProblemException Malformed(string detail) =>
-        new(StatusCodes.Status400BadRequest, DemoProblems.MalformedRequest, "The request is malformed", detail);
+        new(StatusCodes.Status400BadRequest, NodeProblems.MalformedRequest, "The request is malformed", detail);
 }
 
 /// <summary>A part of the list of orders.</summary>

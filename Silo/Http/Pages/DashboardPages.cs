@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
@@ -61,7 +62,7 @@ internal sealed class DashboardPages(
         {
             throw new ProblemException(
                 StatusCodes.Status503ServiceUnavailable,
-                DemoProblems.NotReady,
+                NodeProblems.NotReady,
                 "A silo does not answer the dashboard",
                 $"It may have stopped: {PagesExtensions.Dashboard} shows those that run. {exception.Message.Split('\n')[0].TrimEnd()}"
             );
@@ -95,7 +96,7 @@ internal sealed class DashboardPages(
         {
             throw new ProblemException(
                 StatusCodes.Status503ServiceUnavailable,
-                DemoProblems.Starting,
+                NodeProblems.Starting,
                 "The dashboard is starting",
                 "It is not connected to a node yet. Ask again."
             );

@@ -1,8 +1,9 @@
+using Actors.Node.Http;
+using Actors.Node.Lifetime;
 using Actors.Pages;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;
 using Actors.Silo.Http.Login;
-using Actors.Silo.Nodes;
 using Scalar.AspNetCore;
 
 namespace Actors.Silo.Http.Pages;

@@ -3,15 +3,11 @@ namespace Actors.Silo.Http.Problems;
 /// <summary>The <c>type</c> of each problem that the demo's own code answers with: part of its API, and never changed.</summary>
 internal static class DemoProblems
 {
-    public const string MalformedRequest = "malformed-request",
-        MalformedKey = "malformed-key",
+    public const string MalformedKey = "malformed-key",
         MalformedDate = "malformed-date",
         InvalidOrder = "invalid-order",
         InvalidUser = "invalid-user",
         NoLogin = "no-login",
-        NoCertificate = "no-certificate",
-        Forbidden = "forbidden",
-        ForeignPage = "foreign-page",
         NoDashboard = "no-dashboard",
         NotFound = "not-found",
         OrderNotFound = "order-not-found",
@@ -32,12 +28,8 @@ internal static class DemoProblems
         NoBackup = "no-backup",
         TooLarge = "too-large",
         UnsupportedMediaType = "unsupported-media-type",
-        ForeignHost = "foreign-host",
         TooManyRequests = "too-many-requests",
         InternalError = "internal-error",
-        Starting = "starting",
-        NotReady = "not-ready",
-        NoQuorum = "no-quorum",
         VersionPending = "version-pending",
         DiskAlmostFull = "disk-almost-full";
 }

@@ -1,3 +1,4 @@
+using Actors.Node.Http;
 using Actors.Protocol.Register;
 using Actors.Server.Http;
 using Microsoft.AspNetCore.Connections;
@@ -43,7 +44,7 @@ internal sealed class ProblemWriter : IExceptionHandler, IProblemDetailsWriter
             StatusCodes.Status413PayloadTooLarge => (DemoProblems.TooLarge, $"A body has at most {RegisterValue.MaxBytes} bytes."),
             StatusCodes.Status415UnsupportedMediaType => (DemoProblems.UnsupportedMediaType, "Send the body as application/json."),
             >= 500 => (DemoProblems.InternalError, "This is a bug. The log of the server has the cause."),
-            _ => (DemoProblems.MalformedRequest, "/openapi/v1.json describes the calls."),
+            _ => (NodeProblems.MalformedRequest, "/openapi/v1.json describes the calls."),
         };
         return new(new ProblemException(status, type, ReasonPhrases.GetReasonPhrase(status), detail).WriteAsync(http));
     }

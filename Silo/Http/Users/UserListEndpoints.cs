@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Actors.Demo;
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Globalization;
 using Actors.Demo;
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Actors.Silo.Configuration;
+namespace Actors.Node.Configuration;
 
 /// <summary>An address that serves HTTP: an IP address or localhost, and a port.</summary>
 internal static class HttpAddress
@@ -15,6 +15,13 @@ internal static class HttpAddress
         return host == "localhost" || (IPAddress.TryParse(host, out var ip) && IPAddress.IsLoopback(ip));
     }
 
+    /// <summary>Where a browser on this machine finds a server that listens at some addresses.</summary>
+    public static string ToVisit(IEnumerable<string> bound) =>
+        (bound.FirstOrDefault(IsHttps) ?? bound.First())
+            .Replace("://0.0.0.0", "://localhost", StringComparison.Ordinal)
+            .Replace("[::]", "localhost", StringComparison.Ordinal)
+            .TrimEnd('/');
+
     /// <summary>What is wrong with an address, null if nothing is.</summary>
     /// <remarks>
     /// If a host is neither an IP address nor localhost, Kestrel listens on all addresses. Such a host is refused here, because other
@@ -28,7 +35,7 @@ internal static class HttpAddress
             || uri.Scheme is not ("http" or "https")
             || uri.PathAndQuery + uri.Fragment + uri.UserInfo != "/"
         )
-            return $"'{url}' is no address to serve, as in {SiloSettings.DefaultUrls}; put ';' between several.";
+            return $"'{url}' is no address to serve, as in {HttpSettings.DefaultUrls}; put ';' between several.";
         // To Uri, "loopback" is localhost too; Kestrel listens on all addresses for it.
         var isLocalhost = uri.Host == "localhost" && url.Contains("://localhost", StringComparison.OrdinalIgnoreCase);
         return read == url && (uri.HostNameType is UriHostNameType.IPv4 or UriHostNameType.IPv6 || isLocalhost)

@@ -1,7 +1,7 @@
-using Actors.Runtime;
+using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
-namespace Actors.Silo.Http.Callers;
+namespace Actors.Node.Http;
 
 /// <summary>Keeps callers from filling the log: ASP.NET Core gets one line every 10 s for each kind of warning or error. What is below a
 /// warning is logged only if an operator asks for it, and then whole.</summary>
@@ -11,7 +11,9 @@ internal sealed class CallerLines(LoggerFactory all, TimeProvider time) : ILogge
 {
     private const string Framework = "Microsoft.AspNetCore.";
 
-    private readonly LogThrottle _said = new(time);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    private readonly ConcurrentDictionary<(string Category, int Id), long> _said = [];
 
     /// <summary>Has all loggers of a process come from here.</summary>
     public static void AddTo(IServiceCollection services)
@@ -23,14 +25,19 @@ internal sealed class CallerLines(LoggerFactory all, TimeProvider time) : ILogge
     public ILogger CreateLogger(string categoryName)
     {
         var logger = all.CreateLogger(categoryName);
-        return categoryName.StartsWith(Framework, StringComparison.Ordinal) ? new Rare(logger, categoryName, _said) : logger;
+        return categoryName.StartsWith(Framework, StringComparison.Ordinal) ? new Rare(logger, categoryName, this) : logger;
     }
 
     public void AddProvider(ILoggerProvider provider) => all.AddProvider(provider);
 
     public void Dispose() => all.Dispose();
 
-    private sealed class Rare(ILogger logger, string category, LogThrottle said) : ILogger
+    private bool IsDue((string, int) kind) =>
+        _said.TryGetValue(kind, out var at)
+            ? time.GetElapsedTime(at) >= Interval && _said.TryUpdate(kind, time.GetTimestamp(), at)
+            : _said.TryAdd(kind, time.GetTimestamp());
+
+    private sealed class Rare(ILogger logger, string category, CallerLines lines) : ILogger
     {
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => logger.BeginScope(state);
@@ -45,7 +52,7 @@ internal sealed class CallerLines(LoggerFactory all, TimeProvider time) : ILogge
             Func<TState, Exception?, string> formatter
         )
         {
-            if (logLevel < LogLevel.Warning || (logger.IsEnabled(logLevel) && said.IsDue($"{category} {eventId.Id}")))
+            if (logLevel < LogLevel.Warning || (logger.IsEnabled(logLevel) && lines.IsDue((category, eventId.Id))))
                 logger.Log(logLevel, eventId, state, exception, formatter);
         }
     }

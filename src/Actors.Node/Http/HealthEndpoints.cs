@@ -1,14 +1,14 @@
 using Actors.Server.Http;
-using Actors.Silo.Http.Login;
-using Actors.Silo.Http.Problems;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
-namespace Actors.Silo.Http.Health;
+namespace Actors.Node.Http;
 
 /// <summary>The endpoints for probes: one for the process, one for the node, one for the cluster.</summary>
 internal static class HealthEndpoints
 {
-    public static void MapHealth(this IEndpointRouteBuilder routes)
+    /// <param name="routes">Where to.</param>
+    /// <param name="status">What shows all nodes, for the answer of a check that fails.</param>
+    public static void MapHealth(this IEndpointRouteBuilder routes, string status)
     {
         var health = routes.MapGroup("/health").WithTags("Health");
         health
@@ -22,8 +22,9 @@ internal static class HealthEndpoints
                     checks,
                     WriteOnceHealthChecksBuilderExtensions.Node,
                     "ready",
-                    DemoProblems.NotReady,
+                    NodeProblems.NotReady,
                     "This node does not vote and serve",
+                    status,
                     cancellationToken
                 )
             )
@@ -38,12 +39,13 @@ internal static class HealthEndpoints
                     checks,
                     WriteOnceHealthChecksBuilderExtensions.Quorum,
                     "quorum",
-                    DemoProblems.NoQuorum,
+                    NodeProblems.NoQuorum,
                     "Too few nodes vote",
+                    status,
                     cancellationToken
                 )
             )
-            .For(CallerRole.Reader)
+            .RequireAuthorization(nameof(CallerRole.Reader))
             .WithSummary("Says whether the cluster decides")
             .WithDescription("As this node sees it. Do not use it for readiness: taking this node away does not help.")
             .Produces<string>(contentType: "text/plain")
@@ -59,6 +61,7 @@ internal static class HealthEndpoints
         string answer,
         string problemType,
         string title,
+        string status,
         CancellationToken cancellationToken
     )
     {
@@ -69,7 +72,7 @@ internal static class HealthEndpoints
             StatusCodes.Status503ServiceUnavailable,
             problemType,
             title,
-            $"{entry.Description ?? entry.Exception?.Message} /cluster shows all nodes."
+            $"{entry.Description ?? entry.Exception?.Message} {status} shows all nodes."
         );
     }
 }

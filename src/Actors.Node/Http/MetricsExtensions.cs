@@ -1,8 +1,7 @@
 using Actors.Runtime.Metrics;
-using Actors.Silo.Http.Login;
 using OpenTelemetry.Metrics;
 
-namespace Actors.Silo.Http.Metrics;
+namespace Actors.Node.Http;
 
 /// <summary>Exports the metrics of the nodes and the runtime to Prometheus.</summary>
 internal static class MetricsExtensions
@@ -20,5 +19,5 @@ internal static class MetricsExtensions
             );
 
     public static void MapMetricsExport(this IEndpointRouteBuilder routes) =>
-        routes.MapPrometheusScrapingEndpoint(Path).For(CallerRole.Reader).ExcludeFromDescription();
+        routes.MapPrometheusScrapingEndpoint(Path).RequireAuthorization(nameof(CallerRole.Reader)).ExcludeFromDescription();
 }

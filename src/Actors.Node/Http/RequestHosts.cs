@@ -1,18 +1,17 @@
+using Actors.Node.Configuration;
 using Actors.Server.Http;
-using Actors.Silo.Configuration;
-using Actors.Silo.Http.Problems;
 using Microsoft.Extensions.Primitives;
 
-namespace Actors.Silo.Http.Callers;
+namespace Actors.Node.Http;
 
 /// <summary>
 /// Serves a request only under this server's own names. The owner of any other name can point it here, and a browser then takes that
 /// owner's pages for ours (DNS rebinding). IP addresses cannot be redirected like this, so all of them are served.
 /// </summary>
 /// <remarks>The framework's own filter answers only 400, as HTML.</remarks>
-internal sealed class RequestHosts(SiloSettings settings)
+internal sealed class RequestHosts(HttpSettings settings)
 {
-    private readonly bool _servesAny = settings.AllowedHosts.Contains(SiloSettings.AnyHost);
+    private readonly bool _servesAny = settings.AllowedHosts.Contains(HttpSettings.AnyHost);
     private readonly StringSegment[] _names = [.. settings.AllowedHosts.Select(name => new StringSegment(name))];
 
     /// <exception cref="ProblemException">The host is malformed, or the name of another server.</exception>
@@ -25,14 +24,14 @@ internal sealed class RequestHosts(SiloSettings settings)
         else if (!Uri.TryCreate($"http://{host.Value}/", UriKind.Absolute, out var read) || read is not { PathAndQuery: "/", UserInfo: "" })
             throw new ProblemException(
                 StatusCodes.Status400BadRequest,
-                DemoProblems.MalformedRequest,
+                NodeProblems.MalformedRequest,
                 "The header Host is malformed",
                 $"'{host.Value}' is no name or address, with or without a port."
             );
         else if (!IsServed(read, host.Host))
             throw new ProblemException(
                 StatusCodes.Status421MisdirectedRequest,
-                DemoProblems.ForeignHost,
+                NodeProblems.ForeignHost,
                 "This is another server",
                 $"'{host.Host}' is no name of this server. Use its IP address, or start "
                     + $"it with --allowed-hosts {host.Host} if the name is its own."

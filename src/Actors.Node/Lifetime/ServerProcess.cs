@@ -1,26 +1,92 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using System.Runtime.InteropServices;
-using Actors.Silo;
-using Actors.Silo.Configuration;
+using Actors.Node.Configuration;
+using Actors.Protocol.Node;
+using Microsoft.Extensions.Hosting.Systemd;
 
-// The runtime reads this when it creates the first socket. Orleans and Kestrel schedule the work after a packet themselves. Without this,
-// the work is scheduled twice, and with many small messages the wake-ups of threads cost most.
-SetUnlessSet("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
+namespace Actors.Node.Lifetime;
 
-// .NET watches all below the working directory for new settings, and the stores are there by default: each write would wake the watch.
-// Instead it looks at the files of settings every 4 s.
-SetUnlessSet("DOTNET_USE_POLLING_FILE_WATCHER", "1");
-
-// What the process writes is for its own user alone, above all the stores.
-if (!OperatingSystem.IsWindows())
-    _ = SetMask(Convert.ToUInt32("077", 8));
-
-return await new SiloCommand().RunAsync(args, SiloApplication.RunAsync);
-
-static void SetUnlessSet(string variable, string value)
+/// <summary>A process that runs nodes, from its first line to its exit code.</summary>
+internal static class ServerProcess
 {
-    if (Environment.GetEnvironmentVariable(variable) is null)
-        Environment.SetEnvironmentVariable(variable, value);
-}
+    /// <summary>Call it before anything else.</summary>
+    public static void Prepare()
+    {
+        // The runtime reads this when it creates the first socket. Orleans and Kestrel schedule the work after a packet themselves. Without
+        // this, the work is scheduled twice, and with many small messages the wake-ups of threads cost most.
+        SetUnlessSet("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
 
-[DllImport("libc", EntryPoint = "umask")]
-static extern uint SetMask(uint mask);
+        // .NET watches all below the working directory for new settings, and the stores are there by default: each write would wake the
+        // watch. Instead it looks at the files of settings every 4 s.
+        SetUnlessSet("DOTNET_USE_POLLING_FILE_WATCHER", "1");
+
+        // What the process writes is for its own user alone, above all the stores.
+        if (!OperatingSystem.IsWindows())
+            _ = SetMask(Convert.ToUInt32("077", 8));
+    }
+
+    /// <returns>The exit code: 0 stopped, 1 could not run, 2 bad configuration.</returns>
+    public static async Task<int> RunAsync(Func<StopSignal, Task> run)
+    {
+        using var stop = new StopSignal();
+        try
+        {
+            await run(stop);
+            return 0;
+        }
+        catch (SettingsException exception)
+        {
+            await Console.Error.WriteLineAsync(exception.Message);
+            return 2;
+        }
+        catch (Exception exception) when (exception is StartException or StoreException or IOException or SocketException)
+        {
+            await Console.Error.WriteLineAsync(exception.Message);
+            return 1;
+        }
+        catch (OperationCanceledException) when (stop.Told.IsCancellationRequested)
+        {
+            // The process was stopped while it was starting.
+            return 0;
+        }
+    }
+
+    /// <summary>Tells the service manager, if one has started the process, and waits for the stop.</summary>
+    public static async Task ServeAsync(CancellationToken stopping)
+    {
+        new SystemdNotifier().Notify(ServiceState.Ready);
+        // This makes .NET load what it needs to find source lines. Otherwise the first connection that fails does so, and keeps the
+        // thread that receives everything busy for 20 to 50 ms.
+        _ = new StackTrace(fNeedFileInfo: true).ToString();
+        await Task.Delay(Timeout.Infinite, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Checks a port before a node opens its stores. The listeners' own errors name no option.</summary>
+    /// <exception cref="StartException">It is in use.</exception>
+    public static void RequireFree(string node, IPEndPoint port)
+    {
+        try
+        {
+            using var listener = new TcpListener(port);
+            listener.Start();
+        }
+        catch (SocketException exception)
+        {
+            throw new StartException(
+                $"Node {node} cannot listen on {port}: {exception.Message}. Stop what uses it, or give other ports with --cluster.",
+                exception
+            );
+        }
+    }
+
+    private static void SetUnlessSet(string variable, string value)
+    {
+        if (Environment.GetEnvironmentVariable(variable) is null)
+            Environment.SetEnvironmentVariable(variable, value);
+    }
+
+    [DllImport("libc", EntryPoint = "umask")]
+    private static extern uint SetMask(uint mask);
+}

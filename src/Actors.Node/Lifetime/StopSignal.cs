@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Actors.Silo;
+namespace Actors.Node.Lifetime;
 
 /// <summary>
 /// Stops the process on a signal, and enforces it: the process ends within <see cref="Limit"/>, whatever it is doing. This is safe, because
@@ -35,6 +35,16 @@ internal sealed class StopSignal : IDisposable
         new Thread(() => EndAfterLimit(exitCode)) { IsBackground = true, Name = nameof(StopSignal) }.Start();
     }
 
+    /// <summary>Ends the process. <see cref="Environment.Exit"/> would run the destructors of a store that other threads still use, and may
+    /// wait for them.</summary>
+    public static void EndNow(int exitCode)
+    {
+        if (OperatingSystem.IsWindows())
+            Environment.Exit(exitCode);
+        else
+            ExitNow(exitCode);
+    }
+
     public void Dispose()
     {
         foreach (var signal in _signals)
@@ -52,11 +62,7 @@ internal sealed class StopSignal : IDisposable
     {
         Thread.Sleep(Limit);
         Console.Error.WriteLine($"Still not stopped after {Limit.TotalSeconds} s: the process ends now. Every answered write is on disk.");
-        // Not Environment.Exit: it runs the destructors of a store that other threads still use, and may wait for them.
-        if (OperatingSystem.IsWindows())
-            Environment.Exit(exitCode);
-        else
-            ExitNow(exitCode);
+        EndNow(exitCode);
     }
 
     [DllImport("libc", EntryPoint = "_exit")]

@@ -26,6 +26,9 @@ internal sealed class SiloProcess : IAsyncDisposable
         Environment.GetEnvironmentVariable("TESTED_SILO")
         ?? typeof(SiloProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Silo").Value!;
 
+    /// <summary>The server <c>actors-node</c>, which lies beside it and takes the same options for one node.</summary>
+    public static string Server => Path.Combine(Path.GetDirectoryName(Program)!, "Actors.Node.dll");
+
     public string Url { get; }
 
     public int Id => _process.Id;
@@ -55,11 +58,11 @@ internal sealed class SiloProcess : IAsyncDisposable
     public static Task<SiloProcess> StartAtAsync(string url, string data, string cluster, params string[] more) =>
         ReadyAsync(Start(url, ["--data", data, "--urls", url, "--cluster", cluster, .. more]));
 
-    /// <summary>The same with the nodes of another build.</summary>
-    public static Task<SiloProcess> StartBuildAsync(string program, string data, string cluster)
+    /// <summary>The same with the nodes of another build, or of <see cref="Server"/>.</summary>
+    public static Task<SiloProcess> StartBuildAsync(string program, string data, string cluster, params string[] more)
     {
         var url = $"http://127.0.0.1:{FreePorts.One()}";
-        return ReadyAsync(Start(url, ["--data", data, "--urls", url, "--cluster", cluster], program: program));
+        return ReadyAsync(Start(url, ["--data", data, "--urls", url, "--cluster", cluster, .. more], program: program));
     }
 
     /// <summary>The same with other environment variables.</summary>
@@ -110,10 +113,14 @@ internal sealed class SiloProcess : IAsyncDisposable
     }
 
     /// <summary>Starts it and returns as soon as it serves HTTP: its nodes may wait for others.</summary>
-    public static async Task<SiloProcess> StartLiveAsync(string data, string cluster, params string[] more)
+    public static Task<SiloProcess> StartLiveAsync(string data, string cluster, params string[] more) =>
+        StartBuildLiveAsync(Program, data, cluster, more);
+
+    /// <summary>The same with another program.</summary>
+    public static async Task<SiloProcess> StartBuildLiveAsync(string program, string data, string cluster, params string[] more)
     {
         var url = $"http://127.0.0.1:{FreePorts.One()}";
-        var silo = Start(url, ["--data", data, "--urls", url, "--cluster", cluster, .. more]);
+        var silo = Start(url, ["--data", data, "--urls", url, "--cluster", cluster, .. more], program: program);
         silo._rest = silo._process.StandardOutput.ReadToEndAsync();
         await Eventually.IsAsync("it serves HTTP", async () =>
         {
@@ -132,9 +139,13 @@ internal sealed class SiloProcess : IAsyncDisposable
     }
 
     /// <summary>Runs it to its end.</summary>
-    public static async Task<(int ExitCode, string Output, string Errors)> RunAsync(params string[] arguments)
+    public static Task<(int ExitCode, string Output, string Errors)> RunAsync(params string[] arguments) =>
+        RunBuildAsync(Program, arguments);
+
+    /// <summary>The same with another program.</summary>
+    public static async Task<(int ExitCode, string Output, string Errors)> RunBuildAsync(string program, string[] arguments)
     {
-        await using var silo = Start("http://127.0.0.1:1", arguments);
+        await using var silo = Start("http://127.0.0.1:1", arguments, program: program);
         var output = await silo._process.StandardOutput.ReadToEndAsync();
         await silo._process.WaitForExitAsync();
         return (silo._process.ExitCode, output, await silo._errors);

@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Actors.Node.Configuration;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.Configuration;
 

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Problems;
@@ -24,7 +25,7 @@ public sealed class ReleasedHttpTests(MemoryServer server) : IClassFixture<Memor
     public async Task Calls_and_answers_stay()
     {
         using var document = await server.Client.GetAsync("/openapi/v1.json");
-        var problems = new[] { typeof(ProblemTypes), typeof(DemoProblems) }
+        var problems = new[] { typeof(ProblemTypes), typeof(NodeProblems), typeof(DemoProblems) }
             .SelectMany(types => types.GetFields(BindingFlags.Public | BindingFlags.Static))
             .Select(field => field.GetValue(null));
         Released.Require(

@@ -1,3 +1,5 @@
+using Actors.Node.Configuration;
+using Actors.Node.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Login;
 using Microsoft.Extensions.Configuration;

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Actors.Node.Configuration;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.Configuration;
 

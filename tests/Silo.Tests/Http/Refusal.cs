@@ -1,3 +1,4 @@
+using Actors.Node.Configuration;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.Configuration;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Actors.Silo.Http.Login;
+using Actors.Node.Http;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.StaticAssets;

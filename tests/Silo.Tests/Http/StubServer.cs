@@ -1,5 +1,7 @@
 using System.Text.Json;
 using Actors.Demo;
+using Actors.Node.Configuration;
+using Actors.Node.Http;
 using Actors.Server.Operator;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http;
@@ -60,7 +62,7 @@ internal sealed class StubServer : IAsyncDisposable
         var settings = SiloSettings.From(
             new ConfigurationBuilder()
                 .AddInMemoryCollection(
-                    new Dictionary<string, string?> { [SiloSettings.UrlsKey] = url, [$"{SiloSettings.UsersKey}:0"] = "Leslie" }
+                    new Dictionary<string, string?> { [HttpSettings.UrlsKey] = url, [$"{SiloSettings.UsersKey}:0"] = "Leslie" }
                 )
                 .AddInMemoryCollection(Pairs(more))
                 .Build()

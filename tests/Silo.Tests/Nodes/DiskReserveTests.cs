@@ -1,6 +1,6 @@
+using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Http.Callers;
-using Actors.Silo.Http.Login;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

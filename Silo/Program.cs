@@ -1,0 +1,6 @@
+using Actors.Node.Lifetime;
+using Actors.Silo;
+using Actors.Silo.Configuration;
+
+ServerProcess.Prepare();
+return await new SiloCommand().RunAsync(args, SiloApplication.RunAsync);
