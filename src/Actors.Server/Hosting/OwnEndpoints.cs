@@ -5,7 +5,7 @@ using Orleans.Configuration;
 
 namespace Actors.Server.Hosting;
 
-/// <summary>The ports of a node's silo. Those of a guest are its own affair.</summary>
+/// <summary>The ports of a node's silo. For a guest, see <see cref="GuestEndpoints"/>.</summary>
 internal sealed class OwnEndpoints(IOptions<WriteOnceNodeOptions> node, OwnAddress own) : IConfigureOptions<EndpointOptions>
 {
     public void Configure(EndpointOptions options)

@@ -23,7 +23,7 @@ internal static class SingleNodePorts
     /// <summary>Whether a listener would find its port taken.</summary>
     /// <param name="endpoint">Where it would listen.</param>
     /// <param name="reuses">Whether it sets <see cref="SocketOptionName.ReuseAddress"/>, as those of Orleans do.</param>
-    private static bool IsInUse(IPEndPoint endpoint, bool reuses)
+    public static bool IsInUse(IPEndPoint endpoint, bool reuses)
     {
         using var socket = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         if (reuses)

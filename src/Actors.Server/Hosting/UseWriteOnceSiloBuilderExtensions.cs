@@ -48,6 +48,7 @@ public static class UseWriteOnceSiloBuilderExtensions
         services.AddSingleton<IConfigurationValidator, SingleNodeValidator>();
         services.ConfigureOptions<NodeConfiguration>();
         services.ConfigureOptions<OwnEndpoints>();
+        GuestEndpoints.Add(services);
         services.ConfigureOptions<TestClusterValidator>();
         builder.UseAtPorts(static (services, port) => LimitOf(services, port).Bound);
         builder.UseWriteOnceClustering(static _ => { });

@@ -135,7 +135,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         );
         builder.Services.AddSingleton<IMembershipTable>(services => new WriteOnceMembershipTable(
             services.GetRequiredService<ISiloMembership>(),
-            services.GetRequiredService<SiloStart>().StartMembershipAsync
+            services.GetRequiredService<SiloStart>().StartMembershipAsync,
+            services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value.NumVotesForDeathDeclaration
         ));
         // Without UseSiloLease, it refuses the grain classes that demand a lease.
         builder.Services.TryAddSingleton<LeaseGate>();

@@ -45,6 +45,9 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
         options.DataDirectory.Length > 0
             ? $"{nameof(options.DataDirectory)} is '{options.DataDirectory}', and a guest ({nameof(options.Votes)} = false) keeps nothing. "
                 + "Remove it, or let this silo vote."
+        : options.Nodes.ContainsKey(options.Node)
+            ? $"{nameof(options.Node)} is '{options.Node}', the name of a node, and this silo is a guest ({nameof(options.Votes)} = false). "
+                + "Remove it, or let this silo vote."
         : options.ListenAddress is not null
             ? $"{nameof(options.ListenAddress)} is for nodes. Set the ports and addresses of a guest in EndpointOptions."
         : options.Join ? $"{nameof(options.Join)} is for nodes. A guest ({nameof(options.Votes)} = false) needs no place among them."

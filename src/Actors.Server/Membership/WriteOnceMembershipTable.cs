@@ -4,7 +4,9 @@ namespace Actors.Server.Membership;
 /// a majority of the nodes. Nothing changes in place except the heartbeats, which are not in registers.</summary>
 /// <param name="silo">The versions of the table, and the heartbeats.</param>
 /// <param name="start">Starts the membership, unless it runs.</param>
-internal sealed class WriteOnceMembershipTable(ISiloMembership silo, Func<CancellationToken, Task> start) : IMembershipTable
+/// <param name="deathVotes">This silo's <c>NumVotesForDeathDeclaration</c>.</param>
+internal sealed class WriteOnceMembershipTable(ISiloMembership silo, Func<CancellationToken, Task> start, int deathVotes = int.MaxValue)
+    : IMembershipTable
 {
     public Task InitializeMembershipTable(bool tryInitTableVersion) => InitializeMembershipTableAsync(tryInitTableVersion, default);
 
@@ -30,14 +32,14 @@ internal sealed class WriteOnceMembershipTable(ISiloMembership silo, Func<Cancel
     {
         var latest = await silo.Versions.LatestAsync(cancellationToken);
         silo.Heartbeats.Meet(latest);
-        return latest.ToData(silo.Heartbeats);
+        return DataOf(latest);
     }
 
     public async Task<MembershipTableData> ReadRowAsync(SiloAddress key, CancellationToken cancellationToken)
     {
         var latest = await silo.Versions.LatestAsync(cancellationToken);
         silo.Heartbeats.Meet(latest);
-        return latest.Only(key).ToData(silo.Heartbeats);
+        return DataOf(latest.Only(key));
     }
 
     public async Task<bool> InsertRowAsync(MembershipEntry entry, TableVersion tableVersion, CancellationToken cancellationToken) =>
@@ -51,7 +53,8 @@ internal sealed class WriteOnceMembershipTable(ISiloMembership silo, Func<Cancel
         TableVersion tableVersion,
         CancellationToken cancellationToken
     ) =>
-        await PredecessorAsync(tableVersion, cancellationToken) is { } table
+        !IsVerdictOnNode(entry)
+        && await PredecessorAsync(tableVersion, cancellationToken) is { } table
         && table.Replace(entry, etag) is { } next
         && await TryAppendAsync(next, cancellationToken);
 
@@ -71,6 +74,26 @@ internal sealed class WriteOnceMembershipTable(ISiloMembership silo, Func<Cancel
     /// version number remains.</summary>
     public Task DeleteMembershipTableEntriesAsync(string clusterId, CancellationToken cancellationToken) =>
         ChangeAsync(silo.VersionsOf(clusterId), table => table.Remove(_ => true), cancellationToken);
+
+    /// <summary>A guest may suspect a node, so that the other nodes probe it, but only these declare it dead. A guest that is starved of
+    /// threads or memory misses the answers of healthy nodes, and guests outnumber them. The last suspicion is that of this silo: if it
+    /// listens at the node's address, the node has ended.</summary>
+    private bool IsVerdictOnNode(MembershipEntry entry) =>
+        silo is MembershipGuest
+        && entry is { Status: SiloStatus.Dead, SuspectTimes: [.., var (judge, _)] }
+        && silo.Addresses.ContainsKey(entry.SiloName)
+        && !judge.Endpoint.Equals(entry.SiloAddress.Endpoint);
+
+    /// <summary>Orleans ends a silo that finds a live one with enough votes to be dead. The application may ask for more votes than the
+    /// nodes do, so a silo sees fewer than it asks for.</summary>
+    private MembershipTableData DataOf(MemberTable table)
+    {
+        var data = table.ToData(silo.Heartbeats);
+        foreach (var (entry, _) in data.Members)
+            if (entry.Status != SiloStatus.Dead && entry.SuspectTimes?.Count >= deathVotes)
+                entry.SuspectTimes = [.. entry.SuspectTimes.OrderBy(vote => vote.Item2).TakeLast(deathVotes - 1)];
+        return data;
+    }
 
     /// <summary>The version that the caller has read, if it is still the latest that this node knows. In the end, the
     /// register decides.</summary>

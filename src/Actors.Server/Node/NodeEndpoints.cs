@@ -114,7 +114,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
             : RefuseAsync(
                 context,
                 StatusCodes.Status409Conflict,
-                $"This node belongs to cluster '{node.Identity.ClusterId}'. Check ClusterOptions.ClusterId."
+                $"This node belongs to cluster '{node.Identity.ClusterId}'. Check ClusterOptions.ClusterId (Orleans:ClusterId)."
             );
 
     private async Task AnswerAcceptorsAsync(HttpContext context)

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text;
 using Actors.ClusterClient;
 using Actors.Protocol.Node.Identity;
@@ -128,6 +130,51 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
             nodes.StartGuestAsync("guest", silo => silo.Configure<ClusterOptions>(o => o.ClusterId = "another"))
         );
         Assert.Contains("Check ClusterOptions.ClusterId", stranger.Message, StringComparison.Ordinal);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_guest_declares_no_node_dead_and_no_number_of_its_votes_ends_one()
+    {
+        var nodes = healthy.Nodes;
+        await nodes.StartGuestAsync("sick", silo => silo.Configure<ClusterMembershipOptions>(o => o.NumVotesForDeathDeclaration = 3));
+        var (guest, own) = (Table("sick"), nodes.Services("sick").GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        // So old that they count for no later test.
+        var longAgo = DateTime.UtcNow - TimeSpan.FromDays(1);
+
+        await Eventually.IsAsync("two votes are written", () =>
+            ChangeAsync(row => row.SuspectTimes = [new(own, longAgo), new(SiloAddress.New(IPAddress.Loopback, 1, 1), longAgo)])
+        );
+        Assert.False(await ChangeAsync(row => row.Status = SiloStatus.Dead));
+
+        var seen = (await Table("n1").ReadAllAsync(Token)).Members.Single(row => row.Item1.SiloName == "n2").Item1;
+        Assert.Equal((SiloStatus.Active, 1), (seen.Status, seen.SuspectTimes!.Count));
+        await nodes.StopAsync("sick");
+
+        IMembershipTable Table(string silo) => nodes.Services(silo).GetRequiredService<IMembershipTable>();
+
+        async Task<bool> ChangeAsync(Action<MembershipEntry> change)
+        {
+            var table = await guest.ReadAllAsync(Token);
+            var (row, etag) = table.Members.Single(row => row.Item1.SiloName == "n2");
+            change(row);
+            return await guest.UpdateRowAsync(row, etag, table.Version.Next(), Token);
+        }
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_guest_whose_default_port_is_taken_says_so()
+    {
+        using var other = new TcpListener(IPAddress.Loopback, EndpointOptions.DEFAULT_SILO_PORT);
+        other.Server.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
+        other.Start();
+
+        var refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() =>
+            healthy.Nodes.StartGuestAsync("second", silo =>
+                silo.Configure<EndpointOptions>(o => o.SiloPort = EndpointOptions.DEFAULT_SILO_PORT)
+            )
+        );
+
+        Assert.Contains("Orleans:Endpoints:SiloPort", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
