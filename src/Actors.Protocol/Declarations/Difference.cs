@@ -10,8 +10,18 @@ internal sealed record Difference(string Subject, IReadOnlyList<(string Value, I
     public override string ToString() =>
         string.Join("; ", Sides.Select(side => $"{side.Value} on {Names.Of(side.Silos.Select(silo => silo.Name))}"));
 
-    /// <summary>All differences between some silos.</summary>
+    /// <summary>All differences between some silos. Servers are compared only with each other: they have no part of an application, and
+    /// releases of their own.</summary>
     public static List<Difference> Among(IReadOnlyList<(SiloId Id, SiloDeclaration Declaration)> silos)
+    {
+        var kinds = silos.ToLookup(silo => silo.Declaration.IsServer());
+        var ofServers = AmongAlike([.. kinds[true]]);
+        return kinds.Contains(false)
+            ? [.. AmongAlike([.. kinds[false]]), .. ofServers.Select(each => each with { Subject = $"servers: {each.Subject}" })]
+            : ofServers;
+    }
+
+    private static List<Difference> AmongAlike(IReadOnlyList<(SiloId Id, SiloDeclaration Declaration)> silos)
     {
         var features = silos.SelectMany(silo => silo.Declaration.Features).GroupBy(feature => (feature.Kind, feature.Name));
         Difference?[] all =

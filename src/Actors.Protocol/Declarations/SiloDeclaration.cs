@@ -22,6 +22,13 @@ internal sealed record SiloDeclaration(
     /// <summary>Whether it is <see cref="OfEarlier"/>.</summary>
     public bool IsEarlier() => Format == 0;
 
+    /// <summary>Whether it runs no application: it has no grain class, and only the features that <c>UseWriteOnce</c> gives each silo.</summary>
+    public bool IsServer() =>
+        Classes.Count == 0
+        && Features.All(feature =>
+            feature is { Kind: FeatureKinds.Clustering or FeatureKinds.Registers } or { Kind: FeatureKinds.Storage, Name: "Default" }
+        );
+
     /// <summary>Null if the silo lacks it.</summary>
     public Feature? Find(string kind, string name = "") => Features.FirstOrDefault(feature => feature.Kind == kind && feature.Name == name);
 

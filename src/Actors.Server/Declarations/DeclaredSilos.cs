@@ -20,6 +20,9 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
 
     public bool HasAnswered => Manifest is not null;
 
+    /// <summary>Whether it has declared that it runs no application.</summary>
+    public bool IsServer => Declaration?.IsServer() == true;
+
     /// <summary>Whether it runs 0.5, which has settings but declares none.</summary>
     public bool IsEarlier { get; } = IsOfEarlier(Manifest);
 

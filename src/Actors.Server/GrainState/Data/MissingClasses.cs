@@ -6,6 +6,7 @@ using Actors.Protocol.Declarations;
 using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
+using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Metadata;
@@ -13,7 +14,7 @@ using Orleans.Metadata;
 namespace Actors.Server.Data;
 
 /// <summary>Lists the grain types that have states or reminders, and no class on any silo. Each silo notes when a class leaves. The first
-/// node counts, and only while something shows the list.</summary>
+/// node counts, and only while something shows the list. While only servers run, no class is missed: the application is stopped.</summary>
 internal sealed class MissingClasses(
     IServiceProvider services,
     IClusterManifestProvider manifests,
@@ -33,14 +34,17 @@ internal sealed class MissingClasses(
     private readonly ConcurrentDictionary<string, DateTimeOffset> _leftAt = [];
     private volatile Count _last = new([], [], 0, TimeSpan.Zero);
     private Task _counting = Task.CompletedTask;
+
+    // Since when an application runs, or this silo if that is later.
     private long _started;
+    private volatile bool _areAllServers;
 
     // Null before the start. It changes after the times at which classes have left.
     private volatile HashSet<string>? _classes;
 
     public async Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
     {
-        if (_classes is not { } classes)
+        if (_classes is not { } classes || _areAllServers)
             return [];
         var lasting = options.Value.DeploymentTime;
         var grace = lasting < RestartTime ? lasting : RestartTime;
@@ -73,6 +77,8 @@ internal sealed class MissingClasses(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         _started = time.GetTimestamp();
+        if (options.Value.Votes)
+            services.GetRequiredService<KnownSilos>().Follow(OnSilos);
         _classes = ClassesOf(manifests.Current);
         try
         {
@@ -88,6 +94,17 @@ internal sealed class MissingClasses(
         {
             // The silo stops.
         }
+    }
+
+    /// <summary>Once an application is back, its other silos get their time too.</summary>
+    private void OnSilos(SiloView view)
+    {
+        if (_areAllServers)
+        {
+            _started = time.GetTimestamp();
+            _leftAt.Clear();
+        }
+        _areAllServers = view.Silos.All(silo => silo.IsServer);
     }
 
     private static HashSet<string> ClassesOf(ClusterManifest cluster) =>

@@ -1,18 +1,28 @@
+using Actors.Protocol.Declarations;
+using Actors.Server.Census;
 using Actors.Server.Declarations;
 
 namespace Actors.Server.Data;
 
 /// <summary>Has each <see cref="StateChange"/> made by a silo that can check and store it.</summary>
-internal sealed class StateChanges(StateEditor here, StateClasses classes, DeclaredSilos silos, DataServices others, IGrainFactory grains)
+internal sealed class StateChanges(
+    StateEditor here,
+    StateClasses classes,
+    DeclaredSilos silos,
+    DataServices others,
+    RosterStore roster,
+    IGrainFactory grains
+)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     /// <inheritdoc cref="Operations.ILiveData.ChangeStateAsync"/>
     public async Task<StateChangeResult> MakeAsync(StateChange change, CancellationToken cancellationToken)
     {
-        var isHere = here.Has(change.Id.Storage) && classes.Has(change.Id.Grain);
-        if (isHere || await FindEditorAsync(change.Id, cancellationToken) is not { } silo)
+        if (here.Has(change.Id.Storage) && classes.Has(change.Id.Grain))
             return await here.ChangeAsync(change).WaitAsync(cancellationToken);
+        if (await FindEditorAsync(change.Id, cancellationToken) is not { } silo)
+            return await MakeWithoutClassAsync(change, cancellationToken).WaitAsync(cancellationToken);
         if (others.Of(silo) is { } service)
             return await DataServices.AskAsync(silo, () => service.ChangeAsync(change), cancellationToken);
         return silo.Manifest!.HasClass(DataGrain.Type)
@@ -20,7 +30,33 @@ internal sealed class StateChanges(StateEditor here, StateClasses classes, Decla
             : StateEditor.Refuse(change, "Only silos of an earlier release have the class of its grain. Upgrade one of them.");
     }
 
-    /// <summary>A silo with the class and the storage of a state, or else one with the storage; null for this silo.</summary>
+    /// <summary>If the application does not run, the roster tells what its silos have declared.</summary>
+    private async Task<StateChangeResult> MakeWithoutClassAsync(StateChange change, CancellationToken cancellationToken)
+    {
+        var storage = change.Id.Storage;
+        if (HasOwn(storage))
+            return await here.ChangeAsync(change);
+        var declared = await roster.ChangeAsync(Task.FromResult, cancellationToken);
+        var types = declared.Types().Intersect(GrainTypes.ClassesOf(change.Id.Grain.ToString())).DefaultIfEmpty(Roster.Unknown).ToList();
+        if (types.Exists(type => declared.IsMoving(storage, type)))
+            return StateEditor.Refuse(
+                change,
+                "Its storage has MoveFrom, and only the application can change the other storage too. Start a silo with the grain's class."
+            );
+        if (here.Has(storage) || types.TrueForAll(type => declared.RuleOf(storage, type) is null))
+            return await here.ChangeAsync(change);
+        return change.Bytes is null
+            ? await here.ClearAsync(change)
+            : StateEditor.Refuse(
+                change,
+                $"Only the application can write to the storage '{storage}', and no silo with it runs. Start one."
+            );
+    }
+
+    /// <summary>The default storage of a server has none of the application's settings.</summary>
+    private bool HasOwn(string storage) => here.Has(storage) && !silos.Own.IsServer();
+
+    /// <summary>A silo with the class and the storage of a state, or else an application's with the storage; null for this silo.</summary>
     private async Task<RunningSilo?> FindEditorAsync(GrainStateId id, CancellationToken cancellationToken)
     {
         var hosts = await others.HostsOfAsync(id.Grain.ToString(), Patience, cancellationToken);
@@ -30,8 +66,8 @@ internal sealed class StateChanges(StateEditor here, StateClasses classes, Decla
         // Only a silo with the class knows whether the storage has MoveFrom.
         if (hosts.Find(silo => !silo.HasAnswered) is { } silent)
             throw new NoQuorumException($"The {id} was not changed. Silo '{silent.Name}' may have its class, and does not answer.");
-        return here.Has(id.Storage) ? null : Array.Find(await silos.AllAsync(Patience, cancellationToken), HasStorage);
+        return HasOwn(id.Storage) ? null : Array.Find(await silos.AllAsync(Patience, cancellationToken), HasStorage);
 
-        bool HasStorage(RunningSilo silo) => silo.Declaration?.FindStorage(id.Storage) is not null;
+        bool HasStorage(RunningSilo silo) => !silo.IsServer && silo.Declaration?.FindStorage(id.Storage) is not null;
     }
 }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Server.GrainState;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
@@ -58,18 +59,28 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         );
         if (result.Outcome is StateChangeOutcome.Refused && wrapper is not null && type != declared)
             return result with { Refusal = $"{result.Refusal} This is the class that the application's {wrapper.GetType()} stores." };
-        // A change that is repeated after an unknown outcome finds its own version.
-        return change.IsDryRun || result.Refusal is not null || result.ETag == change.ETag
-            ? result
-            : result with
-            {
-                WasActive = await active.DeactivateAsync(id.Grain),
-            };
+        return await DeactivateAsync(change, result);
     }
+
+    /// <summary>Clears a state in a storage that this silo lacks.</summary>
+    public async Task<StateChangeResult> ClearAsync(StateChange change) =>
+        await DeactivateAsync(
+            change,
+            await StateReplacement.MakeAsync(services.GetRequiredService<GrainLogs>().StateOf(change.Id), change)
+        );
 
     /// <summary>The answer to a change that is not made.</summary>
     public static StateChangeResult Refuse(StateChange change, string reason) =>
         new(StateChangeOutcome.Refused, null, $"The {change.Id} was not changed. {reason}");
+
+    /// <summary>A change that is repeated after an unknown outcome finds its own version.</summary>
+    private async Task<StateChangeResult> DeactivateAsync(StateChange change, StateChangeResult result) =>
+        change.IsDryRun || result.Refusal is not null || result.ETag == change.ETag
+            ? result
+            : result with
+            {
+                WasActive = await active.DeactivateAsync(change.Id.Grain),
+            };
 
     private static MethodInfo Generic(string name) => typeof(StateEditor).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!;
 

@@ -57,6 +57,8 @@ internal sealed class StoredData(
         !query.IsExact
         && GenericOf(query.Prefix) is { } generic
         && await states.ReadAsync(query, null, 1, withBytes: false, cancellationToken) is { States: [], Next: null }
+        && await states.ReadAsync(query with { Prefix = generic }, null, 1, withBytes: false, cancellationToken)
+            is not { States: [], Next: null }
             ? query with
             {
                 Prefix = generic,
@@ -96,16 +98,9 @@ internal sealed class StoredData(
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
         renamer.StepAsync(rename, after, isDryRun, cancellationToken);
 
-    /// <summary>What the ids of generic grains begin with, if a prefix is a grain type of which silos have only generic classes.</summary>
-    private string? GenericOf(string prefix)
-    {
-        if (prefix is not [_, .., '/'])
-            return null;
-        var (plain, generic, all) = (GrainType.Create(prefix[..^1]), $"{prefix[..^1]}`", manifests.Current.AllGrainManifests);
-        return
-            !all.Any(manifest => manifest.Grains.ContainsKey(plain))
-            && all.Any(manifest => manifest.Grains.Keys.Any(type => $"{type}".StartsWith(generic, StringComparison.Ordinal)))
-            ? generic
+    /// <summary>What the ids of generic grains begin with, if a prefix is a grain type of which no silo has a plain class.</summary>
+    private string? GenericOf(string prefix) =>
+        prefix is [_, .., '/'] && !manifests.Current.AllGrainManifests.Any(silo => silo.Grains.ContainsKey(GrainType.Create(prefix[..^1])))
+            ? $"{prefix[..^1]}`"
             : null;
-    }
 }
