@@ -34,6 +34,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     private readonly Lock _lock = new();
     private ImmutableSortedDictionary<string, NodeAddress> _addresses;
     private volatile string? _fingerprint;
+    private Handshake? _latest;
     private Task? _started;
 
     /// <param name="name">The name of the silo. No node has it.</param>
@@ -60,7 +61,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         _registers = new RetryingRegisters(
             (key, own, token) => _proposers.CallAsync(key, own, options.OperationTimeout, token),
             _ => Task.CompletedTask,
-            () => _silent.Keys.Order(),
+            () => _silent.Keys.Where(_addresses.ContainsKey).Order(),
             options.OperationTimeout,
             time
         );
@@ -205,7 +206,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     /// <exception cref="HttpRequestException">The node did not answer, or refused.</exception>
     private async Task<Handshake> GreetAsync(string node)
     {
-        var greeting = await _client.GetAsync(_addresses[node], node, _greet, WireJson.Default.GuestGreeting, _stopping.Token);
+        var greeting = await _client.GetAsync(AddressOf(node), node, _greet, WireJson.Default.GuestGreeting, _stopping.Token);
         var handshake = greeting.Handshake;
         lock (_lock)
         {
@@ -217,12 +218,21 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
                 throw new InvalidOperationException($"Node '{node}' is of a cluster that was set up anew.");
             }
             _fingerprint = handshake.Fingerprint;
-            // Adds nodes that the options do not name, or that were added later.
-            foreach (var (name, address) in greeting.Addresses)
-                if (!_addresses.ContainsKey(name))
-                    _addresses = _addresses.Add(name, NodeAddress.Parse(address));
+            if (handshake.Epoch >= (_latest?.Epoch ?? 0))
+                Follow(greeting);
         }
         return handshake;
+    }
+
+    /// <summary>Adds nodes that the options do not name. Forgets removed ones, whose names may come back at other addresses.</summary>
+    private void Follow(GuestGreeting greeting)
+    {
+        var nodes = greeting.Handshake.Nodes;
+        var added = greeting.Addresses.Where(node => nodes.Contains(node.Key) && !_addresses.ContainsKey(node.Key));
+        _addresses = _addresses
+            .RemoveRange(_latest?.Nodes.Except(nodes) ?? [])
+            .AddRange(added.Select(node => KeyValuePair.Create(node.Key, NodeAddress.Parse(node.Value))));
+        _latest = greeting.Handshake;
     }
 
     private static string ClusterOf(string fingerprint) => fingerprint.Split('@')[0];
@@ -231,7 +241,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     {
         try
         {
-            var answer = await _client.PostAsync(_addresses[to], to, fingerprint, Wire.Acceptors, batch, _stopping.Token);
+            var answer = await _client.PostAsync(AddressOf(to), to, fingerprint, Wire.Acceptors, batch, _stopping.Token);
             _silent.TryRemove(to, out _);
             return new BatchAnswer(answer, Forwarded: false);
         }
@@ -246,8 +256,11 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         }
     }
 
+    private NodeAddress AddressOf(string node) =>
+        _addresses.TryGetValue(node, out var address) ? address : throw new HttpRequestException($"'{node}' is no node of the cluster.");
+
     private Task<byte[]> BeatAsync(string node, byte[] beats, CancellationToken cancellationToken) =>
-        _client.PostAsync(_addresses[node], node, _fingerprint!, Wire.Alive, beats, cancellationToken);
+        _client.PostAsync(AddressOf(node), node, _fingerprint!, Wire.Alive, beats, cancellationToken);
 
     [LoggerMessage(
         Level = LogLevel.Error,

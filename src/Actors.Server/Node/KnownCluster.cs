@@ -30,6 +30,7 @@ internal sealed class KnownCluster
             OnConfiguration = told => Reconfiguration!.OnConfiguration(told),
         };
         Reconfiguration = new Reconfiguration(node, Peers, Memory, settings.Loggers.CreateLogger<Reconfiguration>(), time);
+        Removal = new Removal(node, () => Identity, Reconfiguration, settings.Loggers.CreateLogger<Reconfiguration>(), time);
     }
 
     /// <summary>The identity of the cluster. Until <see cref="Adopt"/>, the identity that a new cluster would have.</summary>
@@ -40,6 +41,12 @@ internal sealed class KnownCluster
 
     /// <summary>Keeps the node's stores in the latest configuration.</summary>
     public Reconfiguration Reconfiguration { get; }
+
+    /// <summary>Follows the removal of this node.</summary>
+    public Removal Removal { get; }
+
+    /// <summary>How far the removal of this node is, for operators; null unless it is removed.</summary>
+    public string? RemovalNote => Removal.Describe(() => CommandOf("status"));
 
     /// <summary>The marks of the register stores of all nodes. An orderly stop records them for the next start.</summary>
     public StoreMemory Memory { get; } = new();

@@ -40,11 +40,7 @@ internal sealed class MembershipPaxos(MembershipSettings settings, KnownCluster 
     public bool IsPaused => voting.Pause is { } pause && Refusal == pause;
 
     private string? Refusal =>
-        _node is not { } node ? voting.RegistersGate.NotVotingReason
-        : !cluster.Nodes.Contains(settings.Node)
-            ? $"The cluster has removed this node. Stop it once the others have what it held: {cluster.CommandOf("status")} shows it. "
-                + "To bring it back, delete its data directory and start it with --join."
-        : node.NotVotingReason ?? voting.Pause;
+        _node is not { } node ? voting.RegistersGate.NotVotingReason : cluster.RemovalNote ?? node.NotVotingReason ?? voting.Pause;
 
     /// <summary>Starts the Paxos node in the present configuration, behind <see cref="VotingState.MembershipGate"/>.</summary>
     /// <exception cref="StoreException">The store cannot be written, or belongs to another node.</exception>

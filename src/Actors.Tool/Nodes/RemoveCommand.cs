@@ -18,7 +18,7 @@ internal static class RemoveCommand
                 ChangeCommand.UntilSettled,
                 (time, epoch) =>
                     $"{node} is removed. Inheritance took {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}. "
-                    + $"If {node} still runs, stop it now."
+                    + $"If {node} still runs, stop it now. Its data directory may be deleted."
             ),
             $"{program.Prefix}remove n1 {program.Elsewhere}"
         );

@@ -39,9 +39,13 @@ public sealed class MembersTests
         await WaitAsync(() => nodes["n4"].Configuration.Epoch == 3);
         Assert.Contains("Another change is under way", await nodes["n1"].Changes.RemoveAsync("n4", othersMayBeDown: true));
 
+        await WaitAsync(() => nodes["n2"].Configuration.Epoch == 3);
+        Assert.Contains("Keep its data directory", nodes["n2"].NotVotingReason);
+
         await nodes.StartAsync("n3");
 
         await SettledAsync(nodes["n1"]);
+        await nodes.Log.WaitAsync("Node n2: The cluster has removed this node, and the other nodes have all that it held.");
         await nodes.StopAsync("n2");
         await DecideAllAsync(nodes["n3"], "shipped");
     }
@@ -79,6 +83,7 @@ public sealed class MembersTests
         await nodes.StartAsync("n2");
 
         Assert.Contains("removed this node", nodes["n2"].NotVotingReason);
+        await WaitAsync(() => nodes["n2"].NotVotingReason!.EndsWith("its data directory may be deleted.", StringComparison.Ordinal));
         Assert.Contains(await nodes["n1"].Reporter.StatusAsync(default), node => node.Node == "n2" && node.Problem is not null);
         await nodes.StopAsync("n2");
         Assert.DoesNotContain(await nodes["n1"].Reporter.StatusAsync(default), node => node.Node == "n2");

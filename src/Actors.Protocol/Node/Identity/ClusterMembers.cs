@@ -12,8 +12,8 @@ namespace Actors.Protocol.Node.Identity;
 /// otherwise.</param>
 /// <param name="FirstAcceptors">The initial number of acceptors of the application's registers, if it was ever changed. It is part of the
 /// fingerprint that clients use.</param>
-/// <param name="Former">The former addresses, as <c>name=host:port</c>, of nodes that were replaced at a new address. A node whose settings
-/// still name a former address must not use it. Null if there are none.</param>
+/// <param name="Former">The former addresses, as <c>name=host:port</c>, of nodes that were removed, or replaced at a new address. A node
+/// whose settings still name a former address must not use it. Null if there are none.</param>
 /// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null in a cluster without zones.</param>
 /// <param name="PlannedZones">The zones of all nodes at the end of the move that is under way; null if none is.</param>
 internal sealed record ClusterMembers(
@@ -31,7 +31,12 @@ internal sealed record ClusterMembers(
     public IReadOnlyDictionary<string, string> FinalZones => PlannedZones ?? Zones ?? None;
 
     /// <summary>A copy with one more node.</summary>
-    public ClusterMembers With(string node, string address) => this with { Nodes = Sorted(Nodes, node, address) };
+    public ClusterMembers With(string node, string address) =>
+        this with
+        {
+            Nodes = Sorted(Nodes, node, address),
+            Former = Former?.Except([$"{node}={address}"]).ToList(),
+        };
 
     /// <summary>A copy that also names the acceptors of stores that were added after the last change.</summary>
     public ClusterMembers Including(IReadOnlyDictionary<string, int> acceptors) =>
@@ -90,17 +95,13 @@ internal sealed record ClusterMembers(
         Nodes.Keys.All(node => ZoneOf(node) == zones.GetValueOrDefault(node));
 
     /// <summary>A copy in which a node has a new address.</summary>
-    public ClusterMembers Moving(string node, string address) =>
-        With(node, address) with
-        {
-            Former = [.. (Former ?? []).Append($"{node}={Nodes[node]}").Where(former => former != $"{node}={address}").Distinct()],
-        };
+    public ClusterMembers Moving(string node, string address) => Leaving(node).With(node, address);
 
     /// <summary>Whether an address is a former address of a node.</summary>
     public bool HasLeft(string node, string address) => Former?.Contains($"{node}={address}") == true;
 
-    /// <summary>A copy without a node.</summary>
-    public ClusterMembers Without(string node) => Labelling(node, null) with { Nodes = Sorted(Nodes, node, null) };
+    /// <summary>A copy without a node. Its name may come back at another address.</summary>
+    public ClusterMembers Without(string node) => Leaving(node).Labelling(node, null) with { Nodes = Sorted(Nodes, node, null) };
 
     /// <summary>A copy with a new number of acceptors. Reducing the number takes two steps: first all acceptors of a register inherit, then
     /// some of them leave.</summary>
@@ -136,6 +137,8 @@ internal sealed record ClusterMembers(
         Nodes.Keys.Except(zones.Keys).ToList() is { Count: > 0 } missing
             ? $"Every node needs a zone, and there is none for {string.Join(", ", missing)}."
             : (this with { Zones = zones }).Problem();
+
+    private ClusterMembers Leaving(string node) => this with { Former = [.. (Former ?? []).Union([$"{node}={Nodes[node]}"])] };
 
     private static ReadOnlyDictionary<string, string> None => ReadOnlyDictionary<string, string>.Empty;
 

@@ -60,7 +60,11 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
 
     /// <summary>Runs until the node stops. If a configuration replaces the node's stores, step 6 begins again.</summary>
     private Task FollowConfigurationsAsync(Reconfiguration configurations, NodeProof proof, AutomaticChanges changes) =>
-        Task.WhenAll(configurations.RunAsync(proof.BeginAgainAsync, proof.RefuseAsync, Stopping.Token), changes.RunAsync(Stopping.Token));
+        Task.WhenAll(
+            configurations.RunAsync(proof.BeginAgainAsync, proof.RefuseAsync, Stopping.Token),
+            changes.RunAsync(Stopping.Token),
+            node.Cluster.Removal.RunAsync(node.Paxos.Identity, node.Store.Names.Contains(StoreIds.Registers), Stopping.Token)
+        );
 
     public override async Task AwaitTableAsync(CancellationToken cancellationToken)
     {

@@ -1,0 +1,158 @@
+using System.Collections.Concurrent;
+using Actors.Server.Clustering;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+
+namespace Actors.Server.Tests;
+
+/// <summary>From nodes that run the application to servers with guests and back, as in docs/nodes.md, while callers write and reminders
+/// tick.</summary>
+public sealed class LayoutChangeTests : IAsyncDisposable
+{
+    private const int Carts = 12;
+
+    private static readonly string[] First = ["n1", "n2", "n3"],
+        Second = ["n4", "n5", "n6"];
+
+    private readonly Layout _layout = new();
+    private readonly CancellationTokenSource _ended = new();
+    private readonly string _run = $"{Guid.NewGuid():N}";
+    private readonly int[] _confirmed = new int[Carts];
+    private readonly ConcurrentQueue<Exception> _failures = [];
+    private Task _load = Task.CompletedTask;
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    private IGrainFactory Grains => _layout.Get<IGrainFactory>("guest");
+
+    public async ValueTask DisposeAsync()
+    {
+        await _ended.CancelAsync();
+        await _load;
+        await _layout.DisposeAsync();
+        _ended.Dispose();
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task Nodes_restart_as_servers_and_again_with_the_application()
+    {
+        await StartAsync();
+
+        foreach (var node in First)
+            await RestartAsync(node, _layout.Server(node));
+        await Eventually.IsAsync("the status lists nothing", async () => (await _layout.StatusAsync("n1")).Problems is []);
+        foreach (var node in First)
+            await RestartAsync(node, _layout.ApplicationNode(node));
+
+        await EndAsync("n1");
+
+        async Task RestartAsync(string node, IHost host)
+        {
+            await _layout.Nodes.StopAsync(node);
+            await _layout.Nodes.StartAsync(node, host);
+            await GoesOnAsync();
+        }
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task Servers_take_the_place_of_the_nodes_and_these_come_back_at_other_addresses()
+    {
+        await StartAsync();
+
+        await ExchangeAsync(First, Second, node => _layout.Server(node, "Join=true"));
+        await Eventually.IsAsync("the status lists nothing", async () => (await _layout.StatusAsync("n4")).Problems is []);
+        await ExchangeAsync(Second, First, node => _layout.ApplicationNode(node, "Join=true"));
+
+        await EndAsync("n1");
+    }
+
+    /// <summary>The removed nodes run until all are removed.</summary>
+    private async Task ExchangeAsync(string[] old, string[] added, Func<string, IHost> build)
+    {
+        foreach (var node in added)
+        {
+            _layout.Nodes.Extend(node);
+            _layout.Listed = [.. old, .. added.TakeWhile(other => other != node), node];
+            var started = _layout.Nodes.StartAsync(node, build(node));
+            await ChangeAsync(old[0], cluster => cluster.AddAsync(node, _layout.Nodes.Nodes[node], false, Token));
+            await started;
+        }
+        foreach (var node in old)
+        {
+            await ChangeAsync(added[0], cluster => cluster.RemoveAsync(node, false, Token));
+            await Eventually.IsAsync($"{node} says that its store may go", async () =>
+                await _layout.ReadinessAsync(node) is { Status: HealthStatus.Healthy, Description: { } said }
+                && said.EndsWith("its data directory may be deleted.", StringComparison.Ordinal)
+            );
+        }
+        await GoesOnAsync();
+        foreach (var node in old)
+        {
+            await _layout.Nodes.StopAsync(node);
+            await _layout.Nodes.LoseDiskAsync(node, _layout.Nodes.DataOf(node));
+        }
+        await GoesOnAsync();
+    }
+
+    private async Task ChangeAsync(string node, Func<IClusterOperator, Task<string?>> change)
+    {
+        await ChangeSteps.UntilAcceptedAsync(() => change(_layout.Get<IClusterOperator>(node)));
+        await Eventually.IsAsync("the change is settled", async () => (await _layout.StatusAsync(node)).Settled);
+    }
+
+    private async Task StartAsync()
+    {
+        await _layout.Nodes.StartAsync(node => _layout.ApplicationNode(node));
+        foreach (var cart in Enumerable.Range(0, Carts))
+            await _layout
+                .Get<IGrainFactory>("n1")
+                .GetGrain<IAlarmGrain>($"{_run}/{cart}")
+                .SetAsync(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
+        await _layout.StartGuestAsync("guest");
+        _load = Task.WhenAll(Enumerable.Range(0, Carts).Select(cart => Task.Run(() => FillAsync(cart))));
+        await GoesOnAsync();
+    }
+
+    private async Task FillAsync(int cart)
+    {
+        while (!_ended.IsCancellationRequested)
+        {
+            try
+            {
+                await Grains.GetGrain<ICartGrain>($"{cart}").AddAsync(1);
+                _confirmed[cart]++;
+            }
+            catch (Exception exception)
+            {
+                _failures.Enqueue(exception);
+            }
+            await Task.Delay(50, CancellationToken.None);
+        }
+    }
+
+    private Task GoesOnAsync()
+    {
+        var before = Progress();
+        return Eventually.IsAsync("each cart is written and each alarm rings", () =>
+            Task.FromResult(Progress().Zip(before).All(count => count.First > count.Second))
+        );
+
+        int[] Progress() => [.. _confirmed, .. Enumerable.Range(0, Carts).Select(cart => AlarmGrain.Rung($"{_run}/{cart}"))];
+    }
+
+    /// <summary>Orleans may reject a call to a silo that stops. No call fails for the storage, and no confirmed write is lost.</summary>
+    private async Task EndAsync(string node)
+    {
+        await _ended.CancelAsync();
+        await _load;
+        TestContext.Current.TestOutputHelper?.WriteLine($"{_confirmed.Sum()} calls, and these failures: {string.Join("\n", _failures)}");
+        Assert.All(_failures, failure => Assert.True(failure is OrleansMessageRejectionException, $"{failure}"));
+        await _layout.Nodes.StopAsync("guest");
+        foreach (var cart in Enumerable.Range(0, Carts))
+            Assert.InRange(
+                await _layout.Get<IGrainFactory>(node).GetGrain<ICartGrain>($"{cart}").AddAsync(0),
+                _confirmed[cart],
+                _confirmed[cart] + _failures.Count
+            );
+    }
+}
