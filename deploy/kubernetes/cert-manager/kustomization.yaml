@@ -1,5 +1,5 @@
 # The application with certificates that cert-manager's CSI driver makes in each pod, which then holds no other key. Needs an issuer "cluster" in the
-# namespace. For Silo, change "resources" to [../silo], and the cluster's id in the names from "shop" to "actors".
+# namespace. For servers, change "resources" to [../servers]. For Silo, to [../silo], and the cluster's id in the names from "shop" to "actors".
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../application]

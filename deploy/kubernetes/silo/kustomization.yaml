@@ -1,4 +1,4 @@
-# The server Silo: three nodes, called over HTTPS at https://http.actors.svc.cluster.local:8080. What you change is in this file.
+# The demo server Silo: three nodes, called over HTTPS at https://http.actors.svc.cluster.local:8080. What you change is in this file.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: actors
