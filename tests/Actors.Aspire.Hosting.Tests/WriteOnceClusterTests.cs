@@ -2,6 +2,7 @@ using System.Net;
 using System.Reflection;
 using Actors.Testing;
 using Aspire.Hosting;
+using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -18,25 +19,51 @@ public sealed class WriteOnceClusterTests
     [Fact(Explicit = true)]
     public async Task An_application_runs_as_three_nodes_that_decide_together_and_once()
     {
-        var orchestrator = PathOf("dcpclipath");
-        Assert.SkipUnless(OperatingSystem.IsLinux() && File.Exists(orchestrator), $"'{orchestrator}' does not run here");
         using var store = new TempDirectory();
         var port = FreePorts.Consecutive(30);
-        await RunAsync(store.Path, port, async application =>
+        await RunAsync(store.Path, Nodes, async application =>
         {
             Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-n1", "/orders/17/ship"));
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n2", "/orders/17/cancel"));
         });
         foreach (var node in (string[])["n1", "n2", "n3"])
             Assert.NotEmpty(Directory.EnumerateFileSystemEntries(Path.Combine(store.Path, ".aspire", "orders", node)));
-        await RunAsync(store.Path, port, async application =>
+        await RunAsync(store.Path, Nodes, async application =>
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n3", "/orders/17/cancel"))
         );
+
+        WriteOnceCluster Nodes(IDistributedApplicationBuilder builder) => builder.AddWriteOnceCluster<Orders>("orders", port: port);
     }
 
-    /// <summary>Runs an app host until its nodes have done something.</summary>
-    private static async Task RunAsync(string store, int port, Func<DistributedApplication, Task> use)
+    [Fact(Explicit = true)]
+    public async Task An_application_runs_as_guests_of_three_servers_that_keep_its_decisions()
     {
+        using var store = new TempDirectory();
+        var port = FreePorts.Consecutive(50);
+        await RunAsync(store.Path, Servers, async application =>
+        {
+            Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-g1", "/orders/17/ship"));
+            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g2", "/orders/17/cancel"));
+        });
+        var folders = Directory.EnumerateDirectories(Path.Combine(store.Path, ".aspire", "orders"));
+        Assert.Equal(["n1", "n2", "n3"], folders.Select(Path.GetFileName).Order());
+        await RunAsync(store.Path, Servers, async application =>
+            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g1", "/orders/17/cancel"))
+        );
+
+        WriteOnceCluster Servers(IDistributedApplicationBuilder builder) =>
+            builder.AddWriteOnceServers<Orders>("orders", port: port, command: PathOf("Server"));
+    }
+
+    /// <summary>Runs an app host until its silos have done something.</summary>
+    private static async Task RunAsync(
+        string store,
+        Func<IDistributedApplicationBuilder, WriteOnceCluster> add,
+        Func<DistributedApplication, Task> use
+    )
+    {
+        var orchestrator = PathOf("dcpclipath");
+        Assert.SkipUnless(OperatingSystem.IsLinux() && File.Exists(orchestrator), $"'{orchestrator}' does not run here");
         await using var builder = DistributedApplicationTestingBuilder.Create();
         builder.Configuration["Aspire:Store:Path"] = store;
         // It does not start, and must have a path.
@@ -44,13 +71,13 @@ public sealed class WriteOnceClusterTests
         var log = new LogLines();
         // Thousands of lines would share the standard output with the results.
         builder.Services.AddLogging(logging => logging.ClearProviders().AddProvider(log));
-        var orders = builder.AddWriteOnceCluster<Orders>("orders", port: port);
+        var orders = add(builder);
         await using var application = await builder.BuildAsync(Token);
         await application.StartAsync(Token);
         try
         {
-            foreach (var node in orders.Nodes)
-                await application.ResourceNotifications.WaitForResourceHealthyAsync(node.Resource.Name, Token);
+            foreach (var silo in (IResourceBuilder<IResource>[])[.. orders.Nodes, .. orders.Servers, .. orders.Guests])
+                await application.ResourceNotifications.WaitForResourceHealthyAsync(silo.Resource.Name, Token);
         }
         catch (DistributedApplicationException exception)
         {
@@ -60,9 +87,9 @@ public sealed class WriteOnceClusterTests
         await use(application);
     }
 
-    private static async Task<HttpStatusCode> PostAsync(DistributedApplication application, string node, string path)
+    private static async Task<HttpStatusCode> PostAsync(DistributedApplication application, string silo, string path)
     {
-        using var client = application.CreateHttpClient(node, "http");
+        using var client = application.CreateHttpClient(silo, "http");
         using var answer = await client.PostAsync(path, null, Token);
         return answer.StatusCode;
     }
