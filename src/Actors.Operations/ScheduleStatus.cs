@@ -9,7 +9,8 @@ public sealed record ScheduleStatus
     /// <summary>Its name.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The cron expression on the silo that answers; null if the schedule is not part of its application.</summary>
+    /// <summary>The cron expression on the silo that answers; null if that lacks the schedule. Operators then get the expression of another
+    /// running silo, if one has it.</summary>
     public string? Expression { get; init; }
 
     /// <summary>The time zone of the expression; null with it.</summary>

@@ -1,4 +1,4 @@
-using System.Globalization;
+using Actors.Server.Scheduling;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Scheduling;
@@ -10,19 +10,9 @@ internal sealed class AbandonedJobs(ScheduleStore store, TimeSpan lease, ILogger
     /// <summary>Each may keep a thread.</summary>
     public const int CountMax = 100;
 
-    private const string Prefix = "abandoned";
-
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
 
     private int _count;
-
-    /// <summary>The occurrence whose abandoned job holds a lock; null if it is another lock, or one of another schedule.</summary>
-    public static DateTimeOffset? PlannedOf(string lockName, string schedule) =>
-        lockName.Split('/', 4) is [Prefix, _, var planned, var name]
-        && name == schedule
-        && long.TryParse(planned, CultureInfo.InvariantCulture, out var ticks)
-            ? new DateTimeOffset(ticks, TimeSpan.Zero)
-            : null;
 
     /// <exception cref="InvalidOperationException">This process has too many.</exception>
     public void RequireRoom()
@@ -42,7 +32,7 @@ internal sealed class AbandonedJobs(ScheduleStore store, TimeSpan lease, ILogger
     private async Task ShowAsync(ScheduledAttempt attempt, Task job, TaskCompletionSource shown)
     {
         Interlocked.Increment(ref _count);
-        var name = $"{Prefix}/{attempt.Token}/{attempt.Planned.UtcTicks}/{attempt.Schedule}";
+        var name = Occurrences.LockOfAbandoned(attempt.Schedule, attempt.Planned, attempt.Token);
         while (!job.IsCompleted && !store.Closing.IsCancellationRequested)
             try
             {

@@ -1,6 +1,7 @@
 using Actors.Log.Locks;
 using Actors.Protocol.Scheduling;
 using Actors.Runtime;
+using Actors.Server.Scheduling;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Scheduling;

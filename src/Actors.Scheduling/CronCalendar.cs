@@ -1,4 +1,5 @@
 using Actors.Protocol.Scheduling;
+using Actors.Server.Scheduling;
 using Cronos;
 
 namespace Actors.Scheduling;
@@ -105,14 +106,4 @@ internal sealed class CronCalendar : ICalendar
                 parts.Add(part);
         return parts;
     }
-}
-
-/// <summary>Times of day as the state machine has them, and as people do.</summary>
-internal static class Times
-{
-    public static DateTime ToUtc(TimeSpan time) => DateTime.UnixEpoch + time;
-
-    public static DateTimeOffset ToOffset(TimeSpan time) => DateTimeOffset.UnixEpoch + time;
-
-    public static TimeSpan Of(DateTimeOffset time) => time - DateTimeOffset.UnixEpoch;
 }

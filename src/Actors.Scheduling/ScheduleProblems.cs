@@ -1,5 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Scheduling;
+using Actors.Server.Scheduling;
 using Microsoft.Extensions.Options;
 
 namespace Actors.Scheduling;

@@ -1,6 +1,7 @@
 using Actors.Protocol.Scheduling;
 using Actors.Runtime;
 using Actors.Server.Background;
+using Actors.Server.Scheduling;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -26,6 +27,8 @@ internal sealed partial class ScheduleService(
 
     /// <summary>Null in a client.</summary>
     private readonly KnownSilos? _silos = services.GetService<KnownSilos>();
+
+    private NodeTime NodeTime => field ??= ActivatorUtilities.CreateInstance<NodeTime>(services);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -56,8 +59,7 @@ internal sealed partial class ScheduleService(
                 var changed = store.ChangedAsync();
                 var seen = await store.FindAsync(job.Name, stopping);
                 SeeThrough(seen, open, planned => attempts.SeeThroughAsync(planned, stopping));
-                var now = store.Now;
-                var (all, up) = ClocksOf(SilosOf(job, value), node.IsInForce(seen));
+                var (now, all, up) = await FindClocksAsync(SilosOf(job, value), node.IsInForce(seen), stopping);
                 if (node.Tell(seen, now, all, up) is { } news)
                 {
                     if (await store.AskAsync(news, stopping))
@@ -105,10 +107,18 @@ internal sealed partial class ScheduleService(
             own
         );
 
-    private (IReadOnlyList<string> All, IReadOnlyList<string> Up) ClocksOf(ScheduleSilos silos, bool isInForce) =>
-        silos.CountsHolders && silos.HoldersFor(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, isInForce) is var holders
-            ? (holders, holders)
-            : (store.Nodes.All, store.Nodes.Up);
+    /// <summary>The time by which this silo reports, the silos whose reports count, and those of them that are up.</summary>
+    private async Task<(TimeSpan Now, IReadOnlyList<string> All, IReadOnlyList<string> Up)> FindClocksAsync(
+        ScheduleSilos silos,
+        bool isInForce,
+        CancellationToken stopping
+    )
+    {
+        if (!silos.CountsHolders)
+            return (store.Now, store.Nodes.All, store.Nodes.Up);
+        var holders = silos.HoldersFor(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, isInForce);
+        return (await NodeTime.NowAsync(stopping), holders, holders);
+    }
 
     private static void SeeThrough(Schedule? seen, Dictionary<TimeSpan, Task> open, Func<TimeSpan, Task> begin)
     {

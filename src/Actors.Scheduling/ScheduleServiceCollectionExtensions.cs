@@ -4,6 +4,7 @@ using Actors.Protocol.Register;
 using Actors.Scheduling;
 using Actors.Server.Background;
 using Actors.Server.Declarations;
+using Actors.Server.Scheduling;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -21,8 +22,8 @@ public static class ScheduleServiceCollectionExtensions
     /// builder.UseOrleans(silo => silo.UseWriteOnce(...));
     /// builder.Services.AddSchedule&lt;Invoicing&gt;("invoicing", "0 2 * * MON-FRI", o => o.TimeZone = "Europe/Berlin");
     /// </code>
-    /// An occurrence begins once a majority of the nodes, each by its own clock, says that it is due; if a node lacks the schedule, a
-    /// majority of the silos that have it. <see cref="ISchedules"/> shows and steers the schedules.
+    /// An occurrence begins once a majority of the nodes, each by its own clock, says that it is due, also if only guests have
+    /// the schedule. <see cref="ISchedules"/> shows and steers the schedules.
     /// </summary>
     /// <typeparam name="TJob">The work. Each attempt has a scope and an instance of its own, and disposes them.</typeparam>
     /// <param name="services">The services of a silo with <c>UseWriteOnce</c>.</param>
@@ -53,6 +54,7 @@ public static class ScheduleServiceCollectionExtensions
         services.Declare(all => [all.GetOptionsByName<ScheduleOptions>(name).ToFeature(name)]);
         services.TryAddTransient<TJob>();
         services.AddSingleton(new AddedJob(name, static scope => scope.GetRequiredService<TJob>()));
+        services.AddTransient(all => OwnScheduleOf(name, all.GetOptionsByName<ScheduleOptions>(name)));
         services.TryAddKeyedSingleton<TimeProvider>(ScheduleStore.Clock, static (services, _) =>
             services.GetService<TimeProvider>() ?? TimeProvider.System
         );
@@ -64,4 +66,7 @@ public static class ScheduleServiceCollectionExtensions
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, ScheduleService>());
         return services;
     }
+
+    private static OwnSchedule OwnScheduleOf(string name, ScheduleOptions options) =>
+        new(name, options.Expression, options.TimeZone, new CronCalendar(options.Expression, options.TimeZone));
 }

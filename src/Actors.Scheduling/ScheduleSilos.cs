@@ -15,23 +15,28 @@ internal sealed class ScheduleSilos(SiloView silos, string serviceId, string nam
 {
     private static readonly GrainType OfNodes = GrainType.Create(WriteOnceGrain.TypeName);
 
-    /// <summary>Whether the clocks of the silos with the schedule count, guests included, instead of those of all nodes. They do once a
-    /// node lacks it. A node of 0.5 knows only the clocks of all nodes.</summary>
+    /// <summary>Whether the silos with the schedule report what is due, guests included, by the <see cref="NodeTime"/>. They do once a
+    /// node lacks it. A node of 0.5 knows only the reports of all nodes.</summary>
     public bool CountsHolders =>
         silos.Silos.Where(static silo => silo.CanHost(OfNodes)).ToList() is var nodes
         && nodes.TrueForAll(static node => node.Declaration is not null)
         && nodes.Exists(node => FeatureOf(node) is null);
 
-    /// <summary>The names of the silos whose clocks count then; none if this silo is not among them. Of guests with one name, the first
+    /// <summary>The names of the silos whose reports count then; none if this silo is not among them. Of guests with one name, the first
     /// counts.</summary>
     /// <param name="self">This silo.</param>
-    /// <param name="onlyAlike">Whether to leave out those with another calendar. They report nothing for this one.</param>
-    public IReadOnlyList<string> HoldersFor(SiloAddress self, bool onlyAlike)
+    /// <param name="isInForce">Whether its calendar counts. Then those with another one are left out: they report nothing for it.</param>
+    public IReadOnlyList<string> HoldersFor(SiloAddress self, bool isInForce)
     {
         var holders = silos.Silos.Where(silo => FeatureOf(silo) is not null).DistinctBy(static silo => silo.Name).ToList();
-        return silos.IsComplete && holders.Exists(silo => silo.Address.Equals(self))
-            ? [.. holders.Where(silo => !onlyAlike || IsAlike(FeatureOf(silo)!)).Select(static silo => silo.Name)]
-            : [];
+        if (!silos.IsComplete || holders.Find(silo => silo.Address.Equals(self)) is not { } here)
+            return [];
+        if (isInForce)
+            holders.RemoveAll(silo => !IsAlike(silo, nameof(own.Expression), nameof(own.TimeZone)));
+        // They have one time and would all report the same, so none waits for a guest that hangs.
+        return isInForce && holders.TrueForAll(silo => IsAlike(silo, nameof(own.Missed), nameof(own.MayOverlap)))
+            ? [here.Name]
+            : [.. holders.Select(static silo => silo.Name)];
     }
 
     /// <summary>The options of an attempt. One silo's must not use up an occurrence that the others would finish, or let it run beside
@@ -52,6 +57,6 @@ internal sealed class ScheduleSilos(SiloView silos, string serviceId, string nam
 
     private Feature? FeatureOf(RunningSilo silo) => silo.Find(serviceId, FeatureKinds.Schedule, name);
 
-    private bool IsAlike(Feature other) =>
-        other.ValueOf(nameof(own.Expression)) == own.Expression && other.ValueOf(nameof(own.TimeZone)) == own.TimeZone;
+    private bool IsAlike(RunningSilo other, params string[] settings) =>
+        Array.TrueForAll(settings, setting => FeatureOf(other)!.ValueOf(setting) == own.ToFeature(name).ValueOf(setting));
 }

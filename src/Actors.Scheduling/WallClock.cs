@@ -1,3 +1,5 @@
+using Actors.Server.Scheduling;
+
 namespace Actors.Scheduling;
 
 /// <summary>The clocks of a time zone, second by second. It asks the zone only for its offset at a moment: what .NET says of a local time

@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Streaming.Orleans10;
 using Orleans.Serialization;
 using Orleans.Streams;
 
@@ -10,6 +11,9 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
         IQueueAdapter
 {
     private static readonly TimeSpan RepeatsFor = TimeSpan.FromSeconds(10);
+
+    /// <summary>With its type. Orleans would look that up among the classes of the silos, which it reads only once a minute.</summary>
+    private readonly GrainId _appender = GrainId.Create(ProviderProperties.Appender, name);
 
     public string Name => name;
 
@@ -43,7 +47,7 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
     /// <summary>The silo may die before it answers. Another one then finds out whether the entry counts.</summary>
     private async Task AppendAsync(StreamId stream, ReadOnlyMemory<byte> entry)
     {
-        var (appender, id, started) = (grains.GetGrain<IStreamAppender>(name), Guid.NewGuid(), time.GetTimestamp());
+        var (appender, id, started) = (grains.GetGrain<IStreamAppender>(_appender), Guid.NewGuid(), time.GetTimestamp());
         long? since = null;
         RequestContext.Set(StreamAppender.ServiceKey, serviceId);
         while (true)
@@ -58,9 +62,21 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
                 throw;
             }
             catch (Exception exception)
-                when (exception is OrleansException or TimeoutException or RegisterException && time.GetElapsedTime(started) < RepeatsFor)
+                when (exception is OrleansException or TimeoutException or RegisterException or TypeLoadException
+                    && time.GetElapsedTime(started) < RepeatsFor
+                )
             {
-                await Task.Delay(TimeSpan.FromMilliseconds(100), time).ConfigureAwait(false);
+                // A gateway logs each call that it cannot decode.
+                await Task.Delay(TimeSpan.FromMilliseconds(exception is TypeLoadException ? 1000 : 100), time).ConfigureAwait(false);
+            }
+            catch (TypeLoadException exception)
+            {
+                // A gateway without this package cannot decode the call.
+                throw new SiloUnavailableException(
+                    $"No silo with stream provider '{name}' runs: this client reaches only silos without streams. "
+                        + $"{(since is null ? "The event was not sent" : "The event may still be delivered")}. Start the application.",
+                    exception
+                );
             }
     }
 }

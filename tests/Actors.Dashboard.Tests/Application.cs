@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Actors.Server.Clustering;
 using Actors.Server.Data;
 using Actors.Server.Diagnostics;
+using Actors.Server.Features;
 using Actors.Server.Maps;
 using Actors.Server.Singletons;
 using Actors.Server.Streaming;
@@ -55,8 +56,8 @@ public sealed class Application : IAsyncLifetime
         builder.Services.AddSingleton<IClusterInspector>(Cluster);
         builder.Services.AddSingleton<IClusterOperator>(Cluster);
         builder.Services.AddSingleton<IRegisters>(Registers);
-        builder.Services.AddSingleton<ISchedules>(Schedules);
-        builder.Services.AddSingleton<IFailedDeliveries>(Failures);
+        builder.Services.AddSingleton<IClusterSchedules>(Schedules);
+        builder.Services.AddSingleton<IClusterFailures>(Failures);
         builder.Services.AddSingleton<ISiloData>(Data);
         builder.Services.AddSingleton(TimeProvider.System);
         ApplicationMap.Add(builder.Services);

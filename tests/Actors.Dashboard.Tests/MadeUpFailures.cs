@@ -5,23 +5,18 @@ using Actors.Server.Streaming;
 namespace Actors.Dashboard.Tests;
 
 /// <summary>Failures of a stream provider that a test sets, and which note what was asked of them.</summary>
-internal sealed class MadeUpFailures : IFailedDeliveries
+internal sealed class MadeUpFailures : IClusterFailures
 {
-    public string Provider => "events";
-
     public IReadOnlyList<StreamFailureStatus> All { get; set; } = [];
 
     public ConcurrentQueue<string> Asked { get; } = [];
 
-    public Task<IReadOnlyList<StreamFailureStatus>> ListAsync(CancellationToken cancellationToken) => Task.FromResult(All);
+    public Task<FailureListing> ListAsync(string? provider, CancellationToken cancellationToken) =>
+        Task.FromResult(new FailureListing(All, HasProviders: true, Gap: null));
 
-    public Task<bool> SendAgainAsync(long id, CancellationToken cancellationToken) => AskAsync("send", id);
-
-    public Task<bool> RemoveAsync(long id, CancellationToken cancellationToken) => AskAsync("remove", id);
-
-    private Task<bool> AskAsync(string action, long id)
+    public Task<bool> EndAsync(string provider, long id, bool sendsAgain, CancellationToken cancellationToken)
     {
-        Asked.Enqueue($"{action} {id}");
-        return Task.FromResult(All.Any(failure => failure.Id == id));
+        Asked.Enqueue($"{(sendsAgain ? "send" : "remove")} {id}");
+        return Task.FromResult(All.Any(failure => failure.Provider == provider && failure.Id == id));
     }
 }

@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
 using Actors.Operations;
+using Actors.Server.Features;
 
 namespace Actors.Dashboard.Tests;
 
 /// <summary>Schedules whose state a test sets, and which note what was asked of them.</summary>
-internal sealed class MadeUpSchedules : ISchedules
+internal sealed class MadeUpSchedules : IClusterSchedules
 {
     /// <summary>The name of a schedule that the cluster does not know.</summary>
     public const string Unknown = "unknown";

@@ -1,4 +1,4 @@
-using Actors.Dashboard.Visits;
+using Actors.Server.Background;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Dashboard.Tests;

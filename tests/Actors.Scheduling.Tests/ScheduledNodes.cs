@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
 using Actors.Operations;
+using Actors.Server.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

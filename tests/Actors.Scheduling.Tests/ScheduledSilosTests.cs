@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Actors.Protocol.Scheduling;
+using Actors.Server.Scheduling;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Protocol.Scheduling;
+using Actors.Server.Scheduling;
 
 namespace Actors.Scheduling.Tests;
 

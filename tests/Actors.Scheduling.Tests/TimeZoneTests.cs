@@ -1,3 +1,4 @@
+using Actors.Server.Scheduling;
 using Cronos;
 
 namespace Actors.Scheduling.Tests;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Actors.Dashboard.Visits;
+using Actors.Server.Features;
 using Actors.Server.Streaming;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +18,7 @@ internal static class Steering
         var (name, action) = ($"{form["name"]}", $"{form["action"]}");
         return SteerAsync(
             visit,
-            visit.Services.GetService<ISchedules>() is not { } schedules
+            visit.Services.GetService<IClusterSchedules>() is not { } schedules
                 ? null
                 : action switch
                 {
@@ -31,7 +32,7 @@ internal static class Steering
                 },
             action switch
             {
-                "remove" => $"the application of this silo has schedule '{name}', or it was removed before.",
+                "remove" => $"a running silo has schedule '{name}', or it was removed before.",
                 "cancel" => "the occurrence has its result already.",
                 _ => $"the cluster does not know schedule '{name}' yet, or too many of its occurrences wait.",
             }
@@ -42,7 +43,7 @@ internal static class Steering
     public static Task<IResult> SteerFailureAsync(Visit visit, IFormCollection form) =>
         SteerAsync(
             visit,
-            visit.Services.GetServices<IFailedDeliveries>().Of($"{form["provider"]}")?.Find($"{form["id"]}", $"{form["action"]}"),
+            visit.Services.GetService<IClusterFailures>()?.Find($"{form["provider"]}", $"{form["id"]}", $"{form["action"]}"),
             "these events were already resent or removed."
         );
 

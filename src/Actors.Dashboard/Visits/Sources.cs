@@ -2,6 +2,7 @@ using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Logs;
 using Actors.Log.Locks;
 using Actors.Operations;
+using Actors.Server.Background;
 using Actors.Server.Clustering;
 using Actors.Server.Problems;
 using Microsoft.Extensions.DependencyInjection;

@@ -16,6 +16,9 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
     /// <summary>Names the operator in each request there.</summary>
     public const string Header = "actors-operator";
 
+    /// <summary>Says in an answer what its list lacks, escaped as in a URL.</summary>
+    public const string GapHeader = "actors-gap";
+
     /// <summary>A node knows how the others are within 2 s.</summary>
     private static readonly TimeSpan StatusMax = TimeSpan.FromSeconds(10);
 
@@ -124,14 +127,20 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
         SteerScheduleAsync(name, $"cancel?planned={planned.UtcDateTime:O}", cancellationToken);
 
     /// <summary>Asks for the events that subscriptions did not take.</summary>
-    /// <param name="provider">The stream provider, which the node must have; null for all.</param>
+    /// <param name="provider">The stream provider, which a running silo must have; null for all.</param>
     /// <param name="cancellationToken">Ends the call.</param>
+    /// <param name="onGap">Learns which providers the list lacks, if it does.</param>
     /// <inheritdoc cref="GetStatusAsync" path="/exception"/>
-    public Task<IReadOnlyList<StreamFailureStatus>> GetStreamFailuresAsync(string? provider, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<StreamFailureStatus>> GetStreamFailuresAsync(
+        string? provider,
+        CancellationToken cancellationToken,
+        Action<string>? onGap = null
+    ) =>
         GetAsync(
             provider is null ? "streams/failures" : $"streams/failures?provider={Uri.EscapeDataString(provider)}",
             OperatorJson.Default.IReadOnlyListStreamFailureStatus,
-            cancellationToken
+            cancellationToken,
+            onGap
         );
 
     /// <summary>Sends such events again, or removes them.</summary>
@@ -210,9 +219,11 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
 
     public void Dispose() => http.Dispose();
 
-    private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken cancellationToken)
+    private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken cancellationToken, Action<string>? onGap = null)
     {
         using var answer = await SendAsync(HttpMethod.Get, path, null, cancellationToken);
+        if (answer.Headers.TryGetValues(GapHeader, out var gap))
+            onGap?.Invoke(Uri.UnescapeDataString(gap.First()));
         return answer.IsSuccessStatusCode
             ? await ReadAsync(answer, type, cancellationToken)
             : throw new RefusedException(await ProblemOf(answer, cancellationToken));

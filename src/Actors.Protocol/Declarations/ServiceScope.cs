@@ -9,6 +9,12 @@ namespace Actors.Protocol.Declarations;
 /// <param name="Provider">What follows the ServiceId in these names; null if anything may.</param>
 internal sealed record ServiceScope(string Name, string Prefix, string? Provider)
 {
+    private const string EventsOf = "events of '";
+
+    /// <summary>The stream providers among the names of some scopes.</summary>
+    public static IEnumerable<string> ProvidersIn(IEnumerable<string> scopes) =>
+        scopes.Where(name => name.StartsWith(EventsOf, StringComparison.Ordinal)).Select(name => name[EventsOf.Length..^1]);
+
     /// <summary>The scopes that a silo uses.</summary>
     public static List<ServiceScope> Of(SiloDeclaration silo) => [.. silo.Features.Select(Of).OfType<ServiceScope>().Distinct()];
 
@@ -32,14 +38,15 @@ internal sealed record ServiceScope(string Name, string Prefix, string? Provider
         string Written(string name) => isEscaped ? Uri.EscapeDataString(name) : name;
     }
 
-    private static ServiceScope? Of(Feature feature) =>
+    /// <summary>Null if the data of the feature does not depend on the ServiceId.</summary>
+    public static ServiceScope? Of(Feature feature) =>
         !feature.IsOurs()
             ? null
             : feature.Kind switch
             {
                 FeatureKinds.Reminders => new("reminders", "reminders/", null),
                 FeatureKinds.Schedule => new("schedules", "schedules/", null),
-                FeatureKinds.Streams => new($"events of '{feature.Name}'", RestoreHistory.Queues, feature.Name),
+                FeatureKinds.Streams => new($"{EventsOf}{feature.Name}'", RestoreHistory.Queues, feature.Name),
                 FeatureKinds.Journals => new($"journals of '{feature.Name}'", "journals/", feature.Name),
                 _ => null,
             };

@@ -10,6 +10,7 @@ using Actors.Server.Compaction;
 using Actors.Server.Data;
 using Actors.Server.Declarations;
 using Actors.Server.Diagnostics;
+using Actors.Server.Features;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Grains;
 using Actors.Server.GrainState;
@@ -102,6 +103,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.TryAddSingleton<KnownSilos>();
         ReminderFeature.Add(builder.Services);
         DirectoryFeatures.Add(builder.Services);
+        FeatureSilos.Add(builder.Services);
         StoredData.Add(builder.Services);
         MapExpiry.Add(builder.Services);
         SweepService.Add(builder.Services);

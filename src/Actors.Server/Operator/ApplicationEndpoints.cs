@@ -5,6 +5,7 @@ using Actors.Log.Locks;
 using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Server.Data;
+using Actors.Server.Features;
 using Actors.Server.Http;
 using Actors.Server.Maps;
 using Actors.Server.Node;
@@ -76,9 +77,9 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
 
     private SiloRegisters Registers => services.GetService<SiloRegisters>() ?? throw NoRegisters();
 
-    private ISchedules Schedules =>
-        services.GetService<ISchedules>()
-        ?? throw ProblemException.NotFound("This application has no schedules: it does not call AddSchedule.");
+    private IClusterSchedules Schedules => services.GetService<IClusterSchedules>() ?? throw NoRegisters();
+
+    private IClusterFailures Failures => services.GetService<IClusterFailures>() ?? throw NoRegisters();
 
     private static RegisterKey KeyOf(string[] parts) => RegisterHandlers.KeyOf(string.Join('/', parts));
 
@@ -110,13 +111,25 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
     private async Task FindLeaderAsync(HttpContext context, string name)
     {
         await using var locks = Show(LeaderElection.LocksNameOf(name));
-        var grant = await locks.Leases.FindAsync(name, context.RequestAborted)
-            ?? throw NotThere(ProblemTypes.LockFree, "No node leads", $"No node leads '{name}' at present.");
+        if (await locks.Leases.FindAsync(name, context.RequestAborted) is not { } grant || HasDied(LockService.OwnerOf(grant.Owner)))
+            throw NotThere(ProblemTypes.LockFree, "No node leads", $"No node leads '{name}' at present.");
         await context.WriteJsonAsync(new LeaderStatus(LockService.OwnerOf(grant.Owner), grant.Token));
     }
 
+    /// <summary>The grant of a leader that was killed stays until another silo asks for it. An Orleans client has no row.</summary>
+    private bool HasDied(string owner) =>
+        services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot.Members.Values.Where(silo => silo.Name == owner).ToList()
+            is [_, ..] starts
+        && starts.TrueForAll(silo => silo.Status == SiloStatus.Dead);
+
     private async Task ListSchedulesAsync(HttpContext context) =>
-        await context.WriteJsonAsync(await Schedules.ListAsync(context.RequestAborted));
+        await context.WriteJsonAsync(
+            await Schedules.ListAsync(context.RequestAborted) is [_, ..] schedules
+                ? schedules
+                : throw ProblemException.NotFound(
+                    $"The cluster has no schedules: no silo has called AddSchedule. {FeatureSilos.NotOfEarlier}"
+                )
+        );
 
     private async Task SteerAsync(string name, string action, HttpContext context)
     {
@@ -136,7 +149,7 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
                 "Nothing was changed",
                 action switch
                 {
-                    "remove" => $"The application of this node has schedule '{name}', or the cluster does not know it",
+                    "remove" => $"A running silo has schedule '{name}', or the cluster does not know it",
                     "cancel" => $"Schedule '{name}' has no such occurrence, or it has its result already",
                     "run" => $"The cluster knows no schedule '{name}', or too many of its occurrences wait",
                     _ => $"The cluster knows no schedule '{name}'",
@@ -153,27 +166,16 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
     /// <summary>Those of the provider that the query names; without one, of all providers.</summary>
     private async Task ListFailuresAsync(HttpContext context)
     {
-        var asked = context.Request.Query["provider"] is [{ } provider]
-            ? [FailuresOf(provider)]
-            : services.GetServices<IFailedDeliveries>();
-        var lists = await Task.WhenAll(asked.Select(failures => failures.ListAsync(context.RequestAborted)));
-        await context.WriteJsonAsync(lists.SelectMany(list => list));
-    }
-
-    private IFailedDeliveries FailuresOf(string provider)
-    {
-        var all = services.GetServices<IFailedDeliveries>().ToList();
-        if (all.Of(provider) is { } failures)
-            return failures;
-        var advice = all is []
-            ? "It does not call AddWriteOnceStreams."
-            : $"It has: {string.Join(", ", all.Select(each => each.Provider))}.";
-        throw ProblemException.NotFound($"This silo has no stream provider '{provider}' that keeps its events. {advice}");
+        var provider = context.Request.Query["provider"] is [{ } given] ? given : null;
+        var (failures, _, gap) = await Failures.ListAsync(provider, context.RequestAborted);
+        if (gap is not null)
+            context.Response.Headers[OperatorClient.GapHeader] = Uri.EscapeDataString(gap);
+        await context.WriteJsonAsync(failures);
     }
 
     private async Task SteerAsync(string provider, string id, string action, HttpContext context)
     {
-        var steer = FailuresOf(provider).Find(id, action) ?? throw NoSuchCall();
+        var steer = Failures.Find(provider, id, action) ?? throw NoSuchCall();
         if (!await steer(context.RequestAborted))
             throw NotThere(ProblemTypes.NotFound, "Nothing was changed", $"Stream provider '{provider}' has no failure {id} any more.");
         context.Response.StatusCode = StatusCodes.Status202Accepted;

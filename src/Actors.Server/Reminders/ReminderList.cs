@@ -23,7 +23,7 @@ internal static class ReminderList
         var all = (await table.ReadAsync(cancellationToken))
             .State.Grains.Where(grain => grain.Key.StartsWith(prefix, StringComparison.Ordinal))
             .SelectMany(grain => grain.Value.Reminders, (grain, each) => (Grain: grain.Key, Name: each.Key, Reminder: each.Value))
-            .Select(row => (Position: $"{First}{row.Grain}\0{row.Name}", row.Grain, row.Name, row.Reminder))
+            .Select(row => (Position: PositionOf(row.Grain, row.Name), row.Grain, row.Name, row.Reminder))
             .ToList();
         var page = all.Where(row => string.CompareOrdinal(row.Position, from) > 0)
             .OrderBy(row => row.Position, StringComparer.Ordinal)
@@ -36,6 +36,27 @@ internal static class ReminderList
             all.Count
         );
     }
+
+    /// <summary>One page from the same page of several tables.</summary>
+    public static ReminderPage Join(IReadOnlyCollection<ReminderPage> pages, int limit)
+    {
+        var all = pages
+            .SelectMany(page => page.Reminders)
+            .OrderBy(each => PositionOf(each.Grain, each.Name), StringComparer.Ordinal)
+            .ToList();
+        var last =
+            all.Count > limit || pages.Any(page => page.Next is not null) ? PositionOf(all[limit - 1].Grain, all[limit - 1].Name) : null;
+        return new(
+            // Two tables may have the same reminder, and no token lies between these.
+            last is null
+                ? all
+                : [.. all.TakeWhile(each => string.CompareOrdinal(PositionOf(each.Grain, each.Name), last) <= 0)],
+            last is null ? null : Paging.TokenOf(last),
+            pages.Sum(page => page.Total)
+        );
+    }
+
+    private static string PositionOf(string grain, string name) => $"{First}{grain}\0{name}";
 
     private static ReminderStatus StatusOf(string grain, string name, StoredReminder reminder, DateTimeOffset now)
     {

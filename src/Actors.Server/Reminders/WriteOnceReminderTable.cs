@@ -58,7 +58,10 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
                 _name,
                 ReminderState.Empty,
                 (state, command) => state.Apply(Noted(command)),
-                TableQuota.Options,
+                TableQuota.Options with
+                {
+                    IsOnlyShown = IsOnlyShown,
+                },
                 loggers: loggers
             )
             {
@@ -67,6 +70,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
                     (Format: 3, (state, command) => state.ApplyWithTicks(Noted(command))),
                     (Format: FormatRange.Second, (state, command) => state.ApplyWithin(_limit, Noted(command))),
                 ],
+                Role = IsOnlyShown ? MachineRole.Onlooker : MachineRole.Member,
                 Limit = _limit,
                 Restored = static (state, least) => state with { Version = Math.Max(state.Version, least) },
             }
@@ -75,6 +79,9 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
 
     /// <summary>The reminders that Orleans' service gets; null if it asks for its part of the ring. See <see cref="WholeRing"/>.</summary>
     public ReminderShare? Share { get; set; }
+
+    /// <summary>Whether it is the table of another application, which this silo opens for an operator.</summary>
+    public bool IsOnlyShown { get; init; }
 
     /// <summary>Whether the caller is Orleans' reminder service, which schedules what it reads and writes. All others copy.</summary>
     private bool IsScheduled => _callers.Value.GrainContext?.GrainInstance is IReminderService;

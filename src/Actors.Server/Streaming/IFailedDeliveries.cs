@@ -23,25 +23,36 @@ internal interface IFailedDeliveries
     Task<bool> RemoveAsync(long id, CancellationToken cancellationToken);
 }
 
-/// <summary>What operators can do with a failure, for the page and for HTTP.</summary>
-internal static class FailedDeliveries
+/// <summary>The failures of the stream providers of all applications, at any silo.</summary>
+/// <remarks>All calls throw a <see cref="RegisterException"/> if there is no answer, and a <c>ProblemException</c> if there is no such
+/// provider, or no silo with it runs.</remarks>
+internal interface IClusterFailures
 {
-    /// <summary>Those of one provider; null if there is no such provider.</summary>
-    public static IFailedDeliveries? Of(this IEnumerable<IFailedDeliveries> all, string provider) =>
-        all.FirstOrDefault(each => each.Provider == provider);
+    /// <summary>Those of one provider; of all if it is null.</summary>
+    Task<FailureListing> ListAsync(string? provider, CancellationToken cancellationToken);
 
+    /// <summary>Removes a failure, after it has sent its events again or without that.</summary>
+    /// <returns>False if there is no such failure.</returns>
+    Task<bool> EndAsync(string provider, long id, bool sendsAgain, CancellationToken cancellationToken);
+}
+
+/// <summary>The failures of some providers.</summary>
+/// <param name="Failures">By provider, the oldest first.</param>
+/// <param name="HasProviders">Whether there is any provider.</param>
+/// <param name="Gap">Which providers the list lacks, and why; null if it is complete.</param>
+internal sealed record FailureListing(IReadOnlyList<StreamFailureStatus> Failures, bool HasProviders, string? Gap);
+
+/// <summary>What operators can do with a failure, for the page and for HTTP.</summary>
+internal static class ClusterFailuresExtensions
+{
     /// <summary>Finds what an operator asks for.</summary>
-    /// <param name="failures">Those of a provider.</param>
+    /// <param name="failures">Those of the cluster.</param>
+    /// <param name="provider">The provider.</param>
     /// <param name="id">The failure.</param>
     /// <param name="action"><c>send</c> or <c>remove</c>.</param>
     /// <returns>Null if there is no such action, or if the id is no number.</returns>
-    public static Func<CancellationToken, Task<bool>>? Find(this IFailedDeliveries failures, string id, string action) =>
-        long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? action switch
-            {
-                "send" => ended => failures.SendAgainAsync(number, ended),
-                "remove" => ended => failures.RemoveAsync(number, ended),
-                _ => null,
-            }
+    public static Func<CancellationToken, Task<bool>>? Find(this IClusterFailures failures, string provider, string id, string action) =>
+        action is "send" or "remove" && long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? ended => failures.EndAsync(provider, number, sendsAgain: action == "send", ended)
             : null;
 }

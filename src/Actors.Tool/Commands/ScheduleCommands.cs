@@ -50,7 +50,7 @@ internal static class ScheduleCommands
             Tables.Row(
                 table,
                 schedule.Name,
-                schedule.Expression is null ? "not known to this node" : $"{schedule.Expression} {schedule.TimeZone}",
+                schedule.Expression is null ? "no running silo has it" : $"{schedule.Expression} {schedule.TimeZone}",
                 schedule.Paused ? "paused" : TimeOf(schedule.Next),
                 TimeOf(schedule.Occurrences.FirstOrDefault()?.Planned),
                 schedule.Occurrences.FirstOrDefault()?.Summary ?? ""

@@ -31,8 +31,13 @@ internal static class StreamCommands
         runner.Handle(list, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
-            var failures = await cluster.AskAsync(node => node.GetStreamFailuresAsync(null, cancellationToken), cancellationToken);
-            return new Answer(ExitCode.Done, failures, terminal => Print(failures, terminal));
+            string? gap = null;
+            var failures = await cluster.AskAsync(
+                node => node.GetStreamFailuresAsync(null, cancellationToken, told => gap = told),
+                cancellationToken
+            );
+            var answer = new Answer(ExitCode.Done, failures, terminal => Print(failures, terminal));
+            return gap is null ? answer : answer.Noting($"The list may be incomplete. {VisibleText.Of(gap)}");
         });
         return list;
     }

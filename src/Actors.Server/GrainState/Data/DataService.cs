@@ -4,7 +4,6 @@ using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Reminders;
-using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime.Services;
@@ -114,24 +113,6 @@ internal sealed class DataServices(
     IClusterManifestProvider manifests
 ) : GrainServiceClient<IDataService>(services)
 {
-    /// <summary>Makes a call to a silo.</summary>
-    /// <exception cref="UnknownOutcomeException">It does not answer.</exception>
-    public static async Task<T> AskAsync<T>(RunningSilo silo, Func<Task<T>> call, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await call().WaitAsync(cancellationToken);
-        }
-        catch (Exception exception) when (exception is TimeoutException or OrleansException)
-        {
-            throw new UnknownOutcomeException(
-                $"Silo '{silo.Name}' has not confirmed the call: {LiveNodes.ReasonOf(silo.Name, exception)}",
-                "It may still take effect. Repeat it.",
-                exception
-            );
-        }
-    }
-
     /// <summary>Null if the silo runs 0.5, or has no registers.</summary>
     public IDataService? Of(RunningSilo silo) =>
         silo.Declaration?.Find(FeatureKinds.Registers) is null ? null : GetGrainService(silo.Address);

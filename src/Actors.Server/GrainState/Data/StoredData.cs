@@ -79,10 +79,9 @@ internal sealed class StoredData(
     /// <inheritdoc/>
     public async Task<ReminderPage> ListRemindersAsync(string prefix, string? after, int limit, CancellationToken cancellationToken)
     {
-        var keeper = await reminders.RequireKeeperAsync(cancellationToken);
-        var page = await reminders.ListAsync(keeper, prefix, after, limit, cancellationToken);
+        var page = await reminders.ListAsync(prefix, after, limit, cancellationToken) ?? throw StoredReminders.NoTable();
         return page.Total == 0 && GenericOf(prefix) is { } generic
-            ? await reminders.ListAsync(keeper, generic, after, limit, cancellationToken)
+            ? await reminders.ListAsync(generic, after, limit, cancellationToken) ?? page
             : page;
     }
 

@@ -170,8 +170,12 @@ internal sealed class TypeRenamer(
 
     private async Task<RenameStep> MoveRemindersAsync(TypeRename rename, string prefix, string? after, bool isDryRun)
     {
-        if (await reminders.FindKeeperAsync(CancellationToken.None) is not { } keeper)
-            return new(null);
+        if (await reminders.FindKeeperAsync(serviceId: null, CancellationToken.None) is not { } keeper)
+            return await reminders.ListAsync(prefix, null, 1, CancellationToken.None) is { Total: > 0 }
+                ? throw new RefusedException(
+                    $"'{rename.From}' has reminders, and no silo with reminders runs. Start one, and repeat the command."
+                )
+                : new(null);
         var page = await reminders.ListAsync(keeper, prefix, after, isDryRun ? 1 : StepMax, CancellationToken.None);
         if (isDryRun)
             return new(null, Reminders: page.Total);

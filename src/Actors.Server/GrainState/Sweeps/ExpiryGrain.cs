@@ -24,7 +24,8 @@ internal interface IExpiryGrain : IGrainWithStringKey
     Task<bool> ExpiresAsync(string storage);
 }
 
-/// <summary>Reads the clock by which states expire. A test cannot set that of the whole silo: Orleans would declare silos dead.</summary>
+/// <summary>Reads the clock by which states expire, and schedules of guests are due. A test cannot set that of the whole silo:
+/// Orleans would declare silos dead.</summary>
 internal delegate DateTimeOffset TimeOfDay();
 
 /// <inheritdoc cref="IExpiryGrain"/>

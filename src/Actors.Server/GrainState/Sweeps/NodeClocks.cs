@@ -1,18 +1,23 @@
 using Actors.Server.Census;
+using Actors.Server.Declarations;
+using Actors.Server.Grains;
 using Actors.Server.Hosting;
-using Actors.Server.Node;
 using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Sweeps;
 
 /// <summary>Asks the nodes for the time. The clocks of guests do not count.</summary>
-internal sealed class NodeClocks(IGrainFactory grains, RegisterHost host, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
+internal sealed class NodeClocks(IGrainFactory grains, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
 {
     /// <exception cref="NoQuorumException">No majority of the nodes answers.</exception>
-    public async Task<AgreedTime> ReadAsync(CountedSilos silos)
+    public Task<AgreedTime> ReadAsync(CountedSilos silos) => ReadAsync(silos.Running, options.Value.OperationTimeout);
+
+    /// <summary>The same on any silo, with a limit for each answer.</summary>
+    /// <exception cref="NoQuorumException">No majority of the nodes answers.</exception>
+    public async Task<AgreedTime> ReadAsync(IEnumerable<RunningSilo> silos, TimeSpan patience)
     {
-        var nodes = silos.Running.Where(silo => silo.Declaration is not null).Select(silo => silo.Name).Intersect(host.Nodes);
-        var answers = await Task.WhenAll(nodes.Select(AskAsync));
+        var nodes = silos.Where(silo => silo.Declaration is not null && silo.Manifest!.HasClass(WriteOnceGrain.TypeName));
+        var answers = await Task.WhenAll(nodes.Select(silo => silo.Name).Distinct().Select(node => AskAsync(node, patience)));
         var clocks = Array.FindAll(answers, answer => answer.Nodes > 0);
         return AgreedTime.Of(clocks.Select(clock => clock.Now), clocks.Select(clock => clock.Nodes).DefaultIfEmpty().Max())
             ?? throw new NoQuorumException(
@@ -21,11 +26,11 @@ internal sealed class NodeClocks(IGrainFactory grains, RegisterHost host, IOptio
             );
     }
 
-    private async Task<(DateTimeOffset Now, int Nodes)> AskAsync(string node)
+    private async Task<(DateTimeOffset Now, int Nodes)> AskAsync(string node, TimeSpan patience)
     {
         try
         {
-            return await grains.GetGrain<IExpiryGrain>(node).ReadClockAsync().WaitAsync(options.Value.OperationTimeout, time);
+            return await grains.GetGrain<IExpiryGrain>(node).ReadClockAsync().WaitAsync(patience, time);
         }
         catch (Exception)
         {

@@ -1,13 +1,20 @@
+using System.Globalization;
 using Actors.Log.Locks;
 using Actors.Log.Locks.Leases;
 using Actors.Operations;
 using Actors.Protocol.Scheduling;
 
-namespace Actors.Scheduling;
+namespace Actors.Server.Scheduling;
 
 /// <summary>The occurrences of a schedule as operators see them, with what the locks of all schedules tell of them.</summary>
 internal sealed class Occurrences(string name, Schedule schedule, IReadOnlyList<(string Lock, LockGrant Grant)> locks)
 {
+    private const string Prefix = "abandoned";
+
+    /// <summary>The lock that shows an abandoned job.</summary>
+    public static string LockOfAbandoned(string schedule, DateTimeOffset planned, long token) =>
+        $"{Prefix}/{token}/{planned.UtcTicks}/{schedule}";
+
     /// <summary>The latest comes first.</summary>
     public IReadOnlyList<OccurrenceStatus> All()
     {
@@ -28,7 +35,7 @@ internal sealed class Occurrences(string name, Schedule schedule, IReadOnlyList<
         [
             .. from each in locks
             let cancelled = HolderOf(each.Grant) is { } holder && holder.IsCancelled() ? holder : null
-            let planned = cancelled is null ? AbandonedJobs.PlannedOf(each.Lock, name) : Times.ToOffset(cancelled.Planned)
+            let planned = cancelled is null ? PlannedOf(each.Lock, name) : Times.ToOffset(cancelled.Planned)
             where planned is not null
             orderby planned
             select new AbandonedJob
@@ -55,6 +62,14 @@ internal sealed class Occurrences(string name, Schedule schedule, IReadOnlyList<
             Error = occurrence.Error,
         };
     }
+
+    /// <summary>The occurrence whose abandoned job holds a lock; null if it is another lock, or one of another schedule.</summary>
+    private static DateTimeOffset? PlannedOf(string lockName, string schedule) =>
+        lockName.Split('/', 4) is [Prefix, _, var planned, var name]
+        && name == schedule
+        && long.TryParse(planned, CultureInfo.InvariantCulture, out var ticks)
+            ? new DateTimeOffset(ticks, TimeSpan.Zero)
+            : null;
 
     private Occurrence? HolderOf(LockGrant grant) => schedule.Occurrences.Find(each => each.Token == grant.Token && !each.IsOperators());
 }

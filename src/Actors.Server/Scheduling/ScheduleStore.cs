@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
-namespace Actors.Scheduling;
+namespace Actors.Server.Scheduling;
 
 /// <summary>All schedules of a service as this process knows them, and the locks of their attempts.</summary>
 /// <param name="services">Those of a silo or a client. Its registers are asked for only once it runs.</param>
@@ -40,6 +40,9 @@ internal sealed class ScheduleStore(
     private long? _servesSince;
     private TaskCompletionSource _changed = NewChange();
 
+    /// <summary>The ServiceId of another application, whose schedules this process only shows and steers; null for its own.</summary>
+    public string? ShownService { get; init; }
+
     public IClockNodes Nodes => nodes;
 
     public TimeProvider Time => time;
@@ -59,11 +62,17 @@ internal sealed class ScheduleStore(
         get
         {
             lock (_lock)
-                return _locks ??= new LockService(Registers, $"{Name}/locks", new LockOptions { Owner = nodes.Own }, time, loggers);
+                return _locks ??= new LockService(
+                    Registers,
+                    $"{Name}/locks",
+                    ShownService is null ? new LockOptions { Owner = nodes.Own } : LockOptions.OnlyShown,
+                    time,
+                    loggers
+                );
         }
     }
 
-    private string Name => $"schedules/{services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId}";
+    private string Name => $"schedules/{ShownService ?? services.GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId}";
 
     private IRegisters Registers => services.GetRequiredService<IRegisters>();
 
@@ -72,7 +81,21 @@ internal sealed class ScheduleStore(
         get
         {
             lock (_lock)
-                return _machine ??= new(Registers, Name, ScheduleTable.Empty, Apply, Options, loggers: loggers) { OwnRules = [] };
+                return _machine ??= new(
+                    Registers,
+                    Name,
+                    ScheduleTable.Empty,
+                    Apply,
+                    Options with
+                    {
+                        IsOnlyShown = ShownService is not null,
+                    },
+                    loggers: loggers
+                )
+                {
+                    OwnRules = [],
+                    Role = ShownService is null ? MachineRole.Member : MachineRole.Onlooker,
+                };
         }
     }
 

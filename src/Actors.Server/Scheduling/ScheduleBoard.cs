@@ -1,22 +1,24 @@
 using Actors.Operations;
 using Actors.Protocol.Scheduling;
-using Microsoft.Extensions.Options;
 
-namespace Actors.Scheduling;
+namespace Actors.Server.Scheduling;
 
-/// <summary>Shows and steers the schedules of the application.</summary>
-internal sealed class ScheduleBoard(IEnumerable<AddedJob> jobs, ScheduleStore store, IOptionsMonitor<ScheduleOptions> options) : ISchedules
+/// <summary>A schedule that this process has.</summary>
+internal sealed record OwnSchedule(string Name, string Expression, string TimeZone, ICalendar Calendar);
+
+/// <summary>Shows and steers the schedules of one application.</summary>
+internal sealed class ScheduleBoard(IEnumerable<OwnSchedule> jobs, ScheduleStore store) : ISchedules
 {
     public async Task<IReadOnlyList<ScheduleStatus>> ListAsync(CancellationToken cancellationToken = default)
     {
         var table = await store.ReadAsync(cancellationToken);
         var locks = await store.Locks.Leases.FindAllAsync(cancellationToken);
-        var added = jobs.Select(job => job.Name).ToHashSet();
+        var added = jobs.ToDictionary(job => job.Name);
         return
         [
-            .. from name in table.Schedules.Keys.Where(name => table.Find(name) is not null).Union(added).Order(StringComparer.Ordinal)
+            .. from name in table.Schedules.Keys.Where(name => table.Find(name) is not null).Union(added.Keys).Order(StringComparer.Ordinal)
             let schedule = table.Find(name) ?? new Schedule()
-            select Show(name, schedule, new Occurrences(name, schedule, locks), added.Contains(name) ? options.Get(name) : null),
+            select Show(name, schedule, new Occurrences(name, schedule, locks), added.GetValueOrDefault(name)),
         ];
     }
 
@@ -62,10 +64,10 @@ internal sealed class ScheduleBoard(IEnumerable<AddedJob> jobs, ScheduleStore st
 
     private ScheduleCommand CommandFor(string name) => new(name, store.Nodes.Own);
 
-    private ScheduleStatus Show(string name, Schedule schedule, Occurrences occurrences, ScheduleOptions? added)
+    private ScheduleStatus Show(string name, Schedule schedule, Occurrences occurrences, OwnSchedule? added)
     {
         var from = schedule.Floor() > store.Now ? schedule.Floor() : store.Now;
-        var next = added is null || schedule.IsPaused ? null : new CronCalendar(added.Expression, added.TimeZone).Next(from);
+        var next = added is null || schedule.IsPaused ? null : added.Calendar.Next(from);
         return new()
         {
             Name = name,

@@ -1,4 +1,4 @@
-namespace Actors.Dashboard.Visits;
+namespace Actors.Server.Background;
 
 /// <summary>Keeps open what visitors look at, each thing once, until no visitor has looked at it for a while. So a page that asks every
 /// second reads no log from its beginning.</summary>

@@ -3,7 +3,7 @@ using Actors.Server.Node;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Actors.Scheduling;
+namespace Actors.Server.Scheduling;
 
 /// <summary>The nodes of the cluster, whose clocks say what is due.</summary>
 internal interface IClockNodes
