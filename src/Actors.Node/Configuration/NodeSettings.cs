@@ -49,6 +49,9 @@ internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecur
             configuration.AddInMemoryCollection(NodesOf(list));
         if (configuration[DataKey] is null && configuration[$"{Clustering}:Node"] is { } node)
             configuration.AddInMemoryCollection([new(DataKey, Path.Combine("data", node))]);
+        // A variable of a script that is not set must not start a new cluster elsewhere.
+        if (configuration[DataKey] is "")
+            throw new SettingsException("--data must name a directory; it is empty.");
         configuration.RequireLogLevels();
         RefuseApplication(configuration);
         var hasTls = configuration.GetSection($"{Clustering}:Tls").Exists();

@@ -36,7 +36,7 @@ internal static class ServerProcess
             await run(stop);
             return 0;
         }
-        catch (SettingsException exception)
+        catch (Exception exception) when (exception is SettingsException || IsOfBinder(exception))
         {
             await Console.Error.WriteLineAsync(exception.Message);
             return 2;
@@ -80,6 +80,11 @@ internal static class ServerProcess
             );
         }
     }
+
+    /// <summary>Only the message tells that .NET could not read a setting. It names the key.</summary>
+    private static bool IsOfBinder(Exception exception) =>
+        exception is InvalidOperationException
+        && exception.Message.StartsWith("Failed to convert configuration value", StringComparison.Ordinal);
 
     private static void SetUnlessSet(string variable, string value)
     {

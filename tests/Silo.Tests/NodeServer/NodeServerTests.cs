@@ -105,6 +105,7 @@ public sealed class NodeServerTests : IDisposable
     [Theory(Timeout = Hang.AfterMs)]
     [InlineData("--urls=http://0.0.0.0:0", "can be reached from other machines")]
     [InlineData("--listen=0.0.0.0", "where other machines reach it")]
+    [InlineData("--Orleans:Messaging:ResponseTimeout=x", "Orleans:Messaging:ResponseTimeout")]
     [InlineData("--node=n7", "does not have this node, 'n7'")]
     [InlineData("--tls-ca=missing.pem", "Tls")]
     public async Task Wrong_settings_end_it_without_a_stack(string setting, string message)

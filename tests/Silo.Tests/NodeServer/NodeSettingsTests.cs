@@ -34,6 +34,7 @@ public sealed class NodeSettingsTests
     [InlineData("--Orleans:Reminders:ProviderType=WriteOnce", "Orleans:Reminders:ProviderType=WriteOnce is for an application")]
     [InlineData("--cluster n1=a:7100,N1=b:7100", "'N1' is named twice")]
     [InlineData("--cluster a:7100", "name=host:port")]
+    [InlineData("--Orleans:Clustering:DataDirectory=", "must name a directory")]
     [InlineData("--Actors:Api=yes", "true or false")]
     [InlineData("--http-connections 0", "above 0")]
     public async Task A_wrong_setting_is_named(string arguments, string message) =>
