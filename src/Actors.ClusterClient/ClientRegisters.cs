@@ -25,6 +25,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     private readonly TimeProvider _time;
     private readonly ClusterProposers _proposers;
     private readonly ClusterRoom _room;
+    private readonly FirstRoutes _first = new();
 
     /// <param name="client">A connected client, or a silo's grain factory.</param>
     /// <param name="timeout">How long a call may take, at most a day. Default: 15 s.</param>
@@ -183,17 +184,21 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     private async Task<TResult> AskAsync<TResult>(Func<IClientEndpointGrain, Task<TResult>> question, CancellationToken cancellationToken)
     {
         var started = _time.GetTimestamp();
-        var route = (uint)Random.Shared.Next();
+        var route = _first.Any();
         while (_timeout - _time.GetElapsedTime(started) is var left && left > TimeSpan.Zero)
         {
             try
             {
-                return await question(_client.GetGrain<IClientEndpointGrain>(route++ % ClusterProposers.FirstRoutes))
+                return await question(_client.GetGrain<IClientEndpointGrain>(route))
                     .WaitAsync(left < AskMax ? left : AskMax, _time, cancellationToken)
                     .ConfigureAwait(false);
             }
-            catch (Exception exception) when (ClusterProposers.IsLost(exception))
+            catch (Exception exception) when (exception is not OperationCanceledException)
             {
+                // Also if the node has answered with an error: it may be the only one that is cut off.
+                route = _first.Leave(route);
+                if (!ClusterProposers.IsLost(exception))
+                    throw;
                 await Task.Delay(ClusterProposer.PauseAfterLoss, _time, cancellationToken).ConfigureAwait(false);
             }
         }

@@ -127,7 +127,9 @@ internal sealed class ClusterProposer : IDisposable
     }
 
     private static async Task<RelayNode?> GreetAsync(ClientEndpoint endpoint, string fingerprint) =>
-        await endpoint.HandshakeAsync().ConfigureAwait(false) is var handshake && handshake.Fingerprint == fingerprint
+        await endpoint.HandshakeAsync().ConfigureAwait(false) is var handshake
+        && handshake.Fingerprint == fingerprint
+        && handshake.IsOfMember()
             ? new RelayNode(handshake.Node, request => endpoint.Waits!.RelayAsync(fingerprint, request))
             : null;
 

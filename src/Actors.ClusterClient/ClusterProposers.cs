@@ -13,16 +13,15 @@ namespace Actors.ClusterClient;
 /// <param name="time">The clock.</param>
 internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimeProvider time) : IDisposable
 {
-    /// <summary>How many routes to try at first: more than most clusters have nodes.</summary>
-    public const int FirstRoutes = 6;
-
     private static readonly TimeSpan HandshakeMax = TimeSpan.FromMilliseconds(500),
         Pause = TimeSpan.FromMilliseconds(20),
         BeginMax = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _ended = new();
+    private readonly FirstRoutes _first = new();
     private string? _ofLogs;
+    private volatile string? _whyUnreachable;
     private ClusterProposer? _current;
     private Task<ClusterProposer?>? _beginning;
     private volatile bool _isDisposed;
@@ -108,7 +107,7 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
                 false
             );
             if (proposer is null)
-                return cluster is null ? ClusterProposer.Unreachable : ClusterProposer.Abandoned;
+                return cluster is null ? ClusterProposer.Unreachable with { Missing = _whyUnreachable } : ClusterProposer.Abandoned;
             // The proposal may have won in the cluster that was there before.
             if (cluster is not null && cluster != proposer.Cluster)
                 return ClusterProposer.Abandoned;
@@ -143,14 +142,16 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
     private async Task<ClusterProposer?> BeginAsync()
     {
         var started = time.GetTimestamp();
-        var route = (uint)Random.Shared.Next();
+        var route = _first.Any();
         string? refusal = null;
         do
         {
             try
             {
-                var endpoint = routes(route++ % FirstRoutes);
+                var endpoint = routes(route);
                 var handshake = await endpoint.HandshakeAsync().WaitAsync(HandshakeMax, time).ConfigureAwait(false);
+                if (!handshake.IsOfMember())
+                    throw new SiloUnavailableException($"Node '{handshake.Node}' is not in the cluster.");
                 refusal = FormatRange.Present.Refusal(handshake.Format);
                 if (refusal is null)
                 {
@@ -162,9 +163,10 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
                     return proposer;
                 }
             }
-            catch (Exception)
+            catch (Exception exception)
             {
                 // Whatever the cause, another node may answer.
+                (route, _whyUnreachable) = (_first.Leave(route), $"None has greeted this process. The last attempt: {exception.Message}");
                 await Task.Delay(Pause, time).ConfigureAwait(false);
             }
             if (refusal is not null)

@@ -89,6 +89,9 @@ internal sealed record Handshake(
             layout.Zones.Count > 0 ? layout.Zones.ToDictionary() : null
         );
 
+    /// <summary>Whether the node is one of that layout. A node that was removed answers until it is stopped.</summary>
+    public bool IsOfMember() => Nodes.Contains(Node);
+
     /// <exception cref="ArgumentException">The handshake describes no valid layout.</exception>
     public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format, Remaining, Zones);
 }

@@ -11,7 +11,7 @@ namespace Actors.ClusterClient;
 internal sealed class Routes : IDisposable
 {
     /// <summary>Orleans distinguishes this many routes by default. Beyond it, routes repeat.</summary>
-    private const int RoutesMax = 8192;
+    public const int Max = 8192;
 
     private static readonly TimeSpan HandshakeMax = TimeSpan.FromMilliseconds(500),
         PauseMin = TimeSpan.FromMilliseconds(200),
@@ -180,7 +180,7 @@ internal sealed class Routes : IDisposable
     {
         var missing = Enumerable.Range(0, _own.Length).Where(IsMissing).ToList();
         var known = missing.Select(node => _own[node]).OfType<Route>().Select(route => route.Endpoint);
-        var fresh = Enumerable.Range(0, 2 * missing.Count).Select(_ => _routes(_tried++ % RoutesMax));
+        var fresh = Enumerable.Range(0, 2 * missing.Count).Select(_ => _routes(_tried++ % Max));
         await Task.WhenAll([.. known.Concat(fresh).Select(HandshakeAsync)]).ConfigureAwait(false);
         lock (_lock)
         {
@@ -230,7 +230,7 @@ internal sealed class Routes : IDisposable
         {
             if (handshake.Fingerprint != _fingerprint)
                 End();
-            if (_isOver)
+            if (_isOver || !handshake.IsOfMember())
                 return;
             Link(endpoint, handshake);
             var index = _layout.IndexOf(handshake.Node);

@@ -72,6 +72,28 @@ public sealed class ClientRegistersTests
         Assert.Equal(Own, (await AdvanceAsync(Registers.ProposeAsync(Key, Own, Cancel))).Proposal);
     }
 
+    [Theory]
+    [InlineData("removed")]
+    [InlineData("gone")]
+    [InlineData("silent")]
+    public async Task A_client_whose_first_routes_all_lead_to_a_node_that_cannot_serve_finds_another(string node)
+    {
+        _nodes.Gone.Add("gone");
+        _nodes.Silent.Add("silent");
+        _nodes.NodeOf = route => route < FirstRoutes.Count ? node : $"n{(route % 3) + 1}";
+        // One call has time for only four silent routes.
+        await AdvanceAsync(Registers.ReadAsync(Key, Cancel));
+        Assert.Equal(Own, (await AdvanceAsync(Registers.ProposeAsync(Key, Own, Cancel))).Proposal);
+    }
+
+    [Fact]
+    public async Task A_client_that_no_node_greets_says_why()
+    {
+        _nodes.NodeOf = _ => "n4";
+        var outcome = await AdvanceAsync(Registers.ReadAsync(Key, Cancel));
+        Assert.Contains("Node 'n4' is not in the cluster.", Assert.Throws<NoQuorumException>(() => outcome.Winner(Key)).Message);
+    }
+
     [Fact]
     public async Task When_no_node_answers_there_is_no_quorum()
     {
