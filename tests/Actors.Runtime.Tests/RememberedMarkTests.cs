@@ -112,13 +112,13 @@ public sealed class RememberedMarkTests
     public async Task A_node_is_told_of_its_own_store_what_it_does_not_say_itself()
     {
         using var nodes = await StartAsync();
-        await nodes["n1"].ProposeAsync(TestNodes.Key(), TestNodes.Proposal("v"), Cancel);
-        // With the hint, a few milliseconds later.
-        while (nodes["n2"].Marks[0].Sequence == 0)
-            await Task.Delay(1, Cancel);
-        var known = nodes["n2"].Marks[0];
+        // No proposer runs: its later rounds and hints would move the marks.
+        var known = (await nodes["n1"].ProcessAsync(new AcceptorRequest("n9", default, [Accept()]))).Mark;
+        var other = (await nodes["n2"].ProcessAsync(new AcceptorRequest("n9", default, [known], [Accept()]))).Mark;
+        await nodes["n1"].ProcessAsync(Request("n9", [default, other]));
+        Assert.Equal((1, 1), (known.Sequence, other.Sequence));
         Assert.Equal([known], (await AskAsync("n1", default)).Heard);
-        Assert.Equal([default, nodes["n1"].Marks[1]], (await nodes["n1"].ProcessAsync(Request("n2", [known, default]))).Heard);
+        Assert.Equal([default, other], (await nodes["n1"].ProcessAsync(Request("n2", [known, default]))).Heard);
         Assert.Empty((await AskAsync("n1", known)).Heard);
         Assert.Empty((await AskAsync("a client", default)).Heard);
 
