@@ -62,7 +62,6 @@ public static class WriteOnceHttpExtensions
 
     /// <summary>Refuses a request that a page of another server makes a browser send. A browser shows its certificate for any page, so call
     /// this before each change. Other programs pass.</summary>
-    /// <param name="request">The request.</param>
     /// <exception cref="ProblemException">403 <c>foreign-page</c>.</exception>
     public static void RefuseForeignPage(this HttpRequest request)
     {
