@@ -1,6 +1,6 @@
 using Actors.ClusterClient;
-using Actors.Operations;
 using Actors.Protocol.Register;
+using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Runtime.Placement;
