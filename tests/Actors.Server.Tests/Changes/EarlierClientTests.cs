@@ -133,6 +133,23 @@ public sealed class EarlierClientTests
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_guest_and_its_decisions_outlast_the_step_from_the_format_before()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartInFormatAsync(FormatRange.Present.Max - 1);
+        await nodes.StartGuestAsync("guest");
+        Assert.Equal(FormatRange.Present.Max - 1, nodes.Services("n1").GetRequiredService<MembershipHost>().Configuration.Format);
+        await Of("guest", "early").TryInitializeAsync("a", Token);
+
+        await nodes.UpgradeAsync();
+
+        await Of("guest", "late").TryInitializeAsync("b", Token);
+        Assert.Equal(("a", "b"), (await Of("n3", "early").WaitForValueAsync(Token), await Of("n3", "late").WaitForValueAsync(Token)));
+
+        IWriteOnce<string> Of(string silo, string key) => nodes.Services(silo).GetRequiredService<IRegisters>().WriteOnce<string>(key);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_cluster_that_never_ran_an_earlier_release_does_not_speak_of_a_way_back()
     {
         await using var nodes = new NodeSet();

@@ -16,8 +16,11 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>From this format on, every silo declares what it is: no silo of 0.5 takes part any more.</summary>
     public const int Declarations = 11;
 
+    /// <summary>From this format on, every silo answers the calls that servers and silos that stop make to the others.</summary>
+    public const int Servers = 12;
+
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, Declarations);
+    public static FormatRange Present { get; } = new(First, Servers);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
     public static (string Name, int Format) LastRelease { get; } = ("0.5", Second);
