@@ -1,5 +1,6 @@
 using Actors.Log;
 using Actors.Operations;
+using Actors.Protocol.Register;
 using Actors.Protocol.Scheduling;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -63,7 +64,7 @@ public sealed class ServedShopTests
         {
             for (var number = 0; number < 200; number++)
                 await shop.SendAsync("b1", "none", "a", number);
-            return await Record.ExceptionAsync(() => slots.ReadAsync(0, Token)) is LogTrimmedException;
+            return await slots.ReadAsync(0, Token) == TrimmedSlot.Proposal;
         });
 
         Task EndAsync(string guest) => areKilled ? shop.Nodes.KillAsync(guest) : shop.Nodes.StopAsync(guest);
