@@ -13,6 +13,9 @@ internal sealed record Build(string Directory, Release Release, int Format = 0)
     /// <summary>The present version.</summary>
     public static Build Present { get; } = new(AppContext.BaseDirectory, Release.Last);
 
+    /// <summary>Whether the silo has no class and no feature of the application.</summary>
+    public bool IsServer { get; init; }
+
     /// <summary>The program.</summary>
     public string Path => System.IO.Path.Combine(Directory, $"{Program}.dll");
 

@@ -86,6 +86,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
             Clients[name].BaseAddress!.ToString(),
             build.Format.ToString(CultureInfo.InvariantCulture),
             Application.Name,
+            $"{build.IsServer}",
         ];
         var process = Signals.Start(new("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
         _running[name] = (process, Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()));

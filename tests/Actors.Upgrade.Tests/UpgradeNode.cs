@@ -18,17 +18,17 @@ namespace Actors.Upgrade.Tests;
 /// <summary>An application with a node of the cluster. It serves HTTP as soon as its silo runs.</summary>
 internal static class UpgradeNode
 {
-    /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build), and the
-    /// release against which the application is written.</param>
+    /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build), the
+    /// release against which the application is written, and whether it is a server.</param>
     public static async Task RunAsync(string[] args)
     {
         var (name, nodes, data, url, format) = (args[0], args[1], args[2], args[3], int.Parse(args[4], CultureInfo.InvariantCulture));
-        var release = new Release(args[5]);
+        var (release, isServer) = (new Release(args[5]), bool.Parse(args[6]));
         var builder = WebApplication.CreateBuilder();
         builder.Logging.SetMinimumLevel(LogLevel.Warning);
         builder.WebHost.UseUrls(url);
-        StoredApplication.Configure(builder, release, name, nodes, data);
-        if (release.Has("0.4"))
+        StoredApplication.Configure(builder, release, name, nodes, data, isServer);
+        if (release.Has("0.4") && !isServer)
         {
             Ongoing.Add(builder.Services);
             HungJob.Add(builder.Services);
@@ -42,9 +42,11 @@ internal static class UpgradeNode
         app.MapGet("/format", (HttpContext context) => FormatOf(context.RequestServices));
         app.MapPost("/format/hold", (HttpRequest request) => HoldAsync(request.HttpContext.RequestServices));
         app.MapPost("/format/begin", (HttpContext context, bool despiteClients) => BeginAsync(context.RequestServices, despiteClients));
-        app.MapPut("/stored", (HttpContext context) => StoredThing.WriteAllAsync(release, context.RequestServices));
-        app.MapGet("/stored", (HttpContext context) => StoredThing.FindAllAsync(release, context.RequestServices));
-        if (release.Has("0.4"))
+        app.MapPut("/stored", (HttpContext context, string kind = "") => StoredThing.WriteAllAsync(release, context.RequestServices, kind));
+        app.MapGet("/stored", (HttpContext context, string kind = "") =>
+            StoredThing.FindAllAsync(release, context.RequestServices, kind: kind)
+        );
+        if (release.Has("0.4") && !isServer)
         {
             Ongoing.Map(app);
             HungJob.Map(app);

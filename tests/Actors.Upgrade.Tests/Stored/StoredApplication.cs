@@ -64,7 +64,15 @@ internal sealed class StoredApplication : IAsyncDisposable
     /// <param name="node">The name of this node.</param>
     /// <param name="nodes">All nodes, each as NAME=HOST:PORT.</param>
     /// <param name="data">The directory of this node.</param>
-    public static void Configure(IHostApplicationBuilder builder, Release release, string node, string nodes, string data)
+    /// <param name="isServer">Whether the silo has no part of the application.</param>
+    public static void Configure(
+        IHostApplicationBuilder builder,
+        Release release,
+        string node,
+        string nodes,
+        string data,
+        bool isServer = false
+    )
     {
         builder.UseOrleans(silo =>
         {
@@ -72,15 +80,22 @@ internal sealed class StoredApplication : IAsyncDisposable
                 silo.Configure<SiloOptions>(options => options.SiloName = node)
                     .ConfigureEndpoints(IPAddress.Loopback, FreePorts.One(), FreePorts.One());
             silo.UseWriteOnce(options =>
-                {
-                    if (node == UpgradeCluster.Guest)
-                        options.Votes = false;
-                    else
-                        (options.Node, options.DataDirectory) = (node, data);
-                    foreach (var each in nodes.Split(','))
-                        options.Nodes[each.Split('=')[0]] = each.Split('=')[1];
-                })
-                .UseWriteOnceReminders()
+            {
+                if (node == UpgradeCluster.Guest)
+                    options.Votes = false;
+                else
+                    (options.Node, options.DataDirectory) = (node, data);
+                foreach (var each in nodes.Split(','))
+                    options.Nodes[each.Split('=')[0]] = each.Split('=')[1];
+            });
+            if (isServer)
+            {
+                silo.Services.PostConfigure<GrainTypeOptions>(options =>
+                    options.Classes.RemoveWhere(type => type.Assembly == typeof(StoredApplication).Assembly)
+                );
+                return;
+            }
+            silo.UseWriteOnceReminders()
                 .AddWriteOnceGrainDirectory(StoredThing.Directory)
                 .AddWriteOnceJournalStorage()
                 .AddWriteOnceGrainStorage(StoredThing.Binary);

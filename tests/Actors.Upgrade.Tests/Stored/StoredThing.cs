@@ -165,22 +165,24 @@ internal sealed record StoredThing(
     /// <summary>What is found after a restore.</summary>
     public string Restored { get; init; } = Text;
 
-    /// <summary>Stores all kinds that a release has.</summary>
-    public static async Task WriteAllAsync(Release release, IServiceProvider services)
+    /// <summary>Stores all kinds that a release has, or those whose names begin with a text.</summary>
+    public static async Task WriteAllAsync(Release release, IServiceProvider services, string kind = "")
     {
-        foreach (var thing in s_all.Where(thing => release.Has(thing.Since)))
+        foreach (var thing in Of(release, kind))
             await thing.WriteAsync(services);
     }
 
     /// <summary>Demands that all of them are there.</summary>
-    public static Task FindAllAsync(Release release, IServiceProvider services, bool restored = false) =>
+    public static Task FindAllAsync(Release release, IServiceProvider services, bool restored = false, string kind = "") =>
         Task.WhenAll(
-            s_all
-                .Where(thing => release.Has(thing.Since))
+            Of(release, kind)
                 .Select(async thing =>
                     Assert.Equal((thing.Kind, restored ? thing.Restored : thing.Text), (thing.Kind, await thing.FindAsync(services)))
                 )
         );
+
+    private static IEnumerable<StoredThing> Of(Release release, string kind) =>
+        s_all.Where(thing => release.Has(thing.Since) && thing.Kind.StartsWith(kind, StringComparison.Ordinal));
 
     private static StoredThing State(string kind, string storage, string name, Cart cart) =>
         new(
