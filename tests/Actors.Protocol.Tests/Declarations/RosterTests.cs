@@ -139,7 +139,9 @@ public sealed class RosterTests
     [InlineData("n1 reminders; g1 reminders @other", "ServiceId = 'default' on n1; 'other' on g1!")]
     [InlineData("n1 cart; g1 cart a b", "grain classes a, b = missing on n1; present on g1")]
     [InlineData("n1 cart reminders; g1 cart", "reminders = missing on g1; present on n1!")]
-    [InlineData("n1; g1 reminders", "reminders = missing on n1; present on g1")]
+    [InlineData("n1 ~events; g1 ~events reminders", "reminders = missing on n1; present on g1")]
+    [InlineData("n1 Default=none; g1 cart Default=30 reminders @shop #0.7", "")]
+    [InlineData("n1; n2 #0.7; g1 cart", "servers: release = 0.6 on n1; 0.7 on n2!")]
     [InlineData("n1 cart; n2 cart:strong", "grain class cart: directory = default on n1; strong on n2!")]
     public void Differences_are_named_and_some_must_not_last(string history, string expected)
     {
