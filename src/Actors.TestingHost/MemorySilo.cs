@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.Server.Handover;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Node;
@@ -51,6 +52,8 @@ internal sealed class MemorySilo : IHostedLifecycleService, IDisposable
         services.AddOptions<SiloOptions>().PostConfigure<MemorySilo>((options, own) => options.SiloName = own.Name);
         ShareMachine(services);
         services.AddKeyedSingleton(OwnClockServices.Key, TimeProvider.System);
+        // Each test that ends would wait for it.
+        services.Configure<CallHandover.Times>(times => times.Forwarding = TimeSpan.Zero);
 
         services.Replace(ServiceDescriptor.Singleton<RegisterStoreFactory>(provider => _ => Of(provider)._node!.Disk.Open()));
         // A guest has these settings too, and opens no store.

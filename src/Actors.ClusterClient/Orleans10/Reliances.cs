@@ -20,6 +20,14 @@ internal static class Reliances
             FailedStart.Parts
         ),
         new(
+            "AddressCaches",
+            GuardsData: false,
+            "calls may fail while a silo stops",
+            Runtime,
+            "Orleans.Runtime.GrainDirectory.LocalGrainDirectory DirectoryCache",
+            "Orleans.Runtime.GrainDirectory.CachedGrainLocator cache"
+        ),
+        new(
             "CommitDeadline",
             GuardsData: false,
             "a transaction may block the deactivation of its grain for hours",

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Actors.Protocol.Declarations;
 using Microsoft.Extensions.Logging;
-using Orleans.Metadata;
 using Orleans.Services;
 
 namespace Actors.Server.Declarations;
@@ -25,20 +24,8 @@ internal sealed class DeclarationService(GrainId id, Silo silo, ILoggerFactory l
 
     public static GrainInterfaceType Interface { get; } = GrainInterfaceType.Create(Name);
 
+    public static ServiceMark Mark { get; } = new(Name);
+
     public Task<byte[]> TellAsync() =>
         Task.FromResult(JsonSerializer.SerializeToUtf8Bytes(own.Value, DeclarationJson.Default.SiloDeclaration));
-
-    /// <summary>Says in the manifest of a silo that it has the service. A silo that only references this library has the interface too,
-    /// and would log an error for each call.</summary>
-    internal sealed class Mark : IGrainInterfacePropertiesProvider
-    {
-        public static bool IsIn(GrainManifest manifest) =>
-            manifest.Interfaces.GetValueOrDefault(Interface)?.Properties.ContainsKey(Name) == true;
-
-        public void Populate(Type interfaceType, GrainInterfaceType grainInterfaceType, Dictionary<string, string> properties)
-        {
-            if (grainInterfaceType == Interface)
-                properties[Name] = "";
-        }
-    }
 }

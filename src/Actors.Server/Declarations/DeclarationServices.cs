@@ -13,7 +13,7 @@ internal static class DeclarationServices
             return;
         services.AddSingleton<OwnDeclaration>();
         services.AddGrainService<DeclarationService>();
-        services.AddSingleton<IGrainInterfacePropertiesProvider, DeclarationService.Mark>();
+        services.AddSingleton<IGrainInterfacePropertiesProvider>(DeclarationService.Mark);
         services.AddSingleton<DeclaredSilos>();
         services.Declare(OrleansFeatures.Of);
     }

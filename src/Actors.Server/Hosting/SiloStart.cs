@@ -1,4 +1,5 @@
 using Actors.Server.Clustering;
+using Actors.Server.Handover;
 using Actors.Server.Health;
 using Actors.Server.Membership;
 using Actors.Server.Node;
@@ -58,6 +59,7 @@ internal sealed class SiloStart : IAsyncDisposable
 
         // 10. Join. Orleans changes the silo's row twice at the start and twice at the stop, each time right after one of these turns.
         Step("turn to join", ServiceLifecycleStage.AfterRuntimeGrainServices - 1, start: _kind.TakeTurnAsync);
+        Step("handover", ServiceLifecycleStage.GrainDirectoryShutdown, stop: _silo.GetRequiredService<CallHandover>().RunAsync);
         Step("turn to be active", ServiceLifecycleStage.BecomeActive - 1, start: _kind.TakeTurnAsync);
         Step("turn to shut down", ServiceLifecycleStage.BecomeActive + 1, stop: _kind.TakeTurnAsync);
 

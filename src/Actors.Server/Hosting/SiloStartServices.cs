@@ -1,5 +1,6 @@
 using Actors.ClusterClient.Orleans10;
 using Actors.Server.GrainState;
+using Actors.Server.Handover;
 using Actors.Server.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -24,6 +25,7 @@ internal static class SiloStartServices
         }
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, Participant>());
         FailedStart.Add(services);
+        CallHandover.Add(services);
         CommitDeadline.Add(services);
         OrleansCheck.Add(services, Reliances.OfSilo);
     }
