@@ -66,6 +66,12 @@ internal sealed class BenchOptions
         $"{WindowSeconds}, {QuickWindowSeconds} with --quick"
     );
 
+    private readonly Option<double?> _warmUp = OptionKinds.Seconds(
+        "--warm-up",
+        "How long a system is loaded after its start, before anything is measured.",
+        $"{FirstWarmUpSeconds}, {QuickFirstWarmUpSeconds} with --quick"
+    );
+
     private readonly Option<string> _silo = new("--silo")
     {
         Description = "The build of our node to measure.",
@@ -93,7 +99,7 @@ internal sealed class BenchOptions
         _page.AcceptOnlyFromAmong([.. Section.All.Select(section => section.Name)]);
         _page.Validators.Add(page =>
         {
-            var others = All.Except([_page, _quick, _rounds, _seconds, _directory]);
+            var others = All.Except([_page, _quick, _rounds, _seconds, _warmUp, _directory]);
             if (!page.Implicit && others.FirstOrDefault(option => page.GetResult(option) is { Implicit: false }) is { } other)
                 page.AddError($"{_page.Name} measures whole sections with this build, and does not take {other.Name}.");
         });
@@ -106,7 +112,7 @@ internal sealed class BenchOptions
     public InsteadOptions Instead { get; } = new();
 
     public IEnumerable<Option> All =>
-        [_quick, Json, _only, _workloads, _callers, _rounds, _seconds, _page, .. Instead.All, _silo, _directory];
+        [_quick, Json, _only, _workloads, _callers, _rounds, _seconds, _warmUp, _page, .. Instead.All, _silo, _directory];
 
     /// <summary>The run that compares what was asked for.</summary>
     public ComparedRun Run(ParseResult parsed, Progress progress) =>
@@ -120,7 +126,7 @@ internal sealed class BenchOptions
     {
         if (parsed.GetResult(_page) is not { Implicit: false })
             return null;
-        var length = ((Option[])[_quick, _rounds, _seconds])
+        var length = ((Option[])[_quick, _rounds, _seconds, _warmUp])
             .Select(parsed.GetResult)
             .Where(result => result is { Implicit: false })
             .SelectMany(result => result!.Tokens.Select(token => token.Value).Prepend(result.Option.Name));
@@ -145,6 +151,9 @@ internal sealed class BenchOptions
     /// <summary>The build of the command <c>actors</c>.</summary>
     public static string Tool => Metadata("Tool");
 
+    /// <summary>The build of the server <c>actors-node</c>.</summary>
+    public static string Node => Metadata("Node");
+
     /// <summary>The program of the sample of this name.</summary>
     public static string Counter => Metadata("Counter");
 
@@ -165,7 +174,7 @@ internal sealed class BenchOptions
             Systems(parsed),
             Cases(parsed),
             parsed.GetValue(_rounds) ?? (quick ? QuickRounds : Rounds),
-            TimeSpan.FromSeconds(quick ? QuickFirstWarmUpSeconds : FirstWarmUpSeconds),
+            TimeSpan.FromSeconds(parsed.GetValue(_warmUp) ?? (quick ? QuickFirstWarmUpSeconds : FirstWarmUpSeconds)),
             new LoadTimes(warmUp, window),
             // Time for the kill, for a new leader, and for some seconds under it.
             new LoadTimes(warmUp, TimeSpan.FromSeconds(8)),

@@ -82,7 +82,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<bool> _storage = new("--storage")
     {
-        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults.",
+        Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests.",
     };
 
     private readonly Option<bool> _restart = new("--restart")
@@ -95,6 +95,13 @@ internal sealed class InsteadOptions
         "How many grains with 20 versions each --storage has for cold activations.",
         $"{Stored}",
         GrowMax
+    );
+
+    private readonly Option<string[]> _layout = OptionKinds.Names(
+        "--layout",
+        "L",
+        "Where the application of --storage and --restart runs.",
+        [.. Enum.GetNames<Layout>().Select(name => name.ToLowerInvariant())]
     );
 
     private readonly Option<bool> _activations = new("--activations")
@@ -147,6 +154,7 @@ internal sealed class InsteadOptions
             _storage,
             _stored,
             _restart,
+            _layout,
             _activations,
             _reminders,
             _maps,
@@ -185,8 +193,9 @@ internal sealed class InsteadOptions
     public ComparedRun? Run(ParseResult parsed, string silo, BenchSettings settings, Progress progress) =>
         parsed.GetValue(_grains) ? new GrainRun(settings, progress)
         : parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
-        : parsed.GetValue(_storage) ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), settings, progress)
-        : parsed.GetValue(_restart) ? new RestartRun(settings, progress)
+        : parsed.GetValue(_storage)
+            ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), Layouts(parsed), settings, progress)
+        : parsed.GetValue(_restart) ? new RestartRun(Layouts(parsed), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
         : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)
         : parsed.GetValue(_maps) ? new MapRun(settings, progress)
@@ -200,4 +209,9 @@ internal sealed class InsteadOptions
     /// <param name="silo">The build of our node.</param>
     public static IReadOnlyList<IPlacedSystem> Placed(string silo) =>
         [new ActorsSystem(silo, hosts: DelayedNetwork.Addresses), new EtcdSystem(DelayedNetwork.Addresses)];
+
+    private Layout[] Layouts(ParseResult parsed) =>
+        parsed.GetValue(_layout) is [_, ..] names
+            ? [.. names.Select(name => Enum.Parse<Layout>(name, ignoreCase: true)).Distinct()]
+            : Enum.GetValues<Layout>();
 }

@@ -31,6 +31,24 @@ public sealed class StorageComparisonTests
         );
 
     [Theory]
+    [InlineData("n2 stops", 2.1, "reached")]
+    [InlineData("guest 2 stops", 3, "not reached: 1.5 instead of 1.1 × redis")]
+    public void A_stop_is_compared_with_Redis_in_both_layouts(string phase, double p50, string verdict) =>
+        Assert.Matches(
+            $"p50 ms, {phase} +≤ 1.1 × redis +{verdict}",
+            Text(RestartComparison.Comparison, [new(1, "redis", phase, 1000, P50Ms: 2), new(1, "write-once", phase, 1000, P50Ms: p50)])
+        );
+
+    [Theory]
+    [InlineData(900, "reached")]
+    [InlineData(800, "not reached: 0.8 of 0.9 × on nodes")]
+    public void Guests_are_compared_with_the_same_application_on_nodes(double writes, string verdict) =>
+        Assert.Matches(
+            $"writes/s, 100 grains +≥ 0.9 × on nodes +{verdict}",
+            Text(GuestComparison.Comparison, [new(1, "on nodes", "write", 100, 1000), new(1, "on guests", "write", 100, writes)])
+        );
+
+    [Theory]
     [InlineData(1, 23)]
     [InlineData(2, 23)]
     [InlineData(3, 69)]

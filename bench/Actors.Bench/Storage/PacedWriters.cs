@@ -13,6 +13,7 @@ internal sealed class PacedWriters : IAsyncDisposable
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(4);
 
     private readonly ConcurrentQueue<(long Started, Task<double> Ms)> _calls = [];
+    private readonly ConcurrentQueue<(long Started, Exception Cause)> _failures = [];
     private readonly Task _pacing;
     private volatile bool _goes = true;
 
@@ -38,6 +39,10 @@ internal sealed class PacedWriters : IAsyncDisposable
             : (Rounds.Median(times.Select(ms => Math.Min(ms, TimeoutMs))), 100.0 * times.Count(double.IsInfinity) / times.Count);
     }
 
+    /// <summary>Why those of them have failed that did.</summary>
+    public IEnumerable<Exception> FailuresBetween(long from, long to) =>
+        _failures.Where(call => call.Started >= from && call.Started < to).Select(call => call.Cause);
+
     private void Pace(IReadOnlyList<IStoringGrain> grains)
     {
         var (started, index) = (Stopwatch.GetTimestamp(), 0);
@@ -53,9 +58,17 @@ internal sealed class PacedWriters : IAsyncDisposable
     }
 
     /// <returns>Infinity if the call fails.</returns>
-    private static async Task<double> MillisecondsAsync(Task call, long started)
+    private async Task<double> MillisecondsAsync(Task call, long started)
     {
-        await call.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return call.IsCompletedSuccessfully ? Stopwatch.GetElapsedTime(started).TotalMilliseconds : double.PositiveInfinity;
+        try
+        {
+            await call;
+            return Stopwatch.GetElapsedTime(started).TotalMilliseconds;
+        }
+        catch (Exception cause)
+        {
+            _failures.Enqueue((started, cause));
+            return double.PositiveInfinity;
+        }
     }
 }

@@ -6,7 +6,7 @@ namespace Actors.Bench.Storage;
 /// <summary>The server behind Orleans' Redis provider. It answers a write when it is on the disk.</summary>
 internal sealed class RedisServer(ServerProcess server) : IAsyncDisposable
 {
-    private const int Port = 7640;
+    private const int Port = 7690;
 
     public static void AddStorage(ISiloBuilder silo) =>
         silo.AddRedisGrainStorage(StoringGrains.Redis, options =>

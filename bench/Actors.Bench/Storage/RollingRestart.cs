@@ -9,30 +9,36 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Actors.Bench.Storage;
 
 /// <summary>
-/// Stops and starts each silo in turn, while an Orleans client has grains write at a fixed pace. Callers that wait for their answers
-/// would use all cores, and their latency would only show what a start takes of these. Some grains keep their state in Redis, which is
-/// not restarted: their steps are those of Orleans, .NET and the machine.
+/// Stops and starts each silo of the application in turn, while an Orleans client has grains write at a fixed pace. Callers that wait for
+/// their answers would use all cores, and their latency would only show what a start takes of these. Some grains keep their state in Redis,
+/// which is not restarted: their steps are those of Orleans, .NET and the machine.
 /// </summary>
-/// <param name="running">Silos with Redis.</param>
+/// <param name="silos">Silos with Redis.</param>
+/// <param name="running">Their processes.</param>
 /// <param name="settings">For how long.</param>
-/// <param name="progress">Where to write the latency of each second.</param>
-internal sealed class RollingRestart(RunningSystem running, BenchSettings settings, Progress progress)
+/// <param name="progress">Where to write the latency of each second, and why calls have failed.</param>
+internal sealed class RollingRestart(SiloCluster silos, RunningSystem running, BenchSettings settings, Progress progress)
 {
     public const int Grains = 1000;
 
-    /// <summary>The first phase, and all phases together.</summary>
-    public const string Before = "before the restart",
-        Whole = "the restart";
+    /// <summary>How the name of a phase ends in which a silo stops.</summary>
+    public const string Stops = "stops";
 
     private const int RedisGrains = 100;
 
-    public static IReadOnlyList<string> Phases { get; } =
-    [
-        Before,
-        .. from node in Enumerable.Range(0, SiloSettings.Count)
-        from phase in (string[])["stops", "is down", "starts", "is back"]
-        select $"{ActorsHosts.NameOf(node)} {phase}",
-    ];
+    /// <summary>All phases together.</summary>
+    public static string Whole(Layout layout) => layout == Layout.Guests ? "the restart of guests" : "the restart";
+
+    /// <summary>The first phase.</summary>
+    public static string Before(Layout layout) => $"before {Whole(layout)}";
+
+    public static IReadOnlyList<string> Phases(Layout layout) =>
+        [
+            Before(layout),
+            .. from silo in Enumerable.Range(0, SiloSettings.Count)
+            from phase in (string[])[Stops, "is down", "starts", "is back"]
+            select $"{(layout == Layout.Guests ? $"guest {silo + 1}" : ActorsHosts.NameOf(silo))} {phase}",
+        ];
 
     public async Task<IReadOnlyList<Measurement>> RunAsync(CancellationToken cancellationToken)
     {
@@ -70,12 +76,12 @@ internal sealed class RollingRestart(RunningSystem running, BenchSettings settin
         await Task.Delay(settings.FirstWarmUp / 2, cancellationToken);
         List<long> bounds = [Stopwatch.GetTimestamp()];
         await PhaseAsync(Task.Delay(settings.Times.Window, cancellationToken));
-        for (var node = 0; node < SiloSettings.Count; node++)
+        for (var silo = silos.First; silo < silos.Count; silo++)
         {
-            await PhaseAsync(running.StopAsync(node));
+            await PhaseAsync(running.StopAsync(silo));
             await PhaseAsync(Task.Delay(settings.Times.Window, cancellationToken));
-            running.StartAgain(node);
-            await PhaseAsync(SiloCluster.AwaitAsync(running, node, SiloSettings.Count));
+            running.StartAgain(silo);
+            await PhaseAsync(SiloCluster.AwaitAsync(running, silo, silos.Count));
             await PhaseAsync(Task.Delay(settings.Times.Window, cancellationToken));
         }
         return bounds;
@@ -89,7 +95,7 @@ internal sealed class RollingRestart(RunningSystem running, BenchSettings settin
 
     private IEnumerable<Measurement> Measure(string way, PacedWriters writers, List<long> bounds)
     {
-        foreach (var (index, phase) in Phases.Index())
+        foreach (var (index, phase) in Phases(silos.Layout).Index())
         {
             var (from, to) = (bounds[index], bounds[index + 1]);
             var seconds = new List<string>();
@@ -97,8 +103,16 @@ internal sealed class RollingRestart(RunningSystem running, BenchSettings settin
                 if (writers.Between(second, Math.Min(second + Stopwatch.Frequency, to)) is { } calls)
                     seconds.Add(calls.P50Ms.ToString("0.0", CultureInfo.InvariantCulture));
             progress.Say($"{way}, {phase}, p50 ms of each second: {string.Join(' ', seconds)}");
+            foreach (var cause in writers.FailuresBetween(from, to).GroupBy(failure => failure.GetType()))
+                progress.Say($"{way}, {phase}: {cause.Count()} × {cause.Key.Name}, such as: {cause.First().Message.Split('\n')[0]}");
             yield return new Measurement(0, way, phase, Grains, P50Ms: writers.Between(from, to)?.P50Ms);
         }
-        yield return new Measurement(0, way, Whole, Grains, FailedPercent: writers.Between(bounds[0], bounds[^1])?.FailedPercent);
+        yield return new Measurement(
+            0,
+            way,
+            Whole(silos.Layout),
+            Grains,
+            FailedPercent: writers.Between(bounds[0], bounds[^1])?.FailedPercent
+        );
     }
 }

@@ -7,7 +7,7 @@ namespace Actors.Bench.Storage;
 
 /// <summary>The callers in a silo.</summary>
 /// <param name="services">The services of the silo.</param>
-/// <param name="node">Which silo it is, from 0.</param>
+/// <param name="node">Which silo of the application it is, from 0.</param>
 internal sealed class SiloCallers(IServiceProvider services, int node)
 {
     /// <summary>How many callers activate or fill stored grains.</summary>
@@ -27,11 +27,11 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         {
             SiloOrder.AwaitSilos silos => AwaitSilosAsync(silos.Count, cancellationToken),
             SiloOrder.Write write => WriteAsync(write, cancellationToken),
-            SiloOrder.Fill fill => EachAsync(fill.Way, fill.Grains, TimeSpan.MaxValue, index =>
+            SiloOrder.Fill fill => EachAsync(fill, fill.Way, fill.Grains, TimeSpan.MaxValue, index =>
                 RetryAsync(() => FillAsync(fill, index), cancellationToken)
             ),
-            SiloOrder.Reactivate again => EachAsync(again.Way, int.MaxValue, again.Time, index => ReactivateAsync(again, index)),
-            SiloOrder.Activate once => EachAsync(once.Way, once.Grains, once.Time, index =>
+            SiloOrder.Reactivate again => EachAsync(again, again.Way, int.MaxValue, again.Time, index => ReactivateAsync(again, index)),
+            SiloOrder.Activate once => EachAsync(once, once.Way, once.Grains, once.Time, index =>
                 ReadAsync(once.Way, once.First + index, deactivates: false)
             ),
             _ => throw new UnreachableException(),
@@ -52,12 +52,18 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             grains.Length,
             (caller, index) => grains[caller].StoreAsync(Keys.Value(caller, index)),
             order.Times,
-            [],
+            order.Processes ?? [],
             null,
             cancellationToken
         );
-        return Measurement.Of(0, order.Way, "", grains.Length, result) with { CpuSPer1000 = null };
+        return Measurement.Of(0, order.Way, "", grains.Length, result) with
+        {
+            CpuSPer1000 = Per1000(order, result.Cpu, result.Latencies.TotalCount),
+        };
     }
+
+    private static double? Per1000(SiloOrder order, CpuUsage used, long calls) =>
+        order.Processes is null || calls == 0 ? null : used.Servers.TotalSeconds * 1000 / calls;
 
     /// <summary>For calls that are not measured. After the death of a silo, they fail until its grains are elsewhere.</summary>
     private static async Task RetryAsync(Func<Task> call, CancellationToken cancellationToken)
@@ -99,11 +105,12 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
     private IStateGrain Stored(string way, int index) => _grains.Get<IStateGrain>(way, FirstStored + index);
 
     /// <summary>Makes so many calls, or as many as begin in the time.</summary>
-    private static async Task<Measurement> EachAsync(string way, int count, TimeSpan time, Func<int, Task> call)
+    private static async Task<Measurement> EachAsync(SiloOrder order, string way, int count, TimeSpan time, Func<int, Task> call)
     {
-        var (started, begun) = (Stopwatch.GetTimestamp(), 0);
+        var (cpu, started, begun) = (new CpuMeter(order.Processes ?? []), Stopwatch.GetTimestamp(), 0);
         await Task.WhenAll(Enumerable.Range(0, Activating).Select(_ => CallAsync()));
-        return new Measurement(0, way, "", Activating, Math.Min(begun, count) / Stopwatch.GetElapsedTime(started).TotalSeconds);
+        var (calls, seconds) = (Math.Min(begun, count), Stopwatch.GetElapsedTime(started).TotalSeconds);
+        return new Measurement(0, way, "", Activating, calls / seconds, CpuSPer1000: Per1000(order, cpu.Read(), calls));
 
         async Task CallAsync()
         {

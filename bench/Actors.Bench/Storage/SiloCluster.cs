@@ -7,12 +7,15 @@ using Actors.Bench.Systems.Actors;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Three of <see cref="SiloProcess"/>.</summary>
+/// <summary>Three of <see cref="SiloProcess"/>: as nodes, or as guests of three servers.</summary>
 /// <param name="Program">This program, with the assemblies of the measured build beside it.</param>
 internal sealed record SiloCluster(string Program) : IServers
 {
     /// <summary>The silo that is killed, or whose disk is slow. The callers are in the first one.</summary>
     public const int Faulty = SiloSettings.Count - 1;
+
+    /// <summary>Where a server has its HTTP, after the ports of its node.</summary>
+    private const int HttpOffset = 5;
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
@@ -33,8 +36,16 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <summary>The places of the silos; null for loopback.</summary>
     public DelayedNetwork? Network { get; init; }
 
+    public Layout Layout { get; init; }
+
+    /// <summary>How many silos there are, nodes and guests.</summary>
+    public int Count => First + SiloSettings.Count;
+
+    /// <summary>The first silo with the application. The others follow it.</summary>
+    public int First => Layout == Layout.Guests ? SiloSettings.Count : 0;
+
     public IReadOnlyList<ServerSpec> Servers(string directory) =>
-        [.. Enumerable.Range(0, SiloSettings.Count).Select(node => Server(directory, node))];
+        [.. Enumerable.Range(0, Count).Select(silo => silo < First ? Server(directory, silo) : Application(directory, silo))];
 
     /// <summary>Starts the silos, and waits until each knows the others.</summary>
     public async Task<RunningSystem> StartAsync(string directory, CancellationToken cancellationToken)
@@ -42,8 +53,8 @@ internal sealed record SiloCluster(string Program) : IServers
         var running = await RunningSystem.StartAsync(this, directory, cancellationToken);
         try
         {
-            for (var node = 0; node < SiloSettings.Count; node++)
-                await AwaitAsync(running, node, SiloSettings.Count);
+            for (var silo = First; silo < Count; silo++)
+                await AwaitAsync(running, silo, Count);
             return running;
         }
         catch
@@ -57,10 +68,10 @@ internal sealed record SiloCluster(string Program) : IServers
     public static Task AwaitAsync(RunningSystem running, int node, int silos) =>
         running.AwaitAsync(token => SendAsync(node, new SiloOrder.AwaitSilos(silos), token));
 
-    /// <summary>Has the callers in a silo carry out an order.</summary>
+    /// <summary>Has the callers in a silo of the application, from 0, carry out an order.</summary>
     /// <exception cref="BenchException">A call has failed, or a silo has ended.</exception>
     public static Task<Measurement> OrderAsync(RunningSystem running, SiloOrder order, int node = 0) =>
-        running.GuardAsync(token => SendAsync(node, order, token));
+        running.GuardAsync(token => SendAsync(((SiloCluster)running.System).First + node, order, token));
 
     private static async Task<Measurement> SendAsync(int node, SiloOrder order, CancellationToken cancellationToken)
     {
@@ -89,7 +100,19 @@ internal sealed record SiloCluster(string Program) : IServers
         }
     }
 
-    private ServerSpec Server(string directory, int node)
+    private static ServerSpec Server(string directory, int node)
+    {
+        var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
+        var nodes = Enumerable
+            .Range(0, SiloSettings.Count)
+            .Select(one => $"{ActorsHosts.NameOf(one)}=127.0.0.1:{SiloSettings.PortOf(one)}");
+        string[] cluster = ["--cluster", string.Join(',', nodes), "--cluster-id", ActorsHosts.ClusterId];
+        var (data, http) = (Path.Combine(directory, name), port + HttpOffset);
+        string[] arguments = [BenchOptions.Node, .. cluster, "--node", name, "--data", data, "--urls", $"http://127.0.0.1:{http}"];
+        return new ServerSpec($"server {name}", data, "dotnet", arguments, [port, port + 1, port + 2, http]);
+    }
+
+    private ServerSpec Application(string directory, int node)
     {
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
         var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, HasPostgres, Network is not null, Sweeps);

@@ -11,6 +11,9 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(Activate), nameof(Activate))]
 internal abstract record SiloOrder
 {
+    /// <summary>The processes whose CPU time counts, that of the callers included; null to measure none.</summary>
+    public IReadOnlyList<int>? Processes { get; init; }
+
     /// <summary>Waits until the silo places grains on exactly so many silos.</summary>
     public sealed record AwaitSilos(int Count) : SiloOrder;
 

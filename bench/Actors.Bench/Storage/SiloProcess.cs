@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using Actors.Bench.Results;
@@ -23,6 +24,7 @@ internal static class SiloProcess
     /// <param name="cancellationToken">Stops it gracefully.</param>
     public static async Task RunAsync(SiloSettings settings, CancellationToken cancellationToken)
     {
+        var port = SiloSettings.PortOf(settings.Node);
         using var host = ActorsHosts.Silo(
             settings.Node,
             [.. Enumerable.Range(0, SiloSettings.Count).Select(settings.AddressOf)],
@@ -34,6 +36,9 @@ internal static class SiloProcess
                 );
                 silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
                 silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
+                if (settings.IsGuest)
+                    silo.UseWriteOnce(options => (options.Votes, options.DataDirectory) = (false, ""))
+                        .ConfigureEndpoints(IPAddress.Loopback, port, port + 1);
                 if (settings.HasRedis)
                     RedisServer.AddStorage(silo);
                 if (settings.HasPostgres)
@@ -49,7 +54,8 @@ internal static class SiloProcess
             var health = host.Services.GetRequiredService<HealthCheckService>();
             while ((await health.CheckHealthAsync(check => check.Name == "node", cancellationToken)).Status == HealthStatus.Unhealthy)
                 await Task.Delay(ProbeDelay, cancellationToken);
-            await ServeAsync(SiloSettings.SocketOf(settings.Node), new SiloCallers(host.Services, settings.Node), cancellationToken);
+            var callers = new SiloCallers(host.Services, settings.Node % SiloSettings.Count);
+            await ServeAsync(SiloSettings.SocketOf(settings.Node), callers, cancellationToken);
         }
         finally
         {

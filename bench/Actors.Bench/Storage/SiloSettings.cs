@@ -3,7 +3,7 @@ using Actors.Bench.Places;
 namespace Actors.Bench.Storage;
 
 /// <summary>The argument of a <see cref="SiloProcess"/>.</summary>
-/// <param name="Node">Which of the three, from 0.</param>
+/// <param name="Node">Which silo, from 0: three nodes, and then three guests.</param>
 /// <param name="Directory">Its data.</param>
 /// <param name="HasRedis">Whether it also has the storage of <see cref="RedisServer"/>.</param>
 /// <param name="HasPostgres">Whether it also has the storages of <see cref="PostgresServers"/>.</param>
@@ -15,6 +15,8 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, b
 
     private const int BasePort = 7600,
         PortsPerSilo = 10;
+
+    public bool IsGuest => Node >= Count;
 
     public static int PortOf(int node) => BasePort + (node * PortsPerSilo);
 

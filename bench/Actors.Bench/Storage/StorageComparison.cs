@@ -20,7 +20,7 @@ internal static class StorageComparison
         Killed = "a node killed",
         Slow = "a disk 20 ms slower";
 
-    /// <summary>What a fault may leave of the speed.</summary>
+    /// <summary>What a fault, or the move to guests, may leave of the speed.</summary>
     public const double Kept = 0.9;
 
     /// <summary>What a write may take beyond its round trip.</summary>
@@ -110,5 +110,5 @@ internal static class StorageComparison
             ]
         );
 
-    private static string Count(int grains) => grains == 1 ? "1 grain" : FormattableString.Invariant($"{grains:N0} grains");
+    public static string Count(int grains) => grains == 1 ? "1 grain" : FormattableString.Invariant($"{grains:N0} grains");
 }

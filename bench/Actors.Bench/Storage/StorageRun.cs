@@ -12,9 +12,11 @@ namespace Actors.Bench.Storage;
 /// <summary>Measures grain state in three silos, a process each. Each round has new silos, and in it all ways take turns, because the
 /// machine changes.</summary>
 /// <param name="stored">The grains that are activated cold.</param>
+/// <param name="layouts">Nodes are compared with databases and under faults, and guests with nodes.</param>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Progress progress) : ComparedRun(StorageComparison.Comparison)
+internal sealed class StorageRun(StoredGrains stored, Layout[] layouts, BenchSettings settings, Progress progress)
+    : ComparedRun(StorageComparison.Comparison with { Further = [.. StorageComparison.Comparison.Further, GuestComparison.Comparison] })
 {
     private const string Own = StoringGrains.WriteOnce;
 
@@ -25,8 +27,17 @@ internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Pr
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        var earlier = await EarlierSilosAsync(cancellationToken);
         var filled = await stored.FillAsync(s_silos, ActorsHosts.Release, cancellationToken);
+        if (layouts.Contains(Layout.Nodes))
+            await MeasureNodesAsync(filled, cancellationToken);
+        if (layouts.Contains(Layout.Guests))
+            await MeasureGuestsAsync(filled, cancellationToken);
+        settings.EmptyPlace("silos");
+    }
+
+    private async Task MeasureNodesAsync(string filled, CancellationToken cancellationToken)
+    {
+        var earlier = await EarlierSilosAsync(cancellationToken);
         var filledEarlier = await stored.FillAsync(earlier, Earlier, cancellationToken);
         var disk = await SlowDisk.BuildAsync(settings.EmptyPlace("slow-disk"), cancellationToken);
         var network = Environment.IsPrivilegedProcess ? await DelayedNetwork.OpenAsync(PlaceComparison.Uneven, cancellationToken) : null;
@@ -39,7 +50,7 @@ internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Pr
                 await using (var running = await stored.StartAsync(earlier, filledEarlier, cancellationToken))
                 {
                     await stored.WarmUpAsync(running, Own, settings.FirstWarmUp / 2);
-                    Add(await stored.ActivateAsync(running, Own) with { System = Earlier }, Activate);
+                    Add(await SiloCluster.OrderAsync(running, stored.Activation(Own)) with { System = Earlier }, Activate);
                 }
                 var silos = s_silos with { HasRedis = true, HasPostgres = true, Disk = disk };
                 await using (var running = await stored.StartAsync(silos, filled, cancellationToken))
@@ -52,7 +63,28 @@ internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Pr
             }
         settings.EmptyPlace("redis");
         settings.EmptyPlace("postgres");
-        settings.EmptyPlace("silos");
+    }
+
+    /// <summary>Both layouts begin with the same stores, and get the same orders.</summary>
+    private async Task MeasureGuestsAsync(string filled, CancellationToken cancellationToken)
+    {
+        for (_round = 1; _round <= settings.Rounds; _round++)
+            foreach (var layout in Enum.GetValues<Layout>())
+            {
+                var system = layout == Layout.Guests ? GuestComparison.OnGuests : GuestComparison.OnNodes;
+                await using var running = await stored.StartAsync(s_silos with { Layout = layout }, filled, cancellationToken);
+                await stored.WarmUpAsync(running, Own, settings.FirstWarmUp / 2);
+                await WarmUpAsync(running, Own, GrainCounts[^1], settings.FirstWarmUp / 2);
+                foreach (var grains in GrainCounts)
+                    await MeasureAsync(Writing(Own, grains), Write);
+                await MeasureAsync(stored.Activation(Own), Activate);
+
+                async Task MeasureAsync(SiloOrder order, string workload)
+                {
+                    var one = await SiloCluster.OrderAsync(running, order with { Processes = running.ProcessIds });
+                    Add(one with { System = system }, workload);
+                }
+            }
     }
 
     /// <summary>A program runs with the assemblies of an earlier release too, so its silos have the same grains and callers.</summary>
@@ -79,7 +111,7 @@ internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Pr
         foreach (var way in ways)
             Add(await WriteAsync(running, way, grains), Write);
         foreach (var way in s_activated)
-            Add(await stored.ActivateAsync(running, way), Activate);
+            Add(await SiloCluster.OrderAsync(running, stored.Activation(way)), Activate);
     }
 
     /// <summary>The measurement without a fault lies between the two with one.</summary>
@@ -114,18 +146,21 @@ internal sealed class StorageRun(StoredGrains stored, BenchSettings settings, Pr
     private static Task WarmUpAsync(RunningSystem running, string way, int grains, TimeSpan time, int node = 0) =>
         SiloCluster.OrderAsync(running, new SiloOrder.Write(way, grains, new LoadTimes(TimeSpan.Zero, time)), node);
 
-    /// <summary>The grains are active before the load begins, so half of the usual warm-up is enough.</summary>
     private Task<Measurement> WriteAsync(RunningSystem running, string way, int grains, int node = 0) =>
-        SiloCluster.OrderAsync(running, new SiloOrder.Write(way, grains, settings.Times with { WarmUp = settings.Times.WarmUp / 2 }), node);
+        SiloCluster.OrderAsync(running, Writing(way, grains), node);
+
+    /// <summary>The grains are active before the load begins, so half of the usual warm-up is enough.</summary>
+    private SiloOrder.Write Writing(string way, int grains) => new(way, grains, settings.Times with { WarmUp = settings.Times.WarmUp / 2 });
 
     private void Add(Measurement one, string workload)
     {
         Add(one with { Round = _round, Workload = workload });
         var latency = one.P50Ms is null ? "" : FormattableString.Invariant($", p50 {one.P50Ms:0.00} ms, p99 {one.P99Ms:0.00} ms");
+        var cpu = one.CpuSPer1000 is null ? "" : FormattableString.Invariant($", CPU {one.CpuSPer1000:0.000} s per 1000");
         progress.Say(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"round {_round}/{settings.Rounds}, {one.System}, {workload}, {one.Callers} at a time: {one.OpsS:N0}/s{latency}"
+                $"round {_round}/{settings.Rounds}, {one.System}, {workload}, {one.Callers} at a time: {one.OpsS:N0}/s{latency}{cpu}"
             )
         );
     }

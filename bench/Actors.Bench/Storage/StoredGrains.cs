@@ -51,9 +51,8 @@ internal sealed class StoredGrains(int count, BenchSettings settings, Progress p
     public Task WarmUpAsync(RunningSystem running, string way, TimeSpan time) =>
         SiloCluster.OrderAsync(running, new SiloOrder.Reactivate(way, WarmUpGrains, time));
 
-    /// <summary>Activates the others, which these silos have never read.</summary>
-    public Task<Measurement> ActivateAsync(RunningSystem running, string way) =>
-        SiloCluster.OrderAsync(running, new SiloOrder.Activate(way, WarmUpGrains, count - WarmUpGrains, settings.Times.Window));
+    /// <summary>The order to activate the others, which these silos have never read.</summary>
+    public SiloOrder Activation(string way) => new SiloOrder.Activate(way, WarmUpGrains, count - WarmUpGrains, settings.Times.Window);
 
     private int WarmUpGrains => (count + 9) / 10;
 }

@@ -3,7 +3,7 @@ namespace Actors.Bench.Systems;
 /// <summary>The servers of a system while they run. If one of them ends by itself, all calls that wait for them fail.</summary>
 internal sealed class RunningSystem : IAsyncDisposable
 {
-    private static readonly TimeSpan StartMax = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(3);
 
     private readonly List<ServerProcess> _servers = [];
     private readonly List<Task> _watches = [];

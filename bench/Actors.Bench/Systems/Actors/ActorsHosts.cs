@@ -10,8 +10,8 @@ namespace Actors.Bench.Systems.Actors;
 /// <summary>The silos and Orleans clients that this program hosts itself.</summary>
 internal static class ActorsHosts
 {
-    // That of `Silo`.
-    private const string ClusterId = "actors";
+    /// <summary>That of <c>Silo</c>.</summary>
+    public const string ClusterId = "actors";
 
     // A gateway that was lost is tried again no sooner than this, as in the command line client.
     private static readonly TimeSpan GatewayRefresh = TimeSpan.FromSeconds(1);
