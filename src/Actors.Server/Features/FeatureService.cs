@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Operations;
+using Actors.Server.Declarations;
 using Actors.Server.Streaming;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -36,7 +37,7 @@ internal sealed class FeatureService(GrainId id, Silo silo, ILoggerFactory logge
 {
     public const string Name = "actors.features";
 
-    public static GrainInterfaceType Interface { get; } = GrainInterfaceType.Create(Name);
+    public static ServiceMark Mark { get; } = new(Name);
 
     public Task<bool> GreetAsync() => Task.FromResult(true);
 

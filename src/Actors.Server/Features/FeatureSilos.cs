@@ -4,6 +4,7 @@ using Actors.Server.Declarations;
 using Actors.Server.Streaming;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Metadata;
 using Orleans.Runtime.Services;
 
 namespace Actors.Server.Features;
@@ -29,6 +30,7 @@ internal sealed class FeatureSilos(
     public static void Add(IServiceCollection silo)
     {
         silo.AddGrainService<FeatureService>();
+        silo.AddSingleton<IGrainInterfacePropertiesProvider>(FeatureService.Mark);
         silo.AddSingleton<FeatureSilos>();
         silo.AddSingleton<IClusterSchedules, ClusterSchedules>();
         silo.AddSingleton<IClusterFailures, ClusterFailures>();
@@ -85,7 +87,7 @@ internal sealed class FeatureSilos(
     /// <summary>The answer of a silo, if it has the service and gives one in time.</summary>
     public async Task<T[]> TryAsync<T>(RunningSilo silo, Func<IFeatureService, Task<T>> ask)
     {
-        if (silo.Manifest?.Interfaces.ContainsKey(FeatureService.Interface) != true)
+        if (silo.Manifest is null || !FeatureService.Mark.IsIn(silo.Manifest))
             return [];
         try
         {
