@@ -1,4 +1,4 @@
-using Actors.Log;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Protocol.Scheduling;
@@ -59,12 +59,13 @@ public sealed class ServedShopTests
         var queue = await StreamAdapterFactory
             .Of(shop.Nodes.Services("b1"), ServedShop.Provider)
             .FindLogAsync(StreamId.Create("none", "a"));
-        var slots = new LogSlots(shop.Nodes.Services("n1").GetRequiredService<IRegisters>(), queue.Name);
+        // Its store tells: a read may be answered from its cache.
+        var node = (ILogRegisters)shop.Nodes.Services("n1").GetRequiredService<IRegisters>();
         await Eventually.IsAsync("a guest trims its queue", async () =>
         {
             for (var number = 0; number < 200; number++)
                 await shop.SendAsync("b1", "none", "a", number);
-            return await slots.ReadAsync(0, Token) == TrimmedSlot.Proposal;
+            return node.FloorOf(new SlotKey(queue.Name, 0)) > 0;
         });
 
         Task EndAsync(string guest) => areKilled ? shop.Nodes.KillAsync(guest) : shop.Nodes.StopAsync(guest);
