@@ -28,7 +28,7 @@ internal static class Welcome
             .. node.Nodes.Select(each => $"  --Orleans:Clustering:Nodes:{each.Key}={each.Value}"),
             node.Tls is not null ? "  and Orleans:Clustering:Tls:CaFile, :CertificateFile and :KeyFile of 'actors certificates node guest'"
             : node.Insecure ? "  --Orleans:Clustering:Insecure=true"
-            : "  --Orleans:Endpoints:AdvertisedIPAddress=127.0.0.1",
+            : null,
             "Ctrl-C stops it.",
         ];
         return string.Join(Environment.NewLine, lines.OfType<string>());

@@ -23,7 +23,7 @@ internal sealed class NodeCommand : SettingsCommand
         Add("--zone", "NAME", Of("Zone"), "The zone of this node. No zone holds a majority of a register's acceptors.");
         Add("--acceptors", "1|3|5", Of("Acceptors"), "How many nodes keep each register; 1 for a cluster of one. [default: 3]");
         Add("--join", null, Of("Join"), "With an empty --data, wait until a running cluster adds this node: 'actors add'.");
-        Add("--restore", null, Of("Restore"), "With an empty --data, wait until the new cluster has a backup: 'actors restore'.");
+        Add("--restore", null, Of("Restore"), "With an empty --data, wait until 'actors restore' has filled the new cluster.");
         Add("--listen", "ADDRESS", Of("ListenAddress"), "Where its three ports listen, as in 0.0.0.0. [default: its address in --cluster]");
         Add("--tls-ca", "FILE", Of("Tls:CaFile"), "The authorities whose certificates are trusted, in PEM. [default: no TLS]");
         Add(
@@ -37,7 +37,7 @@ internal sealed class NodeCommand : SettingsCommand
             "--insecure",
             null,
             NodeSettings.InsecureKey,
-            "Listen where other machines reach this one although there is no TLS: they can read and change everything."
+            "Allow addresses other than loopback without TLS: any caller can read and change everything."
         );
         Add("--urls", "URL", HttpSettings.UrlsKey, $"Where HTTP is served. [default: {HttpSettings.DefaultUrls}; with TLS, https://]");
         Add(

@@ -68,7 +68,7 @@ internal sealed partial class CertifiedRoles(ILoggerFactory loggers, TimeProvide
             : new(
                 StatusCodes.Status403Forbidden,
                 NodeProblems.NoCertificate,
-                "Show a certificate",
+                "A client certificate is required",
                 "This server answers only callers with a certificate of its cluster, at an https:// address of --urls. "
                     + "'actors certificates operator NAME' makes one for the dashboard, and 'client NAME' for metrics and the API."
             );

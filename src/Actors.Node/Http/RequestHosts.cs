@@ -32,7 +32,7 @@ internal sealed class RequestHosts(HttpSettings settings)
             throw new ProblemException(
                 StatusCodes.Status421MisdirectedRequest,
                 NodeProblems.ForeignHost,
-                "This is another server",
+                "Unknown host name",
                 $"'{host.Host}' is no name of this server. Use its IP address, or start "
                     + $"it with --allowed-hosts {host.Host} if the name is its own."
             );

@@ -44,7 +44,7 @@ internal sealed partial class NodeSilo(IServiceProvider services, ILogger<NodeSi
     public async Task<string?> ProblemAsync(string check)
     {
         if (!IsMade)
-            return "The node looks for its address and opens its stores.";
+            return "The node is resolving its address and opening its stores.";
         var entry = (await services.GetRequiredService<HealthCheckService>().CheckHealthAsync(each => each.Name == check)).Entries[check];
         return entry.Status == HealthStatus.Healthy ? null : entry.Description;
     }
@@ -110,7 +110,7 @@ internal sealed partial class NodeSilo(IServiceProvider services, ILogger<NodeSi
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "The node leaves without goodbye: there is no majority to take it. Nothing is lost, and the other nodes will notice."
+        Message = "The node stops without leaving the membership: no majority is up. Nothing is lost, and the other nodes will notice."
     )]
     private partial void LogNoGoodbye();
 }
