@@ -1,4 +1,3 @@
-using Actors.Bench.Results;
 using Actors.Bench.Systems;
 
 namespace Actors.Bench.Storage;
