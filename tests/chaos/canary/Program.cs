@@ -140,20 +140,6 @@ public sealed class Draft([PersistentState("state")] IPersistentState<int> state
 
 public sealed class Letter([PersistentState("state")] IPersistentState<int> state) : Text(state);
 
-public interface ITicker : IGrainWithStringKey
-{
-    Task StartAsync();
-}
-
-public sealed class Ticker : Grain, ITicker, IRemindable
-{
-    public static readonly TimeSpan Period = TimeSpan.FromSeconds(3);
-
-    public Task StartAsync() => this.RegisterOrUpdateReminder("tick", Period, Period);
-
-    public Task ReceiveReminder(string reminderName, TickStatus status) => Events.Note($"tick {this.GetPrimaryKeyString()}");
-}
-
 [ImplicitStreamSubscription("inbox")]
 public sealed class Inbox : Grain, IGrainWithStringKey, IStreamSubscriptionObserver
 {
@@ -192,10 +178,4 @@ public sealed class OtherDirectory(string name) : IGrainPropertiesProvider
         if (grainClass == typeof(Cart))
             properties[WellKnownGrainTypeProperties.GrainDirectory] = name;
     }
-}
-
-/// <summary>The script gathers the output of all silos in one file.</summary>
-public static class Events
-{
-    public static Task Note(string line) => Console.Error.WriteLineAsync(line);
 }
