@@ -29,7 +29,8 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
     public static IReadOnlyList<Section> All { get; } =
     [
         Compared(SystemComparison.Comparison),
-        Compared(StorageComparison.Comparison, "--storage"),
+        Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
+        Compared(GuestComparison.Comparison, "--storage", "--layout", "guests"),
         Compared(RestartComparison.Comparison, "--restart"),
         Compared(ActivationComparison.Comparison, "--activations"),
         Compared(ReminderComparison.Comparison, "--reminders"),

@@ -27,13 +27,13 @@ internal static class Report
             part.Rows.Select(row => row.Numbers)
         );
 
-    /// <summary>A further table is left out if nothing of it was measured.</summary>
+    /// <summary>A table is left out if nothing of it was measured.</summary>
     private static IEnumerable<(Comparison Comparison, IReadOnlyList<ResultRow> Rows)> Parts(
         Comparison comparison,
         IReadOnlyList<Measurement> all
     ) =>
         comparison
             .Further.Select(further => (further, Rows: ResultRow.All(further, all)))
-            .Where(part => part.Rows.Count > 0)
-            .Prepend((comparison, ResultRow.All(comparison, all)));
+            .Prepend((comparison, Rows: ResultRow.All(comparison, all)))
+            .Where(part => part.Rows.Count > 0);
 }
