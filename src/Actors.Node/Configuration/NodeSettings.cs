@@ -98,7 +98,10 @@ internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecur
                 : Is(key, $"{Clustering}:ProviderType") ? !Is(value, "WriteOnce")
                 : key.EndsWith(":ProviderType", StringComparison.OrdinalIgnoreCase)
             )
-                throw new SettingsException($"The setting {key}={value} is for an application. Remove it: this server is only a node.");
+                throw new SettingsException(
+                    $"The setting {key}={value} is for an application, and this server is only a node. Remove it from the environment, "
+                        + $"or from the appsettings files in {Environment.CurrentDirectory}; or start the server in another folder."
+                );
 
         static bool Is(string? text, string other) => other.Equals(text, StringComparison.OrdinalIgnoreCase);
     }

@@ -22,7 +22,7 @@ internal sealed record SiloDeclaration(
     /// <summary>Whether it is <see cref="OfEarlier"/>.</summary>
     public bool IsEarlier() => Format == 0;
 
-    /// <summary>Whether it runs no application: it has no grain class, and only the features that <c>UseWriteOnce</c> gives each silo.</summary>
+    /// <summary>Whether it runs no application: it has no grain class, and no feature beyond those of <c>UseWriteOnce</c>.</summary>
     public bool IsServer() =>
         Classes.Count == 0
         && Features.All(feature =>

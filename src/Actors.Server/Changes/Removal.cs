@@ -20,7 +20,7 @@ internal sealed partial class Removal(
 )
 {
     private const string Done =
-        "The cluster has removed this node, and the other nodes have all that it held. Stop it: its data directory may be deleted.";
+        "The cluster has removed this node, and the other nodes have copied its data. Stop it: its data directory may be deleted.";
 
     private volatile bool _isDone;
 

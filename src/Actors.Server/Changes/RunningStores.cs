@@ -36,7 +36,11 @@ internal sealed class RunningStores(TimeProvider time)
     /// <summary>The running store of a name.</summary>
     /// <exception cref="BadHttpRequestException">There is none.</exception>
     public PaxosNode Require(string name) =>
-        Find(name) ?? throw new BadHttpRequestException($"Store '{name}' is not open.", StatusCodes.Status503ServiceUnavailable);
+        Find(name)
+        ?? throw new BadHttpRequestException(
+            $"The node is starting or stopping: its store '{name}' is not open. Try again in a few seconds.",
+            StatusCodes.Status503ServiceUnavailable
+        );
 
     /// <summary>The running store of a name, as soon as there is one.</summary>
     public async Task<PaxosNode> GetAsync(string name, CancellationToken cancellationToken)

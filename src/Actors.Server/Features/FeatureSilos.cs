@@ -20,7 +20,7 @@ internal sealed class FeatureSilos(
 ) : GrainServiceClient<IFeatureService>(services)
 {
     /// <summary>Ends what is said of a feature that no silo has declared.</summary>
-    public const string NotOfEarlier = "If a silo of 0.5 has, ask that one.";
+    public const string NotOfEarlier = "Silos of 0.5 are not checked: if one has it, ask that one.";
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 

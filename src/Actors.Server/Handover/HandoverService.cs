@@ -17,7 +17,7 @@ internal interface IHandoverService : IGrainService
 
 /// <inheritdoc cref="IHandoverService"/>
 internal sealed class HandoverService(GrainId id, Silo own, ILoggerFactory loggers, IServiceProvider services)
-    : GrainService(id, own, loggers),
+    : SiloService(id, own, loggers),
         IHandoverService
 {
     public const string Name = "actors.handover";

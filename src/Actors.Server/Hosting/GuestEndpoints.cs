@@ -46,7 +46,7 @@ internal sealed class GuestEndpoints(IOptions<WriteOnceNodeOptions> node) : IPos
         return socket;
     }
 
-    /// <summary>Orleans' listeners share their ports. A second guest would take the address of the first, and declare that one dead.</summary>
+    /// <summary>Orleans' listeners share their ports: a second guest would take the first one's address, and declare it dead.</summary>
     private sealed class Validator(IOptions<WriteOnceNodeOptions> node, IOptions<EndpointOptions> endpoints) : IConfigurationValidator
     {
         public void ValidateConfiguration()

@@ -46,7 +46,7 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
             ? $"{nameof(options.DataDirectory)} is '{options.DataDirectory}', and a guest ({nameof(options.Votes)} = false) keeps nothing. "
                 + "Remove it, or let this silo vote."
         : options.Nodes.ContainsKey(options.Node)
-            ? $"{nameof(options.Node)} is '{options.Node}', the name of a node, and this silo is a guest ({nameof(options.Votes)} = false). "
+            ? $"{nameof(options.Node)} is '{options.Node}', a node's name, and this silo is a guest ({nameof(options.Votes)} = false). "
                 + "Remove it, or let this silo vote."
         : options.ListenAddress is not null
             ? $"{nameof(options.ListenAddress)} is for nodes. Set the ports and addresses of a guest in EndpointOptions."

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Server.Declarations;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime.Services;
 using Orleans.Services;
@@ -17,7 +18,7 @@ internal interface IProblemService : IGrainService
 
 /// <inheritdoc cref="IProblemService"/>
 internal sealed class ProblemService(GrainId id, Silo silo, ILoggerFactory loggers, SiloProblems problems)
-    : GrainService(id, silo, loggers),
+    : SiloService(id, silo, loggers),
         IProblemService
 {
     public async Task<byte[]> FindAsync() => JsonSerializer.SerializeToUtf8Bytes(await problems.FindAsync(), ReflectedJson.Web);

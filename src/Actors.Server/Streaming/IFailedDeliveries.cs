@@ -31,7 +31,7 @@ internal interface IClusterFailures
     /// <summary>Those of one provider; of all if it is null.</summary>
     Task<FailureListing> ListAsync(string? provider, CancellationToken cancellationToken);
 
-    /// <summary>Removes a failure, after it has sent its events again or without that.</summary>
+    /// <summary>Removes a failure, optionally after sending its events again.</summary>
     /// <returns>False if there is no such failure.</returns>
     Task<bool> EndAsync(string provider, long id, bool sendsAgain, CancellationToken cancellationToken);
 }

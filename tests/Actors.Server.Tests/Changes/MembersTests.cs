@@ -45,7 +45,7 @@ public sealed class MembersTests
         await nodes.StartAsync("n3");
 
         await SettledAsync(nodes["n1"]);
-        await nodes.Log.WaitAsync("Node n2: The cluster has removed this node, and the other nodes have all that it held.");
+        await nodes.Log.WaitAsync("Node n2: The cluster has removed this node, and the other nodes have copied its data.");
         await nodes.StopAsync("n2");
         await DecideAllAsync(nodes["n3"], "shipped");
     }

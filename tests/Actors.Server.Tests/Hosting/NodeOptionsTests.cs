@@ -64,7 +64,7 @@ public sealed class NodeOptionsTests
             { "Nodes must name at least one node.", options => options.Nodes.Clear() },
             { "Nodes: 'nowhere' is not host:port", options => options.Nodes["n1"] = "nowhere" },
             { "DataDirectory is 'data', and a guest (Votes = false) keeps nothing.", options => options.DataDirectory = "data" },
-            { "Node is 'n1', the name of a node, and this silo is a guest", options => options.Node = "n1" },
+            { "Node is 'n1', a node's name, and this silo is a guest", options => options.Node = "n1" },
             { "Restore is for nodes.", options => options.Restore = true },
             { "ListenAddress is for nodes.", options => options.ListenAddress = System.Net.IPAddress.Any },
             { "ConnectionsMax must be between", options => options.ConnectionsMax = 7 },

@@ -44,7 +44,7 @@ internal interface IDataService : IGrainService
 
 /// <inheritdoc cref="IDataService"/>
 internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers, IServiceProvider services)
-    : GrainService(id, silo, loggers),
+    : SiloService(id, silo, loggers),
         IDataService
 {
     private static readonly DeactivationReason Reason = new(
