@@ -17,6 +17,9 @@ internal static class FreePorts
     /// <summary>Claimed until the process ends.</summary>
     private static readonly (FileStream Claim, int First) s_block = ClaimBlock();
 
+    /// <summary>Tests of Orleans' default ports listen on these.</summary>
+    private static readonly int[] s_ofOrleans = [11_111, 30_000];
+
     private static int s_next = s_block.First;
 
     public static int One() => Consecutive(1);
@@ -33,7 +36,7 @@ internal static class FreePorts
             var end = Interlocked.Add(ref s_next, count);
             if (end > s_block.First + BlockSize)
                 Interlocked.Exchange(ref s_next, s_block.First);
-            else if (Enumerable.Range(end - count, count).All(IsFree))
+            else if (Enumerable.Range(end - count, count).All(port => !s_ofOrleans.Contains(port) && IsFree(port)))
                 return end - count;
         }
     }

@@ -100,7 +100,7 @@ public sealed class WriteOnceNodeOptions
     /// <summary>Whether this silo is a node. False makes it a guest, without a <see cref="DataDirectory"/> and a name in
     /// <see cref="Nodes"/>. Default: true.</summary>
     /// <remarks>A guest uses the registers of the nodes and runs grains. Any number may come and go, up to 500 silos in all. Its ports are
-    /// those of Orleans' <c>EndpointOptions</c>, or free ones on loopback if all nodes are there and it names no address.</remarks>
+    /// those of Orleans' <c>EndpointOptions</c>. If it names no address and all nodes are on loopback, it is there too.</remarks>
     public bool Votes { get; set; } = true;
 
     /// <summary>Whether this is a cluster of one only because <c>UseWriteOnceLocalhost</c> has found no configuration.</summary>

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
@@ -159,6 +160,31 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
             change(row);
             return await guest.UpdateRowAsync(row, etag, table.Version.Next(), Token);
         }
+    }
+
+    /// <summary>A client of an earlier release may name the default gateway.</summary>
+    [Fact]
+    public void On_loopback_the_first_guest_keeps_the_default_ports_and_one_that_starts_with_it_takes_others()
+    {
+        using IHost first = Build(),
+            second = Build();
+        Assert.Equal((EndpointOptions.DEFAULT_SILO_PORT, EndpointOptions.DEFAULT_GATEWAY_PORT), PortsOf(first));
+        var (silo, gateway) = PortsOf(second);
+        Assert.Equal(
+            4,
+            new[] { silo, gateway, EndpointOptions.DEFAULT_SILO_PORT, EndpointOptions.DEFAULT_GATEWAY_PORT }.Distinct().Count()
+        );
+        Assert.Equal(silo, second.Services.GetRequiredService<IOptionsMonitor<EndpointOptions>>().CurrentValue.SiloPort);
+
+        static IHost Build() =>
+            NodeSet.Build(builder =>
+                builder.UseOrleans(silo => silo.UseWriteOnce(options => (options.Votes, options.Nodes["n1"]) = (false, "127.0.0.1:7100")))
+            );
+
+        static (int, int) PortsOf(IHost guest) =>
+            guest.Services.GetRequiredService<IOptions<EndpointOptions>>().Value is var ports
+                ? (ports.SiloPort, ports.GatewayPort)
+                : default;
     }
 
     [Fact(Timeout = Hang.AfterMs)]
