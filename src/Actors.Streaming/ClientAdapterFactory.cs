@@ -12,7 +12,7 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
 {
     private static readonly TimeSpan RepeatsFor = TimeSpan.FromSeconds(10);
 
-    /// <summary>With its type. Orleans would look that up among the classes of the silos, which it reads only once a minute.</summary>
+    /// <summary>With its type. Orleans would look that up among the classes of the silos, which it reads only now and then.</summary>
     private readonly GrainId _appender = GrainId.Create(ProviderProperties.Appender, name);
 
     public string Name => name;

@@ -19,6 +19,11 @@ public static class WriteOnceClusteringClientBuilderExtensions
         options.GatewayListRefreshPeriod = TimeSpan.FromSeconds(2)
     );
 
+    /// <summary>A client that has read the grain classes while only servers ran can call no grain until it reads them again.</summary>
+    private static readonly ConfigureOptions<TypeManagementOptions> AskForClassesOften = new(static options =>
+        options.TypeMapRefreshInterval = TimeSpan.FromSeconds(2)
+    );
+
     /// <summary>Finds the gateways of a cluster whose silos use write-once clustering, by asking any of its nodes. The client
     /// stays connected to all of them, so that silos can call it after a rolling restart. It asks every 2 s, unless the application sets
     /// <see cref="GatewayOptions.GatewayListRefreshPeriod"/>.</summary>
@@ -37,6 +42,7 @@ public static class WriteOnceClusteringClientBuilderExtensions
         builder.Services.AddSingleton<IGatewayListProvider, WriteOnceGatewayListProvider>();
         // First, so that the application's own period counts wherever it is set.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<GatewayOptions>>(AskOften));
+        builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<TypeManagementOptions>>(AskForClassesOften));
         builder.StayConnected();
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceGatewayOptions>>().Value.Tls);

@@ -3,6 +3,7 @@ using Actors.Server.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Storage;
 
@@ -55,6 +56,29 @@ public sealed class NodeServerTests : IDisposable
         await RequireRefusalAsync(node, "Host", "other.example", HttpStatusCode.MisdirectedRequest, "foreign-host");
         await RequireRefusalAsync(node, "Origin", "http://other.example", HttpStatusCode.Forbidden, "foreign-page");
         await node.StopAsync();
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_client_that_has_met_only_the_server_finds_the_classes_of_a_guest()
+    {
+        var cluster = FreePorts.Cluster(1);
+        await using var node = await StartAsync(cluster);
+        using var client = new HostBuilder()
+            .UseOrleansClient(orleans => orleans.UseWriteOnce((WriteOnceClientOptions options) => options.Nodes["n1"] = cluster[3..]))
+            .Build();
+        await client.StartAsync();
+        var grains = client.Services.GetRequiredService<IGrainFactory>();
+        Assert.Throws<ArgumentException>(() => grains.GetGrain<ITally>(1));
+        Assert.Equal(2, client.Services.GetRequiredService<IOptions<TypeManagementOptions>>().Value.TypeMapRefreshInterval.TotalSeconds);
+
+        using var guest = await JoinAsync(node);
+
+        await Eventually.IsAsync("the grain answers", async () => await Record.ExceptionAsync(CallAsync) is null);
+        await client.StopAsync();
+        await guest.StopAsync();
+        await node.StopAsync();
+
+        Task CallAsync() => grains.GetGrain<ITally>(1).AddAsync();
     }
 
     [Fact(Timeout = Hang.AfterMs)]
