@@ -46,7 +46,7 @@ internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecur
         configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = Defaults });
         configuration.AddInMemoryCollection(arguments.Where(setting => setting.Key != NodesKey));
         if ((arguments.GetValueOrDefault(NodesKey) ?? configuration[NodesKey]) is { } list)
-            configuration.AddInMemoryCollection(NodesOf(list));
+            configuration.AddInMemoryCollection(NodesOf(list, configuration.GetSection(NodesKey)));
         if (configuration[DataKey] is null && configuration[$"{Clustering}:Node"] is { } node)
             configuration.AddInMemoryCollection([new(DataKey, Path.Combine("data", node))]);
         // A variable of a script that is not set must not start a new cluster elsewhere.
@@ -80,13 +80,16 @@ internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecur
             .Select(section => section.Path)
             .Except([Clustering, ApiKey, ConnectionsKey, .. OfOrleans.Select(key => $"Orleans:{key}")], StringComparer.OrdinalIgnoreCase);
 
-    private static Dictionary<string, string?> NodesOf(string list)
+    /// <summary>The keys that stand for a list in one value. Configuration would merge them with the nodes of a file.</summary>
+    private static Dictionary<string, string?> NodesOf(string list, IConfigurationSection configured)
     {
-        var nodes = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
+        var nodes = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase) { [NodesKey] = null };
         foreach (var (name, address) in SettingsCommand.NodesOf(list))
             if (!nodes.TryAdd($"{NodesKey}:{name}", address))
                 throw new SettingsException($"--cluster: '{name}' is named twice.");
-        return nodes;
+        return configured.GetChildren().FirstOrDefault(node => !nodes.ContainsKey(node.Path)) is { } other
+            ? throw new SettingsException($"--cluster does not name '{other.Key}', but the setting {other.Path} does. Keep one list.")
+            : nodes;
     }
 
     /// <summary>Settings are often shared with the guests. With theirs, this would be no node, or run a part of the application.</summary>

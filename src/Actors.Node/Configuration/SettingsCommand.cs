@@ -17,9 +17,10 @@ internal abstract class SettingsCommand(string description)
     /// <exception cref="SettingsException">The text has another form.</exception>
     public static KeyValuePair<string, string>[] NodesOf(string list) =>
         [
-            .. list.Split(',', StringSplitOptions.TrimEntries)
+            .. list.TrimEnd(',', ' ')
+                .Split(',', StringSplitOptions.TrimEntries)
                 .Select(node =>
-                    node.Split('=', 2) is [{ Length: > 0 } name, var address]
+                    node.Split('=', 2, StringSplitOptions.TrimEntries) is [{ Length: > 0 } name, var address]
                         ? KeyValuePair.Create(name, address)
                         : throw new SettingsException($"--cluster: '{node}' is not of the form name=host:port, as in n1=127.0.0.1:7100.")
                 ),

@@ -22,6 +22,17 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
+    public void A_list_in_one_setting_may_have_spaces_and_a_last_comma()
+    {
+        var read = new ConfigurationManager();
+        read.AddInMemoryCollection([new(NodeSettings.NodesKey, "n1 = a:7100, n2=b:7100, ")]);
+        NodeSettings.From(read, new Dictionary<string, string?>());
+        var nodes = read.GetSection(NodeSettings.NodesKey);
+        Assert.Equal(["n1=a:7100", "n2=b:7100"], nodes.GetChildren().Select(node => $"{node.Key}={node.Value}"));
+        Assert.Null(nodes.Value);
+    }
+
+    [Fact]
     public async Task Mistyped_keys_and_those_of_the_demo_are_named() =>
         Assert.Equal(
             ["Orleans:Clusterin", "Actors:Node"],
@@ -33,6 +44,7 @@ public sealed class NodeSettingsTests
     [InlineData("--Orleans:Clustering:ProviderType=Redis", "ProviderType=Redis is for an application")]
     [InlineData("--Orleans:Reminders:ProviderType=WriteOnce", "Orleans:Reminders:ProviderType=WriteOnce is for an application")]
     [InlineData("--cluster n1=a:7100,N1=b:7100", "'N1' is named twice")]
+    [InlineData("--Orleans:Clustering:Nodes:a=a:7100 --cluster n1=b:7100", "does not name 'a'")]
     [InlineData("--cluster a:7100", "name=host:port")]
     [InlineData("--Orleans:Clustering:DataDirectory=", "must name a directory")]
     [InlineData("--Actors:Api=yes", "true or false")]
