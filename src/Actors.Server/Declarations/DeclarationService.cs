@@ -17,7 +17,7 @@ internal interface IDeclarationService : IGrainService
 
 /// <inheritdoc cref="IDeclarationService"/>
 internal sealed class DeclarationService(GrainId id, Silo silo, ILoggerFactory loggers, OwnDeclaration own)
-    : SiloService(id, silo, loggers),
+    : GrainService(id, silo, loggers),
         IDeclarationService
 {
     public const string Name = "actors.declaration";

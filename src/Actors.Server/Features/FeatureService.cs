@@ -32,7 +32,7 @@ internal interface IFeatureService : IGrainService
 
 /// <inheritdoc cref="IFeatureService"/>
 internal sealed class FeatureService(GrainId id, Silo silo, ILoggerFactory loggers, IServiceProvider services)
-    : SiloService(id, silo, loggers),
+    : GrainService(id, silo, loggers),
         IFeatureService
 {
     public const string Name = "actors.features";

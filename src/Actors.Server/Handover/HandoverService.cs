@@ -17,7 +17,7 @@ internal interface IHandoverService : IGrainService
 
 /// <inheritdoc cref="IHandoverService"/>
 internal sealed class HandoverService(GrainId id, Silo own, ILoggerFactory loggers, IServiceProvider services)
-    : SiloService(id, own, loggers),
+    : GrainService(id, own, loggers),
         IHandoverService
 {
     public const string Name = "actors.handover";

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Actors.Server.Declarations;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime.Services;
 using Orleans.Services;
@@ -18,7 +17,7 @@ internal interface IProblemService : IGrainService
 
 /// <inheritdoc cref="IProblemService"/>
 internal sealed class ProblemService(GrainId id, Silo silo, ILoggerFactory loggers, SiloProblems problems)
-    : SiloService(id, silo, loggers),
+    : GrainService(id, silo, loggers),
         IProblemService
 {
     public async Task<byte[]> FindAsync() => JsonSerializer.SerializeToUtf8Bytes(await problems.FindAsync(), ReflectedJson.Web);

@@ -44,7 +44,7 @@ internal interface IDataService : IGrainService
 
 /// <inheritdoc cref="IDataService"/>
 internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers, IServiceProvider services)
-    : SiloService(id, silo, loggers),
+    : GrainService(id, silo, loggers),
         IDataService
 {
     private static readonly DeactivationReason Reason = new(
