@@ -42,6 +42,11 @@ internal sealed class GuestServing(
             _hasAnswered = true;
             return null;
         }
+        // Orleans knows the class only from a node whose silo has started.
+        catch (ArgumentException)
+        {
+            return $"{Who} finds no node that serves: the nodes may be starting, or wait for a backup. 'actors status' tells.";
+        }
         catch (Exception exception)
         {
             return $"The registers do not answer {Who}: {exception.Message}";

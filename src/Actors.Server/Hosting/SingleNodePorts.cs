@@ -16,7 +16,8 @@ internal static class SingleNodePorts
                 throw new OrleansConfigurationException(
                     $"Port {port} of {address} is in use, and this node needs ports {ports.Silo} to {ports.All.Last()}. Stop the other "
                         + $"application, or give this one another port: UseWriteOnceLocalhost(port: {other}) in the silo and its clients, "
-                        + $"or the address in {nameof(WriteOnceNodeOptions.Nodes)}."
+                        + $"or the address in {nameof(WriteOnceNodeOptions.Nodes)}. If this silo was to join the other, it has not "
+                        + "found its section Orleans:Clustering: check the spelling, and which environment its appsettings file is for."
                 );
     }
 

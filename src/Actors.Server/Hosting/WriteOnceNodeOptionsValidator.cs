@@ -8,7 +8,8 @@ namespace Actors.Server.Hosting;
 /// <summary>Refuses a wrong configuration when it is first read, so nothing is made, opened or created with it.</summary>
 internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnceNodeOptions>
 {
-    private const string Localhost = "For development, UseWriteOnceLocalhost() sets up one node on this machine.";
+    private const string AsGuest = "An application that runs beside the nodes, without a disk, sets Votes = false.",
+        Localhost = "For development, UseWriteOnceLocalhost() sets up one node on this machine.";
 
     public ValidateOptionsResult Validate(string? name, WriteOnceNodeOptions options) =>
         (options.Votes ? Problem(options) : GuestProblem(options)) is { } problem
@@ -18,13 +19,14 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
     internal static string? Problem(WriteOnceNodeOptions options)
     {
         if (string.Join(' ', Missing(options)) is { Length: > 0 } missing)
-            return options.Nodes.Count > 0 ? missing : $"{missing} {Localhost}";
+            return $"{missing} {(options.Nodes.Count > 0 ? AsGuest : Localhost)}";
         if (PartsProblem(options) is { } part)
             return part;
         if (options is { Join: true, Restore: true })
             return $"{nameof(options.Join)} is for a cluster that exists, and {nameof(options.Restore)} for a new one. Set one of them.";
         if (!options.Nodes.ContainsKey(options.Node))
-            return $"{nameof(options.Nodes)} ({string.Join(", ", options.Nodes.Keys)}) does not have this node, '{options.Node}'.";
+            return $"{nameof(options.Nodes)} ({string.Join(", ", options.Nodes.Keys)}) does not have this node, '{options.Node}'. "
+                + AsGuest;
         if (WriteOnceOptionsValidator.SizeProblem(options.Nodes.Keys, options.Acceptors) is { } size)
             return $"{nameof(options.Nodes)}: {size} {Localhost}";
         if (options is { Join: true, Acceptors: 1 })

@@ -39,8 +39,8 @@ internal static class StatusTable
             where waits is not null && !status.Problems.Any(problem => problem.Subject == node.Name && problem.Detail == waits)
             select Line($"{node.Name}: {waits}")
         );
-        if (status.Guests.Count > 0)
-            lines.Add(Line($"guests: {status.Guests.Count}"));
+        if (status.Guests.Count is > 0 and var guests)
+            lines.Add(Line($"guests: {guests} ({string.Join(", ", status.Guests.Take(10))}{(guests > 10 ? ", …" : "")})"));
         if (status.WayBack.Length > 0)
             lines.Add(Line(status.WayBack));
         if (status.Next is { } next)
