@@ -61,6 +61,15 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
         return new(states, cursor.Token, nameless);
     }
 
+    /// <summary>Whether a query selects a state. One page cannot tell: on a slow machine, it ends before it has found one.</summary>
+    public async Task<bool> HasAnyAsync(StateQuery query, CancellationToken cancellationToken)
+    {
+        var page = await ReadAsync(query, null, 1, withBytes: false, cancellationToken).ConfigureAwait(false);
+        while (page is { States: [], Next: { } next })
+            page = await ReadAsync(query, next, 1, withBytes: false, cancellationToken).ConfigureAwait(false);
+        return page.States.Count > 0;
+    }
+
     /// <summary>One state; null if there is none. Linearizable.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<StoredState?> FindAsync(GrainStateId id, bool withBytes) =>

@@ -56,9 +56,8 @@ internal sealed class StoredData(
     public async ValueTask<StateQuery> ResolveAsync(StateQuery query, CancellationToken cancellationToken) =>
         !query.IsExact
         && GenericOf(query.Prefix) is { } generic
-        && await states.ReadAsync(query, null, 1, withBytes: false, cancellationToken) is { States: [], Next: null }
-        && await states.ReadAsync(query with { Prefix = generic }, null, 1, withBytes: false, cancellationToken)
-            is not { States: [], Next: null }
+        && !await states.HasAnyAsync(query, cancellationToken)
+        && await states.HasAnyAsync(query with { Prefix = generic }, cancellationToken)
             ? query with
             {
                 Prefix = generic,

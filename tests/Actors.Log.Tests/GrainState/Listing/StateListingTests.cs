@@ -3,6 +3,7 @@ using Actors.GrainState.Listing;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Log.Tests;
 
@@ -19,6 +20,16 @@ public sealed class StateListingTests
     {
         _logs = new(() => _registers, TimeSpan.FromMilliseconds(1), TimeProvider.System);
         _listing = new(_registers, _logs, TimeProvider.System);
+    }
+
+    [Fact]
+    public async Task Whether_a_query_selects_a_state_does_not_depend_on_how_long_a_page_takes()
+    {
+        await SetAsync(Id("cart/1"));
+        var slow = new StateListing(_registers, _logs, new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(2) });
+        Assert.True(await slow.ReadAsync("box", null, 1, withBytes: false, CancellationToken.None) is { States: [], Next: not null });
+        Assert.False(await slow.HasAnyAsync("box", CancellationToken.None));
+        Assert.True(await slow.HasAnyAsync("cart", CancellationToken.None));
     }
 
     [Theory]
