@@ -50,9 +50,9 @@ internal sealed partial class PaxosNode
     /// <summary>Keeps the acceptors from answering until the result is released, and no longer than a while.</summary>
     /// <exception cref="StoreException">The store cannot be read, or is behind.</exception>
     /// <exception cref="NotSupportedException">The store cannot be backed up.</exception>
-    public async Task<StoreHold> HoldAsync(TimeSpan max)
+    public async Task<StoreHold> HoldAsync(TimeSpan max, string? reader = null)
     {
-        var hold = new StoreHold(max);
+        var hold = new StoreHold(max, reader);
         await (await Task.WhenAny(hold.Begun, DoAsync(hold.Run)).ConfigureAwait(false)).ConfigureAwait(false);
         return hold;
     }
@@ -60,6 +60,14 @@ internal sealed partial class PaxosNode
     /// <summary>Has the acceptors do something for the node itself, in whatever epoch they are. Completes when it is done, and fails as it
     /// does.</summary>
     public Task DoAsync(Action<AcceptorEngine> does) => _acceptors.DoAsync(does);
+
+    /// <summary>The same for something with a result.</summary>
+    public async Task<T> AskAcceptorsAsync<T>(Func<AcceptorEngine, T> asks)
+    {
+        T result = default!;
+        await DoAsync(acceptors => result = asks(acceptors)).ConfigureAwait(false);
+        return result;
+    }
 
     /// <inheritdoc cref="StoreGeneration.ReadPage"/>
     public StorePage ReadPage(RegisterKey? after, int bytesMax) => StoreGeneration.ReadPage(_store, after, bytesMax);

@@ -1,26 +1,29 @@
 using Actors.Protocol.Node.Accepting;
-using Actors.Protocol.Node.Backups;
 
 namespace Actors.Runtime;
 
 /// <summary>Stops the acceptors of a node from answering, so that all nodes pause at one moment for a backup, and freezes their
 /// store meanwhile.</summary>
 /// <param name="max">The time after which the acceptors go on even if they are not released.</param>
-internal sealed class StoreHold(TimeSpan max) : IDisposable
+/// <param name="reader">The reader of the store's notes that continues at this moment; null for none.</param>
+internal sealed class StoreHold(TimeSpan max, string? reader) : IDisposable
 {
     private readonly ManualResetEventSlim _released = new();
     private readonly TaskCompletionSource _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<bool> _wasHeld = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private IStoreView? _view;
+    private FrozenStore? _view;
 
     /// <summary>Completes when the acceptors have stopped.</summary>
     public Task Begun => _begun.Task;
 
     /// <summary>The state of the store during the pause. Readable until this object is disposed.</summary>
-    public IStoreView View => _view ?? throw new InvalidOperationException("The acceptors are not held yet.");
+    public FrozenStore View => _view ?? throw new InvalidOperationException("The acceptors are not held yet.");
 
     /// <summary>The epoch of the acceptors.</summary>
     public long Epoch { get; private set; }
+
+    /// <summary>The last note in <see cref="View"/>, if there is a reader.</summary>
+    public NoteCursor Cursor { get; private set; }
 
     /// <summary>Lets the acceptors go on.</summary>
     /// <returns>Whether they paused until now.</returns>
@@ -39,6 +42,8 @@ internal sealed class StoreHold(TimeSpan max) : IDisposable
     /// <summary>Pauses the thread of the acceptors, which calls this.</summary>
     public void Run(AcceptorEngine engine)
     {
+        if (reader is not null)
+            Cursor = engine.OpenNotes().Bookmark(reader, Guid.NewGuid());
         (_view, Epoch) = (engine.Freeze(), engine.Epoch);
         _begun.SetResult();
         _wasHeld.SetResult(_released.Wait(max));

@@ -10,6 +10,9 @@ internal readonly record struct ColumnFamily(nint Handle);
 internal sealed class Snapshot(nint handle)
 {
     internal nint Handle => handle;
+
+    /// <summary>The options with which a single record of it is read.</summary>
+    internal nint Reading { get; } = rocksdb_readoptions_create();
 }
 
 /// <summary>An open database of RocksDB with two families: the registers, and <see cref="Meta"/>.</summary>
@@ -71,10 +74,10 @@ internal sealed partial class Database : IDisposable
 
     /// <summary>A record; null if there is none.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>
-    public byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family)
+    public byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
     {
         nint error = 0;
-        var found = rocksdb_get_pinned_cf(_handle, _reading, family.Handle, key, key.Length, ref error);
+        var found = rocksdb_get_pinned_cf(_handle, frozen?.Reading ?? _reading, family.Handle, key, key.Length, ref error);
         Require(error);
         if (found == 0)
             return null;
@@ -146,9 +149,18 @@ internal sealed partial class Database : IDisposable
     /// <summary>Makes <see cref="CompactRange"/> end soon, now and in later calls.</summary>
     public void DisableManualCompaction() => rocksdb_disable_manual_compaction(_handle);
 
-    public Snapshot Freeze() => new(rocksdb_create_snapshot(_handle));
+    public Snapshot Freeze()
+    {
+        var frozen = new Snapshot(rocksdb_create_snapshot(_handle));
+        rocksdb_readoptions_set_snapshot(frozen.Reading, frozen.Handle);
+        return frozen;
+    }
 
-    public void Release(Snapshot frozen) => rocksdb_release_snapshot(_handle, frozen.Handle);
+    public void Release(Snapshot frozen)
+    {
+        rocksdb_readoptions_destroy(frozen.Reading);
+        rocksdb_release_snapshot(_handle, frozen.Handle);
+    }
 
     public void Dispose()
     {

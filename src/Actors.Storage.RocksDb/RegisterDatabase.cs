@@ -67,11 +67,11 @@ internal sealed class RegisterDatabase : IDisposable
     internal long ReadSequence() => Get(StoreSequence.Key, Meta) is { } record ? StoreSequence.FromRecord(record, _directory) : 0;
 
     /// <inheritdoc cref="IRegisterStore.Read"/>
-    internal AcceptorState Read(RegisterKey key)
+    internal AcceptorState Read(RegisterKey key, Snapshot? frozen = null)
     {
         Span<byte> buffer = stackalloc byte[RegisterKey.MaxBytes];
         var name = RegisterRecord.Key(key, buffer);
-        return Get(name, _database.Registers) is { } record ? RegisterRecord.Read(name, record, _directory) : AcceptorState.Initial;
+        return Get(name, _database.Registers, frozen) is { } record ? RegisterRecord.Read(name, record, _directory) : AcceptorState.Initial;
     }
 
     /// <summary>The last slot of a log that has a proposal, from one on; -1 if there is none. Other registers may have names between the
@@ -300,11 +300,11 @@ internal sealed class RegisterDatabase : IDisposable
 
     internal static byte[] Utf8(SlotKey slot) => Encoding.UTF8.GetBytes(slot.Key.Value);
 
-    internal byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family)
+    internal byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
     {
         try
         {
-            return _database.Get(key, family);
+            return _database.Get(key, family, frozen);
         }
         catch (IOException exception)
         {

@@ -209,7 +209,7 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             var floors = trims.Count == 0 ? null : trims.ToDictionary(trim => trim.Below.Log, trim => trim.Below.Slot);
             foreach (var (key, state) in batch)
                 // The trims delete only what is stored already.
-                if (floors is null || !IsBelow(floors, key))
+                if (floors is null || !SlotKey.IsBelow(floors, key))
                     Put(writes, key, state);
             foreach (var (first, below) in trims)
             {
@@ -219,11 +219,6 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             return Commit(database, writes, durable, counts);
         });
     }
-
-    private static bool IsBelow(Dictionary<string, long> floors, RegisterKey key) =>
-        SlotKey.TrySplit(key, out var log, out var slot)
-        && floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var floor)
-        && slot < floor;
 
     /// <returns>The sequence afterwards.</returns>
     private long Commit(RegisterDatabase database, WriteBatch writes, bool durable, bool counts)
@@ -373,14 +368,25 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     private sealed class View(RocksDbRegisterStore store, RegisterDatabase database) : IStoreView
     {
         private readonly Snapshot _frozen = database.Freeze();
+        private readonly Lock _lock = new();
+        private bool _isThawed;
 
-        public StorePage ReadPage(RegisterKey? after, int bytesMax)
+        public StorePage ReadPage(RegisterKey? after, int bytesMax) => Read(() => database.ReadPage(after, bytesMax, _frozen));
+
+        StorePage IStoreView.ReadPageBefore(byte[] end, RegisterKey? after, int bytesMax) =>
+            Read(() => database.ReadPage(after, bytesMax, _frozen, end));
+
+        AcceptorState IStoreView.Read(RegisterKey key) => Read(() => database.Read(key, _frozen));
+
+        private T Read<T>(Func<T> read)
         {
             store._gate.EnterReadLock();
             try
             {
-                return store._database == database
-                    ? database.ReadPage(after, bytesMax, _frozen)
+                // A late request must not read a snapshot that RocksDB has freed.
+                using var alone = _lock.EnterScope();
+                return store._database == database && !_isThawed
+                    ? read()
                     : throw new StoreException(
                         $"The store at '{store._directory.Path}' has closed during a backup or a copy. Start the backup or copy again."
                     );
@@ -396,6 +402,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             store._gate.EnterReadLock();
             try
             {
+                using var alone = _lock.EnterScope();
+                _isThawed = true;
                 database.Thaw(_frozen);
             }
             finally

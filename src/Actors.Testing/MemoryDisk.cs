@@ -82,6 +82,8 @@ public sealed class MemoryDisk
 
         public AcceptorState Read(RegisterKey key) => _view.GetValueOrDefault(key, AcceptorState.Initial);
 
+        AcceptorState IStoreView.Read(RegisterKey key) => Read(key);
+
         long? IRegisterStore.FindLastSlot(SlotKey floor) =>
             disk._lastSlots.GetValueOrDefault(floor.Log, -1) is var last && (last < floor.Slot || Holds(new SlotKey(floor.Log, last).Key))
                 ? last

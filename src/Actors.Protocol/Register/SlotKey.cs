@@ -74,6 +74,12 @@ public readonly record struct SlotKey
         return true;
     }
 
+    /// <summary>Whether a register is a slot below the floor of its log, among some floors by the names of their logs.</summary>
+    internal static bool IsBelow(Dictionary<string, long> floors, RegisterKey key) =>
+        TrySplit(key, out var log, out var slot)
+        && floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var floor)
+        && slot < floor;
+
     /// <summary>Whether two keys of slots name the same log.</summary>
     internal static bool AreOfOneLog(RegisterKey one, RegisterKey other) =>
         one.Value.AsSpan()[..^Digits].SequenceEqual(other.Value.AsSpan()[..^Digits]);

@@ -29,8 +29,7 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
         switch (path)
         {
             case Wire.FindRestore:
-                RestoreRecord? found = null;
-                await store.DoAsync(acceptors => found = acceptors.Restore.Find(IdOf(asked)));
+                var found = await store.AskAcceptorsAsync(acceptors => acceptors.Restore.Find(IdOf(asked)));
                 return JsonSerializer.SerializeToUtf8Bytes(found, WireJson.Default.RestoreRecord);
             case Wire.BeginRestore:
                 var begun = WireJson.Read(asked, WireJson.Default.RestoreRecord);

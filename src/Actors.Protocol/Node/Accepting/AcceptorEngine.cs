@@ -1,4 +1,3 @@
-using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
@@ -33,6 +32,7 @@ internal sealed class AcceptorEngine
         (_start, _memory, Epoch) = (start, new AcceptorMemory(store), epoch);
         (Inheritance, Restore) = (new StoreInheritance(this, _memory, awaited), new StoreRestore(this, _memory));
         (Purges, Cleanup) = (new StorePurges(_memory), new StoreCleanup(this, _memory));
+        _memory.Notes.Load();
     }
 
     /// <summary>With other rules than <see cref="Acceptor"/>'s: for the simulation, which shows what goes wrong.</summary>
@@ -162,12 +162,20 @@ internal sealed class AcceptorEngine
 
     /// <summary>Keeps all registers as they are now readable: see <see cref="IRegisterStore.Freeze"/>.</summary>
     /// <exception cref="StoreException">The store is behind, cannot be read, or has yet to inherit registers.</exception>
-    public IStoreView Freeze()
+    public FrozenStore Freeze()
     {
         Process([], default);
         if (!Inheritance.IsOver)
             throw new StoreException("It has yet to inherit registers of a node that was removed.");
-        return StoreGeneration.Freeze(_memory.Store);
+        return new(StoreGeneration.Of(_memory.Store), _memory.Store.Freeze());
+    }
+
+    /// <summary>The notes of the store's changes, after it has been read back if a write has failed.</summary>
+    /// <exception cref="StoreException">The store is behind, or cannot be read.</exception>
+    public ChangeNotes OpenNotes()
+    {
+        Process([], default);
+        return _memory.Notes;
     }
 
     /// <summary>Has the store note something for the node itself, durably: see <see cref="IRegisterStore.Note"/>.</summary>

@@ -29,6 +29,9 @@ internal sealed class AcceptorMemory(IRegisterStore store)
 
     public IRegisterStore Store => store;
 
+    /// <summary>Each write of registers or floors passes through these.</summary>
+    public ChangeNotes Notes => field ??= new(this);
+
     /// <summary>How often the store was read back. Writes that were not synced may have been lost each time.</summary>
     public int Reopened { get; private set; }
 
@@ -44,6 +47,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         Clear();
         Reopened++;
         store.Reopen();
+        Notes.Load();
         _isUncertain = false;
     }
 
@@ -132,7 +136,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
             if (below.Slot > (_raised.TryGetValue(below.Log, out var floor) ? floor.Slot : FloorOf(below.Log)))
                 _raised[below.Log] = below;
         if (changes.Count + _raised.Count > 0)
-            store.WriteAndTrim(changes, durable, _raised.Values);
+            store.WriteAndTrim(Notes.With(changes, durable, _raised.Values), durable, _raised.Values);
         foreach (var (log, floor) in _raised)
             _floors[log] = floor.Slot;
     }

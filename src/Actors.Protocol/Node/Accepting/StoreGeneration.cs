@@ -50,9 +50,6 @@ internal sealed class StoreGeneration(long number, Proposal? list)
         return At(store, page.Generation).Mark(page);
     }
 
-    /// <summary>Freezes a store, whose pages then have its present generation: see <see cref="IRegisterStore.Freeze"/>.</summary>
-    public static IStoreView Freeze(IRegisterStore store) => new View(Of(store), store.Freeze());
-
     /// <summary>Whether it is known which logs were purged since a generation.</summary>
     public bool Follows(long earlier) => earlier == number || (earlier == number - 1 && list is not null);
 
@@ -77,12 +74,18 @@ internal sealed class StoreGeneration(long number, Proposal? list)
     private static StoreGeneration At(IRegisterStore store, long number) =>
         new(number, number > 0 ? store.Read(PurgeList.KeyOf(number)).Chosen : null);
 
-    private StorePage Mark(StorePage page) => page with { Generation = number, LastPurge = list };
+    /// <summary>A page of a store that is in this generation.</summary>
+    public StorePage Mark(StorePage page) => page with { Generation = number, LastPurge = list };
+}
 
-    private sealed class View(StoreGeneration generation, IStoreView frozen) : IStoreView
-    {
-        public StorePage ReadPage(RegisterKey? after, int bytesMax) => generation.Mark(frozen.ReadPage(after, bytesMax));
+/// <summary>A store at one moment: see <see cref="IRegisterStore.Freeze"/>.</summary>
+/// <param name="Generation">Its generation then.</param>
+/// <param name="Rows">Its rows.</param>
+internal sealed record FrozenStore(StoreGeneration Generation, IStoreView Rows) : IDisposable
+{
+    /// <summary>Reads a page with its generation.</summary>
+    /// <exception cref="StoreException">The store cannot be read.</exception>
+    public StorePage ReadPage(RegisterKey? after, int bytesMax) => Generation.Mark(Rows.ReadPage(after, bytesMax));
 
-        public void Dispose() => frozen.Dispose();
-    }
+    public void Dispose() => Rows.Dispose();
 }

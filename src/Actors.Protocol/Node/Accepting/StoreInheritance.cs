@@ -67,7 +67,7 @@ internal sealed class StoreInheritance
             if (step.Record.IsWhole)
                 store.Note(NodeKeys.OwnInheritance, record);
             else
-                store.Write([.. registers, new(NodeKeys.OwnInheritance, record)], durable: step.WhileVoting);
+                _memory.Write([.. registers, new(NodeKeys.OwnInheritance, record)], durable: step.WhileVoting, []);
         });
         _memory.Adopt(registers);
         if (step.Record.IsWhole)

@@ -44,7 +44,9 @@ internal sealed class StorePurges(AcceptorMemory memory)
         if (generation != Generation + 1 || PurgeList.Decode(list.Value) is not { } logs)
             return;
         var decision = AcceptorState.Initial with { Chosen = list };
-        memory.Keep(store => store.Purge(logs, [new(PurgeList.KeyOf(generation), decision), RecordOf(generation)]));
+        memory.Keep(store =>
+            store.Purge(logs, memory.Notes.WithPurge([new(PurgeList.KeyOf(generation), decision), RecordOf(generation)], logs))
+        );
         // Below the floors that have gone, it remembers slots that the store no longer had.
         memory.Clear();
         Generation = generation;

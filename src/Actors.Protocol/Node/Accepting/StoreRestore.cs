@@ -57,7 +57,7 @@ internal sealed class StoreRestore
     public void Take(Guid attempt, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> registers)
     {
         RequireAttempt(attempt);
-        _memory.Keep(store => store.Write(registers, durable: false));
+        _memory.Keep(_ => _memory.Write(registers, durable: false, []));
         _memory.Adopt(registers);
     }
 

@@ -22,7 +22,9 @@ internal static class BackupPages
     public static StorePage Merge(ClusterLayout layout, IReadOnlyDictionary<string, StorePage> pages)
     {
         int[] sources = [.. pages.Keys.Select(layout.IndexOf)];
-        return Merge([.. pages.Values], (key, states) => DecisionOf(layout, key, sources, states));
+        return Merge([.. pages.Values], (key, states) =>
+            Inheritance.Merge(layout.Quorums, AcceptorsAmong(layout, key, sources, states)).Held
+        );
     }
 
     /// <summary>Makes the next page of what is left after the loss of a majority of the nodes. It lacks what only the lost nodes had. A
@@ -46,20 +48,21 @@ internal static class BackupPages
         return new StorePage(registers, StorePage.EndOf(pages), pages.Max(page => page.Total));
     }
 
-    private static bool IsBackedUp(RegisterKey key) =>
+    /// <summary>Whether backups have a key.</summary>
+    public static bool IsBackedUp(RegisterKey key) =>
         KeySpace.KindOfAny(key) != KeyKind.Identity
         && key.Value != KeySpace.LogFloor + PurgeList.Log
         && PurgeList.GenerationOf(key) is null;
 
-    private static Proposal? DecisionOf(ClusterLayout layout, RegisterKey key, int[] sources, AcceptorState?[] states)
+    /// <summary>What those of the sources hold that are acceptors of a register.</summary>
+    public static List<AcceptorState> AcceptorsAmong(ClusterLayout layout, RegisterKey key, int[] sources, AcceptorState?[] states)
     {
         var acceptors = layout.AcceptorsOf(key);
         var old = new List<AcceptorState>(states.Length);
         for (var i = 0; i < states.Length; i++)
             if (acceptors.Contains(sources[i]))
                 old.Add(states[i] ?? AcceptorState.Initial);
-        var merged = Inheritance.Merge(layout.Quorums, old);
-        return merged.Chosen ?? merged.Accepted?.Proposal;
+        return old;
     }
 
     /// <summary>The decision if one is known; else the value of the highest ballot, and the most frequent one of those without

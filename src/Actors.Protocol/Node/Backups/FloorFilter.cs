@@ -38,7 +38,7 @@ internal sealed class FloorFilter
     }
 
     /// <summary>The page without the slots below the floors that are known.</summary>
-    public StorePage Page => _page with { Registers = [.. _page.Registers.Where(register => !IsTrimmed(register.Key))] };
+    public StorePage Page => _page with { Registers = [.. _page.Registers.Where(register => !SlotKey.IsBelow(_floors, register.Key))] };
 
     /// <summary>Takes the floors from any merged page of the same backup.</summary>
     /// <inheritdoc cref="FloorFilter(RegisterKey?, StorePage)" path="/param"/>
@@ -50,11 +50,6 @@ internal sealed class FloorFilter
         _missing.RemoveWhere(key => !(after?.CompareTo(key) >= 0) && !(page.Upto?.CompareTo(key) < 0));
         _reached = page.Upto;
     }
-
-    private bool IsTrimmed(RegisterKey key) =>
-        SlotKey.TrySplit(key, out var log, out var slot)
-        && _floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var floor)
-        && slot < floor;
 
     /// <summary>A lesser key, so near that few others lie between them.</summary>
     private static RegisterKey JustBefore(RegisterKey floor)

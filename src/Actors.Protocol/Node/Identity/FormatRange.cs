@@ -19,8 +19,11 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>From this format on, every silo answers the calls that servers and silos that stop make to the others.</summary>
     public const int Servers = 12;
 
+    /// <summary>From this format on, a store notes its changes while they have a reader, and nodes make increments of backups.</summary>
+    public const int Changes = 13;
+
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, Servers);
+    public static FormatRange Present { get; } = new(First, Changes);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
     public static (string Name, int Format) LastRelease { get; } = ("0.5", Second);

@@ -75,6 +75,9 @@ internal static class NodeKeys
     /// <summary>A local record of each store: the last generation whose <see cref="PurgeList"/> it has applied.</summary>
     public static RegisterKey OwnPurges { get; } = new($"{Node}/purges");
 
+    /// <summary>A local record of each store: the readers of its notes of changes, whose keys begin with this one.</summary>
+    public static RegisterKey OwnChanges { get; } = new($"{Node}/changes");
+
     /// <summary>A local record: the store took part in the setup of the cluster, so its vote on its own binding counts.</summary>
     public static RegisterKey Founder(string node) => new($"{Node}{node}/founder");
 
