@@ -161,7 +161,8 @@ public sealed class MemoryDisk
         {
             if (disk.FailsWrites)
                 throw new StoreException("The disk does not write.");
-            Sync();
+            // The deletions are durable at once, so the record must be too.
+            Note(record.Key, record.Value);
             foreach (var key in keys)
                 Delete(key);
             Write([record], durable: false);

@@ -15,6 +15,9 @@ internal static class ChangeNote
     private const string ContentType = "application/vnd.actors.changes";
     private const int OverheadBytes = 100;
 
+    /// <summary>In a note, it says that the store has taken none for a while before.</summary>
+    public static RegisterKey Gap => NodeKeys.OwnChanges;
+
     public static RegisterKey KeyOf(long number) => new(string.Create(CultureInfo.InvariantCulture, $"{NodeKeys.OwnChanges}-{number:D16}"));
 
     /// <summary>The note that follows a cursor, and its own cursor.</summary>
@@ -45,7 +48,7 @@ internal static class ChangeNote
     /// <param name="after">The cursor.</param>
     /// <param name="upto">The last note to read, at most <see cref="ChangeNotes.Durable"/>.</param>
     /// <param name="bytesMax">About how many bytes of notes to read.</param>
-    /// <returns>Null if the store has dropped one of them.</returns>
+    /// <returns>Null if the store has dropped one of them, or has not taken all.</returns>
     /// <exception cref="StoreException">The store cannot be read.</exception>
     public static NotePage? ReadPage(Func<RegisterKey, AcceptorState> read, NoteCursor after, long upto, int bytesMax)
     {
@@ -55,7 +58,7 @@ internal static class ChangeNote
                 cursor = next;
             else
                 return null;
-        return new([.. changed], cursor);
+        return changed.Contains(Gap.Value) ? null : new([.. changed], cursor);
     }
 
     /// <summary>The key that stands for the change of a row. The log of a state changes as a whole, under the key of its floor: its

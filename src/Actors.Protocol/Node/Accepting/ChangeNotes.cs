@@ -75,7 +75,8 @@ internal sealed class ChangeNotes(AcceptorMemory memory)
     {
         memory.Keep(store =>
         {
-            (var note, _last) = ChangeNote.After(_last, stamp, [], _buffer);
+            // A reader that was dropped just after its Advance may still find its notes, and must not read on across the gap.
+            (var note, _last) = ChangeNote.After(_last, stamp, _readers.Count == 0 ? [ChangeNote.Gap] : [], _buffer);
             if (_readers.TryAdd(reader, _last) && _readers.Count > ReadersMax)
                 _readers.Remove(_readers.MinBy(other => other.Value.Number).Key);
             store.Write([new(ChangeNote.KeyOf(_last.Number), note), Record()], durable: true);

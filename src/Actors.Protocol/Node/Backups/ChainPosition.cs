@@ -32,24 +32,27 @@ internal sealed record ChainPosition(
         : generation < Generation ? "The only nodes that have applied the last purge are missing."
         : null;
 
-    /// <summary>The same, once the base is whole. A node that has dropped out of the base leaves the chain.</summary>
-    public ChainPosition With(ChainPosition whole) =>
-        !IsProvisional
-            ? this
-            : new(
-                Epoch,
-                Generation,
-                Cursors.Where(cursor => whole.Cursors.ContainsKey(cursor.Key)).ToDictionary(),
-                Open is null || whole.Open is null ? null : [.. Open.Union(whole.Open)],
-                IsProvisional: false
-            );
+    /// <summary>The same, once the base is whole. A node that has dropped out of the base leaves the chain. If it is not known which
+    /// values came from that node alone, the chain ends.</summary>
+    public ChainPosition With(ChainPosition whole)
+    {
+        if (!IsProvisional)
+            return this;
+        var cursors = Cursors.Where(cursor => whole.Cursors.ContainsKey(cursor.Key)).ToDictionary();
+        string[]? open = Open is null || whole.Open is null ? null : [.. Open.Union(whole.Open)];
+        if (open is null && cursors.Count < Cursors.Count)
+            cursors.Clear();
+        return new(Epoch, Generation, cursors, open, IsProvisional: false);
+    }
 
-    /// <summary>The position after an increment. A node that was no source keeps its cursor.</summary>
-    public ChainPosition After(IReadOnlyDictionary<string, NoteCursor> sources, long generation, OpenRegisters open) =>
-        this with
-        {
-            Generation = generation,
-            Cursors = Cursors.ToDictionary(cursor => cursor.Key, cursor => sources.GetValueOrDefault(cursor.Key, cursor.Value)),
-            Open = Open is null ? null : open.Keys,
-        };
+    /// <summary>The position after an increment. A node that was no source keeps its cursor, unless the registers that its return would
+    /// change are too many.</summary>
+    public ChainPosition After(IReadOnlyDictionary<string, NoteCursor> sources, long generation, OpenRegisters open)
+    {
+        var keys = Open is null ? null : open.Keys;
+        var cursors = Cursors
+            .Where(cursor => keys is not null || sources.ContainsKey(cursor.Key))
+            .ToDictionary(cursor => cursor.Key, cursor => sources.GetValueOrDefault(cursor.Key, cursor.Value));
+        return new(Epoch, generation, cursors, keys, IsProvisional);
+    }
 }

@@ -42,7 +42,10 @@ internal sealed class OpenRegisters(ClusterLayout layout, IEnumerable<RegisterKe
     {
         if (Inheritance.Merge(layout.Quorums, acceptors).Chosen is not null)
             _open.Remove(key);
-        else if (_characters <= CharactersMax && acceptors.Exists(state => state.Held != acceptors[0].Held) && _open.Add(key))
+        else if (_characters <= CharactersMax && acceptors.Exists(state => VoteOf(state) != VoteOf(acceptors[0])) && _open.Add(key))
             _characters += key.Value.Length;
     }
+
+    /// <summary>Ballots count: a missing node may hold another value at a ballot between two others.</summary>
+    private static (Ballot?, Proposal?) VoteOf(AcceptorState state) => (state.Accepted?.Ballot, state.Held);
 }
