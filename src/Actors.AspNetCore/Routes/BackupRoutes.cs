@@ -19,6 +19,7 @@ internal static class BackupRoutes
         var backups = new BackupHandlers(context => Api.OfSilo<IClusterOperator>(context) as IBackupSource ?? throw Api.NoSilo());
         // Not a RequestDelegate, which OpenAPI does not describe.
         Func<HttpContext, Task> begin = backups.BeginAsync,
+            beginCut = backups.BeginCutAsync,
             beginRestore =
                 context =>
                     backups.BeginRestoreAsync(
@@ -32,6 +33,11 @@ internal static class BackupRoutes
             .WithSummary("Begins a backup of all registers")
             .WithDescription("It has all that was decided before this call. The nodes keep it for 10 minutes after it was last read.")
             .Produces<BackupHeader>();
+        // Only for the command line: positions are as internal as the notes that they point to.
+        operators.MapPost("/backups/cuts", beginCut).ExcludeFromDescription();
+        operators
+            .MapGet("/backups/{id}/position", (HttpContext context, string id) => backups.ShowPositionAsync(context, IdOf(id)))
+            .ExcludeFromDescription();
         operators
             .MapGet("/backups/{id}", (HttpContext context, string id) => backups.ReadAsync(context, IdOf(id)))
             .WithSummary("Reads the part of a backup after a key")

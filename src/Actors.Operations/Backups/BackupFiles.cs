@@ -15,12 +15,30 @@ public static class BackupFiles
     )
     {
         ArgumentNullException.ThrowIfNull(backup);
-        var read = new Written(await BackupFile.OpenAsync(backup, cancellationToken));
+        return await VerifyAsync(await BackupFile.OpenAsync(backup, cancellationToken), progress, cancellationToken);
+    }
+
+    /// <summary>The same for a path.</summary>
+    internal static async Task<BackupSummary> VerifyAsync(string path, IProgress<BackupProgress>? progress, CancellationToken token)
+    {
+        using var file = await BackupFile.OpenAsync(path, token);
+        return await VerifyAsync(file, progress, token);
+    }
+
+    private static async Task<BackupSummary> VerifyAsync(
+        BackupFile file,
+        IProgress<BackupProgress>? progress,
+        CancellationToken cancellationToken
+    )
+    {
+        var read = new Written(file);
         while (!read.IsWhole)
         {
             read = read.And(await read.File.ReadAsync(cancellationToken));
             progress?.Report(read.Progress(total: null));
         }
+        if (file.Link is not null)
+            await file.ReadEndAsync(cancellationToken);
         return read.Summary;
     }
 

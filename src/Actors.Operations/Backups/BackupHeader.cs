@@ -25,4 +25,7 @@ internal sealed record BackupHeader(
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(BackupHeader))]
 [JsonSerializable(typeof(BegunRestore))]
+[JsonSerializable(typeof(BegunCut))]
+[JsonSerializable(typeof(ChainLink))]
+[JsonSerializable(typeof(CutRequest))]
 internal sealed partial class BackupJson : JsonSerializerContext;

@@ -10,14 +10,17 @@ namespace Actors.Operations;
 /// <param name="time">The clock.</param>
 internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? progress, TimeProvider time)
 {
+    /// <summary>The bytes in a second that callers hardly notice.</summary>
+    public const long GentleRate = 8_000_000;
+
     private static readonly TimeSpan RetryFor = TimeSpan.FromSeconds(30),
         Pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>How many times as long as it reads a backup rests at least. A busy cluster answers slowly, so it is asked less.</summary>
+    /// <summary>How many times as long as it reads a gentle backup rests. A busy cluster answers slowly, so it is asked less.</summary>
     private const int RestMin = 3;
 
-    /// <summary>How much to read in a second at most.</summary>
-    public long BytesPerSecond { get; init; } = 8_000_000;
+    /// <summary>How much to read in a second at most; null for no limit.</summary>
+    public long? BytesPerSecond { get; init; } = GentleRate;
 
     /// <summary>Whether restored states keep their age. By default they get their full <c>ExpireAfter</c> again: they may have been in use
     /// until the loss, however old the backup is.</summary>
@@ -44,38 +47,43 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
         return await EndAsync(written, cancellationToken);
     }
 
-    /// <summary>Restores a backup into the cluster, which must be new. If the stream can be read twice, nothing begins before the backup is
+    /// <summary>Restores a backup into the cluster, which must be new. If it can be read twice, nothing begins before the backup is
     /// known to be whole.</summary>
     /// <param name="backup">The backup.</param>
     /// <param name="cancellationToken">Interrupts it. Then the cluster waits for the same backup to be restored again.</param>
     /// <exception cref="BackupException">The backup is not whole, or the cluster refuses.</exception>
     /// <exception cref="UnreachableException">The node does not answer.</exception>
-    public async Task<BackupSummary> RestoreAsync(Stream backup, CancellationToken cancellationToken)
+    public async Task<BackupSummary> RestoreAsync(IBackup backup, CancellationToken cancellationToken)
     {
-        var total = (long?)null;
-        if (backup.CanSeek)
+        long? total = backup.Size is null ? null : await backup.VerifyAsync(progress, cancellationToken);
+        using var pages = await backup.OpenAsync(cancellationToken);
+        var attempt = await node.BeginRestoreAsync(pages.Header.Id, pages.Header.Format, cancellationToken);
+        var (registers, expiring) = (0L, 0L);
+        for (var isWhole = false; !isWhole; )
         {
-            var begin = backup.Position;
-            total = (await BackupFiles.VerifyAsync(backup, progress, cancellationToken)).Registers;
-            backup.Position = begin;
-        }
-        var read = new Written(await BackupFile.OpenAsync(backup, cancellationToken));
-        var attempt = await node.BeginRestoreAsync(read.File.Header.Id, read.File.Header.Format, cancellationToken);
-        var expiring = 0L;
-        while (!read.IsWhole)
-        {
-            var page = await read.File.ReadAsync(cancellationToken);
+            var page = await pages.ReadAsync(cancellationToken);
             expiring += page.Registers.Count(register => NoteIn(register) is not null);
             if (!KeepsAges)
                 page = page with { Registers = [.. page.Registers.Select(WithoutAge)] };
             if (!attempt.IsWhole)
                 await node.RestoreAsync(attempt.Id, PageCodec.Encode(page), cancellationToken);
-            read = read.And(page);
-            Tell(read, total);
+            (registers, isWhole) = (registers + page.Registers.Count, page.Upto is null);
+            progress?.Report(
+                new()
+                {
+                    Registers = registers,
+                    Total = total,
+                    Bytes = pages.Bytes,
+                }
+            );
         }
         await node.EndRestoreAsync(attempt.Id, cancellationToken);
-        return read.Summary with { ExpiringStates = expiring };
+        return BackupSummary.Of(pages, registers) with { ExpiringStates = expiring };
     }
+
+    /// <inheritdoc cref="RestoreAsync(IBackup, CancellationToken)"/>
+    public Task<BackupSummary> RestoreAsync(Stream backup, CancellationToken cancellationToken) =>
+        RestoreAsync(new StreamedBackup(backup), cancellationToken);
 
     private static KeyValuePair<RegisterKey, AcceptorState> WithoutAge(KeyValuePair<RegisterKey, AcceptorState> register) =>
         NoteIn(register) is { } note ? new(register.Key, register.Value with { Chosen = note }) : register;
@@ -87,7 +95,7 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
         new(await BackupFile.CreateAsync(backup, await node.BeginBackupAsync(cancellationToken), cancellationToken));
 
     /// <summary>Cuts an unfinished file off after its last whole page; or empties it, if the cluster does not keep that backup.</summary>
-    private async Task<Written?> GoOnAsync(FileStream file, CancellationToken cancellationToken)
+    public async Task<Written?> GoOnAsync(FileStream file, CancellationToken cancellationToken)
     {
         Written? found = null;
         try
@@ -106,7 +114,8 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
         return found;
     }
 
-    private async Task<Written> CopyAsync(Written written, CancellationToken cancellationToken)
+    /// <summary>Copies the remaining pages from the node.</summary>
+    public async Task<Written> CopyAsync(Written written, CancellationToken cancellationToken)
     {
         while (!written.IsWhole)
         {
@@ -116,23 +125,30 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
             await written.File.WriteAsync(part, cancellationToken);
             written = written.And(page);
             Tell(written, page.Total);
-            var (took, due) = (time.GetElapsedTime(began), TimeSpan.FromSeconds((double)part.Length / BytesPerSecond));
-            await Task.Delay(due - took > RestMin * took ? due - took : RestMin * took, time, cancellationToken);
+            var (took, due) = (time.GetElapsedTime(began), TimeSpan.FromSeconds((double)part.Length / BytesPerSecond ?? 0));
+            var rest = BytesPerSecond <= GentleRate ? RestMin * took : TimeSpan.Zero;
+            await Task.Delay(due - took > rest ? due - took : rest, time, cancellationToken);
         }
         return written;
     }
 
     private async Task<BackupSummary> EndAsync(Written written, CancellationToken cancellationToken)
     {
+        await EndAsync(written.File.Header.Id, cancellationToken);
+        return written.Summary;
+    }
+
+    /// <summary>Tells the node that a backup is stored.</summary>
+    public async Task EndAsync(Guid backup, CancellationToken cancellationToken)
+    {
         try
         {
-            await node.EndBackupAsync(written.File.Header.Id, cancellationToken);
+            await node.EndBackupAsync(backup, cancellationToken);
         }
         catch (Exception exception) when (exception is BackupException or UnreachableException or OperationCanceledException)
         {
             // The backup is good all the same. At worst, an alert says that it is missing.
         }
-        return written.Summary;
     }
 
     /// <summary>Reads the next page, and asks again while nodes are gone for a moment.</summary>

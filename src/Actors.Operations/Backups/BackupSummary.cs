@@ -18,6 +18,15 @@ public sealed record BackupSummary
     /// <summary>After a restore, about how many states count towards their <c>ExpireAfter</c>; otherwise 0.</summary>
     public long ExpiringStates { get; init; }
 
+    internal static BackupSummary Of(IBackupPages backup, long registers) =>
+        new()
+        {
+            TakenAt = backup.Header.TakenAt,
+            Registers = registers,
+            Bytes = backup.Bytes,
+            Losses = backup.Header.Losses,
+        };
+
     /// <summary>The same for people.</summary>
     public override string ToString() =>
         $"{Registers:N0} registers as of {TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, {Bytes / 1e6:N1} MB"

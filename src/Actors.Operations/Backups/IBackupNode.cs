@@ -1,3 +1,5 @@
+using Actors.Protocol.Node.Backups;
+
 namespace Actors.Operations;
 
 /// <summary>A node that makes backups of its cluster, and restores them into it.</summary>
@@ -7,6 +9,14 @@ internal interface IBackupNode
     /// <exception cref="BackupException">The cluster refuses.</exception>
     /// <exception cref="UnreachableException">The node does not answer.</exception>
     Task<BackupHeader> BeginBackupAsync(CancellationToken cancellationToken);
+
+    /// <summary>Begins the next backup of a chain, which is then read and ended like a single one.</summary>
+    /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
+    Task<BegunCut> BeginCutAsync(CutRequest request, CancellationToken cancellationToken);
+
+    /// <summary>Where a chain stands after a backup whose last page was read; null if the cluster has dropped the backup.</summary>
+    /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
+    Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken cancellationToken);
 
     /// <summary>Reads the page after a key.</summary>
     /// <returns>The page in the form of <see cref="Protocol.Node.PageCodec"/>; null if the cluster has dropped the backup.</returns>

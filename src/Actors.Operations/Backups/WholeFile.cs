@@ -6,12 +6,15 @@ namespace Actors.Operations;
 /// <c>NAME.part</c>.</summary>
 internal sealed class WholeFile(string path)
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    /// <summary>What the name of an unfinished file ends with.</summary>
+    public const string Ending = ".part";
+
+    public const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Whether what an interrupted run has written stays, and is given to the next run.</summary>
     public bool Resumes { get; init; }
 
-    private string Unfinished => $"{path}.part";
+    private string Unfinished => path + Ending;
 
     /// <summary>Writes it. A path that cannot be written is refused before <paramref name="write"/> runs.</summary>
     /// <param name="write">Writes the content.</param>
@@ -57,7 +60,9 @@ internal sealed class WholeFile(string path)
         }
     }
 
-    private FileStream Open()
+    /// <summary>Opens the unfinished file.</summary>
+    /// <exception cref="IOException">It cannot be written.</exception>
+    public FileStream Open()
     {
         if (Problem() is { } problem)
             throw new IOException(problem);

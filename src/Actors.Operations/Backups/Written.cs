@@ -9,14 +9,7 @@ namespace Actors.Operations;
 /// <param name="IsWhole">Whether its last page is there.</param>
 internal sealed record Written(BackupFile File, string? After = null, long Registers = 0, bool IsWhole = false)
 {
-    public BackupSummary Summary =>
-        new()
-        {
-            TakenAt = File.Header.TakenAt,
-            Registers = Registers,
-            Bytes = File.Bytes,
-            Losses = File.Header.Losses,
-        };
+    public BackupSummary Summary => BackupSummary.Of(File, Registers);
 
     /// <summary>The same with the next page.</summary>
     public Written And(StorePage page) => new(File, page.Upto?.Value, Registers + page.Registers.Count, page.Upto is null);

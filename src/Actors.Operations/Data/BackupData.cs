@@ -9,7 +9,7 @@ namespace Actors.Operations;
 /// with its pages in order, or the usage.</summary>
 /// <param name="backup">A backup of which no page was read.</param>
 /// <remarks>All calls throw a <see cref="BackupException"/> if the backup is damaged or not whole.</remarks>
-internal sealed class BackupData(BackupFile backup) : IStoredData
+internal sealed class BackupData(IBackupPages backup) : IStoredData
 {
     private const string States = KeySpace.Log + GrainLogNames.States;
 

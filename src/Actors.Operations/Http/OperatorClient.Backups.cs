@@ -1,4 +1,6 @@
 using System.Net;
+using System.Text.Json;
+using Actors.Protocol.Node.Backups;
 
 namespace Actors.Operations;
 
@@ -9,6 +11,30 @@ internal sealed partial class OperatorClient : IBackupNode
     {
         using var answer = await SendForBackupAsync(HttpMethod.Post, "cluster/backups", null, cancellationToken);
         return await ReadAsync(answer, BackupJson.Default.BackupHeader, cancellationToken);
+    }
+
+    public async Task<BegunCut> BeginCutAsync(CutRequest request, CancellationToken cancellationToken)
+    {
+        using var content = new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(request, BackupJson.Default.CutRequest))
+        {
+            Headers = { ContentType = new("application/json") },
+        };
+        using var answer = await SendAsync(HttpMethod.Post, "cluster/backups/cuts", content, cancellationToken);
+        return answer.IsSuccessStatusCode
+            ? await ReadAsync(answer, BackupJson.Default.BegunCut, cancellationToken)
+            : throw new BackupException(
+                answer.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed
+                    ? "Continuous backups need 0.6 or later on all nodes. Single backups work meanwhile."
+                    : await ProblemOf(answer, cancellationToken)
+            );
+    }
+
+    public async Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken cancellationToken)
+    {
+        using var answer = await SendForBackupAsync(HttpMethod.Get, $"cluster/backups/{backup}/position", null, cancellationToken);
+        return answer.StatusCode == HttpStatusCode.NotFound
+            ? null
+            : await ReadAsync(answer, BackupJson.Default.ChainPosition, cancellationToken);
     }
 
     public async Task<byte[]?> ReadBackupAsync(Guid backup, string? after, CancellationToken cancellationToken)

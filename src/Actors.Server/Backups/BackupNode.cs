@@ -1,9 +1,13 @@
 using System.Text.Json;
+using Actors.Protocol.Log;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
+using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Metrics;
+using Actors.Server.Clustering;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
 
@@ -15,19 +19,13 @@ namespace Actors.Server.Backups;
 /// <param name="time">The clock.</param>
 internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
 {
-    /// <summary>How long the state is kept after it was last read. An interrupted backup can continue within that time.</summary>
-    public static readonly TimeSpan KeptFor = TimeSpan.FromMinutes(10);
-
-    /// <summary>How long the state of an attempt is kept that is neither released nor read.</summary>
-    private static readonly TimeSpan HeldFor = TimeSpan.FromMinutes(1);
-
     private readonly RestoreNode _restore = new(registers);
-    private readonly Lock _lock = new();
-    private readonly Dictionary<Guid, (StoreHold Hold, ITimer End)> _frozen = [];
+    private readonly KeptBackups<StoreHold> _frozen = new(time);
 
     /// <summary>Whether this class answers an endpoint.</summary>
     public static bool Answers(string path) =>
-        path is Wire.Hold or Wire.Release or Wire.FrozenPage or Wire.EndBackup || RestoreNode.Answers(path);
+        path is Wire.Hold or Wire.Release or Wire.FrozenPage or Wire.AdvanceChain or Wire.ChainNotes or Wire.EndBackup
+        || RestoreNode.Answers(path);
 
     /// <summary>The nodes and acceptors of the registers.</summary>
     public ClusterLayout Layout => registers().Layout;
@@ -38,6 +36,16 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     /// <summary>What this node's acceptor of a register has stored.</summary>
     public AcceptorState Read(RegisterKey key) => registers().Inspect(key);
 
+    /// <summary>Whether the cluster began with the restore of a backup.</summary>
+    /// <exception cref="ClusteringException">No quorum answers.</exception>
+    public async Task<bool> WasRestoredAsync(CancellationToken cancellationToken) =>
+        await registers().ReadAsync(RestoreMark.Key, cancellationToken) switch
+        {
+            { Proposal: not null } => true,
+            { Kind: OutcomeKind.Undecided } => false,
+            _ => throw new ClusteringException("Too few nodes vote."),
+        };
+
     /// <summary>Answers a request of another node, or of this one.</summary>
     /// <exception cref="BadHttpRequestException">The request is refused.</exception>
     public async Task<byte[]> AnswerAsync(string path, byte[] asked)
@@ -45,15 +53,18 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
         switch (path)
         {
             case Wire.Hold:
-                await HoldAsync(WireJson.Read(asked, WireJson.Default.HoldRequest));
-                return [];
+                return await HoldAsync(WireJson.Read(asked, WireJson.Default.HoldRequest));
+            case Wire.AdvanceChain:
+                return Encode(await AdvanceAsync(WireJson.Read(asked, WireJson.Default.AdvanceRequest)));
+            case Wire.ChainNotes:
+                return await ReadNotesAsync(WireJson.Read(asked, WireJson.Default.NotesRequest));
             case Wire.Release:
                 await ReleaseAsync(IdOf(asked));
                 return [];
             case Wire.FrozenPage:
                 return ReadPage(WireJson.Read(asked, WireJson.Default.FrozenPageRequest));
             case Wire.EndBackup:
-                End(IdOf(asked));
+                _frozen.Remove(IdOf(asked));
                 return [];
         }
         try
@@ -68,59 +79,74 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
 
     private static Guid IdOf(byte[] asked) => JsonSerializer.Deserialize(asked, WireJson.Default.Guid);
 
-    private async Task HoldAsync(HoldRequest asked)
+    private static string ReaderOf(Guid chain) => $"backup/{chain}";
+
+    private static byte[] Encode(StorePlace place) => JsonSerializer.SerializeToUtf8Bytes(place, WireJson.Default.StorePlace);
+
+    private PaxosNode RequireVoting() => registers() is var store && store.NotVotingReason is { } refusal ? throw Refused(refusal) : store;
+
+    private async Task<byte[]> HoldAsync(HoldRequest asked)
     {
-        var store = registers();
-        if (store.NotVotingReason is { } refusal)
-            throw Refused(refusal);
-        var hold = await store.HoldAsync(TimeSpan.FromMilliseconds(asked.Milliseconds));
+        var reader = asked.Chain is { } chain ? ReaderOf(chain) : null;
+        var hold = await RequireVoting().HoldAsync(TimeSpan.FromMilliseconds(asked.Milliseconds), reader);
         if (hold.Epoch != asked.Epoch)
         {
             hold.Dispose();
             throw Refused($"It is in epoch {hold.Epoch}.");
         }
-        lock (_lock)
-        {
-            End(asked.Backup);
-            _frozen[asked.Backup] = (hold, time.CreateTimer(_ => End(asked.Backup), null, HeldFor, Timeout.InfiniteTimeSpan));
-        }
+        _frozen.Add(asked.Backup, asked.Lane, hold);
+        return reader is null ? [] : Encode(new(hold.Cursor, hold.View.Generation.Number));
     }
 
     private async Task ReleaseAsync(Guid backup)
     {
         if (!await Require(backup).ReleaseAsync())
         {
-            End(backup);
+            _frozen.Remove(backup);
             throw Refused("It was held for too short a time.");
         }
-        lock (_lock)
-            foreach (var other in _frozen.Keys.Where(id => id != backup).ToList())
-                End(other);
+        _frozen.Supersede(backup);
     }
 
-    private byte[] ReadPage(FrozenPageRequest asked) =>
-        PageCodec.Encode(Require(asked.Backup).View.ReadPage(asked.After is { } after ? new RegisterKey(after) : null, Wire.PageBytesMax));
-
-    private StoreHold Require(Guid backup)
+    private Task<StorePlace> AdvanceAsync(AdvanceRequest asked)
     {
-        lock (_lock)
+        var (store, reader) = (RequireVoting(), ReaderOf(asked.Chain));
+        return store.AskAcceptorsAsync(acceptors =>
         {
-            if (!_frozen.TryGetValue(backup, out var frozen))
-                throw Refused("It does not have the state of that backup any more.");
-            frozen.End.Change(KeptFor, Timeout.InfiniteTimeSpan);
-            return frozen.Hold;
-        }
+            var notes = acceptors.OpenNotes();
+            if (!acceptors.Inheritance.IsOver)
+                throw Refused("It has yet to inherit registers.");
+            foreach (var chain in asked.Ended)
+                notes.Drop(ReaderOf(chain));
+            var cursor = asked.Cursors?.GetValueOrDefault(store.Name);
+            return new StorePlace(cursor is { } place && notes.Advance(reader, place) ? place : null, acceptors.Purges.Generation);
+        });
     }
 
-    private void End(Guid backup)
+    private async Task<byte[]> ReadNotesAsync(NotesRequest asked)
     {
-        lock (_lock)
-            if (_frozen.Remove(backup, out var frozen))
-            {
-                frozen.End.Dispose();
-                frozen.Hold.Dispose();
-            }
+        var store = registers();
+        // A reader that was dropped just before the cut has begun again there. The store may have taken no notes in between.
+        var isWhole = await store.AskAcceptorsAsync(acceptors =>
+            acceptors.OpenNotes().Readers.TryGetValue(ReaderOf(asked.Chain), out var place) && place.Number <= asked.After.Number
+        );
+        return isWhole && ChangeNote.ReadPage(store.Inspect, asked.After, asked.Upto, 2 * Wire.PageBytesMax) is { } page
+            ? JsonSerializer.SerializeToUtf8Bytes(page, WireJson.Default.NotePage)
+            : throw Refused("It has just dropped its notes of changes.");
     }
+
+    private byte[] ReadPage(FrozenPageRequest asked)
+    {
+        var store = Require(asked.Backup).View;
+        RegisterKey? after = asked.After is { } key ? new(key) : null;
+        return PageCodec.Encode(
+            asked.Spans is { } spans
+                ? KeySpan.Read(store, spans.Select(span => new KeySpan(new(span[0]), new(span[^1]))), after, Wire.PageBytesMax)
+                : store.ReadPage(after, Wire.PageBytesMax)
+        );
+    }
+
+    private StoreHold Require(Guid backup) => _frozen.Find(backup) ?? throw Refused("It does not have the state of that backup any more.");
 
     private static BadHttpRequestException Refused(string reason) => new(reason, StatusCodes.Status409Conflict);
 }

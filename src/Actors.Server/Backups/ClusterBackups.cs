@@ -1,8 +1,7 @@
 using System.Text.Json;
+using Actors.Operations;
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Backups;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
@@ -19,113 +18,105 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
     private static readonly TimeSpan PatienceMin = TimeSpan.FromMilliseconds(50),
         PatienceMax = TimeSpan.FromMilliseconds(800);
 
-    private volatile BackupState? _backup;
+    private readonly KeptBackups<BackupState> _backups = new(time);
 
-    /// <summary>Makes the nodes freeze their stores at one moment.</summary>
+    /// <summary>Begins a single backup.</summary>
+    /// <inheritdoc cref="CutAsync" path="/exception"/>
+    public async Task<BackupState> BeginAsync(CancellationToken cancellationToken) =>
+        Keep(new FullBackup(await CutAsync(null, null, _ => true, cancellationToken), requests));
+
+    /// <summary>Makes nodes freeze their stores at one moment.</summary>
+    /// <param name="request">That of a chain; null for a single backup.</param>
+    /// <param name="nodes">The nodes to ask; null for all.</param>
+    /// <param name="isGood">Whether a cut of enough nodes needs no further attempt. The last one is returned in any case.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="ClusteringException">Too few nodes vote, or they never paused at the same time.</exception>
-    public async Task<BackupState> BeginAsync(CancellationToken cancellationToken)
+    public async Task<Cut> CutAsync(
+        CutRequest? request,
+        IEnumerable<string>? nodes,
+        Predicate<Cut> isGood,
+        CancellationToken cancellationToken
+    )
     {
         for (var patience = PatienceMin; ; patience *= 2)
         {
-            var (backup, layout) = (Guid.NewGuid(), own.Layout);
+            var (id, layout, now) = (Guid.NewGuid(), own.Layout, time.GetUtcNow());
             var hold = JsonSerializer.SerializeToUtf8Bytes(
-                new HoldRequest(backup, layout.Epoch, 2 * (int)patience.TotalMilliseconds),
+                new HoldRequest(id, layout.Epoch, 2 * (int)patience.TotalMilliseconds, request?.Chain, LaneOf(request)),
                 WireJson.Default.HoldRequest
             );
-            var (held, problems) = await requests.AskAsync(layout.Nodes, Wire.Hold, hold, patience, cancellationToken);
+            var (held, problems) = await requests.AskAsync(nodes ?? layout.Nodes, Wire.Hold, hold, patience, cancellationToken);
             // At this moment all of them are paused. A node that is still paused when it is released has been paused all the time.
-            var (sources, late) = await requests.AskAsync(
-                held.Keys,
-                Wire.Release,
-                Encode(backup),
-                NodeRequests.AnswerMax,
-                cancellationToken
+            var (sources, late) = await requests.AskAsync(held.Keys, Wire.Release, Encode(id), NodeRequests.AnswerMax, cancellationToken);
+            var stores = sources.Keys.ToDictionary(
+                node => node,
+                node => request is null ? new(null, 0) : WireJson.Read(held[node], WireJson.Default.StorePlace)
             );
-            if (layout.Covers(sources.Keys))
-                return _backup = new BackupState(backup, layout) { Sources = [.. sources.Keys] };
+            var cut = new Cut(id, layout, now, stores, request);
+            if (layout.Covers(sources.Keys) && (isGood(cut) || patience >= PatienceMax))
+                return cut;
             if (patience >= PatienceMax)
-                throw TooFew([.. problems, .. late]);
+                throw BackupState.TooFew([.. problems, .. late]);
             await Task.Delay(patience, time, cancellationToken);
         }
     }
 
-    /// <summary>Reads a part of a backup: see <see cref="BackupPages.Merge"/> and <see cref="FloorFilter"/>.</summary>
+    /// <summary>Lets callers read a backup.</summary>
+    public BackupState Keep(BackupState backup)
+    {
+        _backups.Add(backup.Id, LaneOf(backup.Cut.Request), backup);
+        _backups.Supersede(backup.Id);
+        return backup;
+    }
+
+    /// <summary>Reads a part of a backup.</summary>
     /// <param name="id">The id of the backup.</param>
     /// <param name="after">The key after which the part begins; null for the first.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>Null if this node does not make that backup, or no longer has it.</returns>
     /// <exception cref="ClusteringException">Too few nodes have their frozen states.</exception>
-    public async Task<StorePage?> ReadAsync(Guid id, RegisterKey? after, CancellationToken cancellationToken)
-    {
-        if (_backup is not { } backup || backup.Id != id)
-            return null;
-        var filter = new FloorFilter(after, await MergeAsync(backup, after, cancellationToken));
-        if (backup.Floors is { } last)
-            filter.Take(last.After, last.Page);
-        while (filter.After is { } from)
-        {
-            var floors = await MergeAsync(backup, from, cancellationToken);
-            filter.Take(from, floors);
-            backup.Floors = new(from, floors);
-        }
-        return filter.Page;
-    }
+    public async Task<StorePage?> ReadAsync(Guid id, RegisterKey? after, CancellationToken cancellationToken) =>
+        _backups.Find(id) is { } backup ? await backup.ReadAsync(after, cancellationToken) : null;
+
+    /// <inheritdoc cref="BackupState.Position"/>
+    public ChainPosition? PositionOf(Guid id) => _backups.Find(id)?.Position;
 
     /// <summary>The caller has stored the whole backup. Only the caller knows that: its disk may refuse the last page. The nodes release
-    /// their frozen states, which keep deleted data on their disks. One that misses this does so after
-    /// <see cref="BackupNode.KeptFor"/>.</summary>
-    /// <returns>Whether it is the backup that this node makes.</returns>
+    /// their frozen states, which keep deleted data on their disks, and their notes up to the cut. One that misses this does so
+    /// later.</summary>
+    /// <returns>Whether it is a backup that this node makes.</returns>
     public async Task<bool> EndAsync(Guid id, CancellationToken cancellationToken)
     {
-        if (_backup is not { } backup || backup.Id != id || Interlocked.CompareExchange(ref _backup, null, backup) != backup)
+        if (_backups.Remove(id) is not { } backup)
             return false;
-        own.Metrics?.OnBackup();
-        await requests.AskAsync(backup.Layout.Nodes, Wire.EndBackup, Encode(id), PatienceMax, cancellationToken);
+        // An increment counts only once its base is whole.
+        if (backup.Position?.IsProvisional != true)
+            own.Metrics?.OnBackup();
+        await ThawAsync(backup.Cut, cancellationToken);
+        if (backup is { Cut.Request: { Parent: not null } request, Position: { } position })
+            await AdvanceAsync(backup.Sources, new(request.Chain, position.Cursors, []), cancellationToken);
         return true;
     }
 
-    private async Task<StorePage> MergeAsync(BackupState backup, RegisterKey? after, CancellationToken cancellationToken)
+    /// <summary>Has the nodes release the frozen stores of a cut.</summary>
+    public Task ThawAsync(Cut cut, CancellationToken cancellationToken) =>
+        requests.AskAsync(cut.Layout.Nodes, Wire.EndBackup, Encode(cut.Id), PatienceMax, cancellationToken);
+
+    /// <summary>Tells nodes how far a chain has come.</summary>
+    /// <returns>Where each store stands that can be frozen, and what the other nodes have said instead.</returns>
+    public async Task<(Dictionary<string, StorePlace> Stores, IReadOnlyList<string> Problems)> AdvanceAsync(
+        IEnumerable<string> nodes,
+        AdvanceRequest request,
+        CancellationToken cancellationToken
+    )
     {
-        var request = JsonSerializer.SerializeToUtf8Bytes(
-            new FrozenPageRequest(backup.Id, after?.Value),
-            WireJson.Default.FrozenPageRequest
-        );
-        var (answers, problems) = await requests.AskAsync(
-            backup.Sources,
-            Wire.FrozenPage,
-            request,
-            NodeRequests.AnswerMax,
-            cancellationToken
-        );
-        if (!backup.Layout.Covers(answers.Keys))
-            throw TooFew(problems);
-        // A caller that goes back may get lower floors now.
-        if (answers.Count < backup.Sources.Count)
-            (backup.Sources, backup.Floors) = ([.. answers.Keys], null);
-        var pages = answers.ToDictionary(answer => answer.Key, answer => PageCodec.Decode(answer.Value));
-        backup.Generation ??= StoreGeneration.LatestOf(pages.Values);
-        return BackupPages.Merge(backup.Layout, backup.Generation.Advance(pages));
+        var body = JsonSerializer.SerializeToUtf8Bytes(request, WireJson.Default.AdvanceRequest);
+        var (answers, problems) = await requests.AskAsync(nodes, Wire.AdvanceChain, body, 2 * PatienceMax, cancellationToken);
+        return (answers.ToDictionary(answer => answer.Key, answer => WireJson.Read(answer.Value, WireJson.Default.StorePlace)), problems);
     }
 
+    private static string? LaneOf(CutRequest? request) =>
+        request is null ? null : $"{request.Chain}/{(request.Parent is null ? "base" : "increment")}";
+
     private static byte[] Encode(Guid id) => JsonSerializer.SerializeToUtf8Bytes(id, WireJson.Default.Guid);
-
-    private static ClusteringException TooFew(IReadOnlyList<string> problems) =>
-        new($"Too few nodes have a part in the backup. {string.Join(" ", problems)}");
-}
-
-/// <summary>A backup that this node makes from the frozen states of the nodes.</summary>
-/// <param name="Id">Its id.</param>
-/// <param name="Layout">The layout of the frozen nodes.</param>
-internal sealed record BackupState(Guid Id, ClusterLayout Layout)
-{
-    /// <summary>The nodes whose states it contains. A node that was missing once stays out.</summary>
-    public required IReadOnlyCollection<string> Sources { get; set; }
-
-    /// <summary>That of all its pages, even if the only node that is in it drops out; null before the first page.</summary>
-    public StoreGeneration? Generation { get; set; }
-
-    /// <summary>The floors that were last read for a <see cref="FloorFilter"/>. They mostly serve the next page too.</summary>
-    public FloorPage? Floors { get; set; }
-
-    internal sealed record FloorPage(RegisterKey After, StorePage Page);
 }

@@ -67,6 +67,38 @@ public interface IClusterOperator
         CancellationToken cancellationToken = default
     ) => throw TooOld();
 
+    /// <summary>Backs the cluster up until the call is cancelled, as <c>actors backup --follow</c> does: a full backup, then increments.
+    /// A later call continues where this one ends. It reports failures, and tries again.</summary>
+    /// <param name="directory">A directory on the machine of this silo, for this cluster alone. It is created if it is missing.</param>
+    /// <param name="options">The defaults if null.</param>
+    /// <param name="progress">Told of each file and each failure, from any thread; null if that does not matter.</param>
+    /// <param name="cancellationToken">Ends the call, with an <see cref="OperationCanceledException"/>.</param>
+    /// <exception cref="BackupException">The directory cannot be written, or another follower writes to it.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">An option is out of its range.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task BackUpContinuouslyAsync(
+        string directory,
+        ContinuousBackupOptions? options = null,
+        IProgress<BackupEvent>? progress = null,
+        CancellationToken cancellationToken = default
+    ) => throw TooOld();
+
+    /// <summary>Does the same as <see cref="RestoreAsync"/> with one moment of a directory of backups.</summary>
+    /// <param name="directory">The directory, on the machine of this silo.</param>
+    /// <param name="at">The last moment at or before this time is restored; null for the latest. A time without a fraction includes its
+    /// second.</param>
+    /// <param name="progress">Told how far it is; null if that does not matter.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <returns>What was restored, and its moment.</returns>
+    /// <exception cref="BackupException">There is no such moment, one of its files is bad, or the cluster refuses.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task<BackupSummary> RestoreFromDirectoryAsync(
+        string directory,
+        DateTimeOffset? at = null,
+        IProgress<BackupProgress>? progress = null,
+        CancellationToken cancellationToken = default
+    ) => throw TooOld();
+
     /// <summary>
     /// Replaces the stores that a node has lost by its present, new ones. The new stores inherit what the other nodes hold, and then vote.
     /// A repeated call changes nothing.

@@ -20,7 +20,8 @@ internal sealed partial class Compactor(
     IOptions<SiloOptions> silo,
     [OwnClock] TimeProvider time,
     JobHost host,
-    ILogger<Compactor> logger
+    ILogger<Compactor> logger,
+    NoteErasure? notes = null
 ) : ServingWork(host), IProblemSource, IStoreFiles
 {
     /// <summary>How many checks pass before a failed compaction is tried again, and before a node that was down is overdue.</summary>
@@ -30,6 +31,9 @@ internal sealed partial class Compactor(
 
     private static readonly TimeSpan CheckMax = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long an operator waits for readers of the notes: enough for a backup each minute.</summary>
+    private static readonly TimeSpan AskedPatience = TimeSpan.FromSeconds(90);
+
     private readonly long _started = time.GetTimestamp();
     private readonly Failures _failures = new(time, failure => LogFailure(logger, failure.Reason));
 
@@ -37,7 +41,7 @@ internal sealed partial class Compactor(
     private volatile StrongBox<long>? _began;
 
     /// <inheritdoc cref="StoreCompaction.Doing"/>
-    public string? Doing => store.Files?.Compaction.Doing;
+    public string? Doing => notes?.Doing ?? store.Files?.Compaction.Doing;
 
     /// <inheritdoc/>
     public long? SizeBytes => store.Files?.SizeBytes;
@@ -54,6 +58,7 @@ internal sealed partial class Compactor(
 
     public static void Add(IServiceCollection services)
     {
+        services.AddSingleton<NoteErasure>();
         services.AddSingleton<Compactor>();
         services.AddHostedService(static services => services.GetRequiredService<Compactor>());
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Compactor>());
@@ -66,7 +71,7 @@ internal sealed partial class Compactor(
             return "Its store is no RocksDbRegisterStore, and no other can be compacted.";
         try
         {
-            await _failures.WatchAsync(Subject, PassAsync, failureOf: null, Host.Stopping);
+            await _failures.WatchAsync(Subject, () => PassAsync(AskedPatience), failureOf: null, Host.Stopping);
             return null;
         }
         catch (Exception exception)
@@ -83,7 +88,7 @@ internal sealed partial class Compactor(
         // The rest is for the work itself. Nodes that were started together do not compact together.
         var due = Within * (0.5 + (Random.Shared.NextDouble() / 4));
         // The store ends a compaction when it closes.
-        var routine = new Routine(Subject, _failures, token => PassAsync().WaitAsync(token))
+        var routine = new Routine(Subject, _failures, token => PassAsync(Within / 8).WaitAsync(token))
         {
             First = Check,
             Check = Check,
@@ -95,10 +100,12 @@ internal sealed partial class Compactor(
         return store.Files is null ? Task.CompletedTask : new Runner(time, stoppingToken).RunAsync(routine);
     }
 
-    private async Task<PassResult> PassAsync()
+    private async Task<PassResult> PassAsync(TimeSpan patience)
     {
-        var began = time.GetTimestamp();
-        await store.Files!.Compaction.RunAsync(time.GetUtcNow());
+        var (began, now) = (time.GetTimestamp(), time.GetUtcNow());
+        if (notes is not null)
+            await notes.RunAsync(patience, Host.Stopping);
+        await store.Files!.Compaction.RunAsync(now);
         _began = new(began);
         return new PassResult.Done();
     }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Actors.Operations;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
@@ -14,14 +15,20 @@ internal sealed class BackupHandlers(Func<HttpContext, IBackupSource> find)
     public Task BeginAsync(HttpContext context) =>
         AskAsync(context, begins: true, async node => await context.WriteJsonAsync(await node.BeginBackupAsync(context.RequestAborted)));
 
+    public Task BeginCutAsync(HttpContext context) => AskAsync(context, begins: true, async node =>
+        {
+            var request = CutRequestIn(await context.ReadBodyAsync(Wire.BodyBytesMax));
+            await context.WriteJsonAsync(await node.BeginCutAsync(request, context.RequestAborted));
+        });
+
+    public Task ShowPositionAsync(HttpContext context, Guid backup) =>
+        AskAsync(context, begins: false, async node =>
+            await context.WriteJsonAsync(await node.FindPositionAsync(backup, context.RequestAborted) ?? throw NotKept())
+        );
+
     public Task ReadAsync(HttpContext context, Guid backup) => AskAsync(context, begins: false, async node =>
         {
-            var page = await node.ReadBackupAsync(backup, context.Request.Query["after"], context.RequestAborted)
-                ?? throw NoBackup(
-                    StatusCodes.Status404NotFound,
-                    ProblemTypes.NotFound,
-                    "This node does not keep that backup. Begin a new one."
-                );
+            var page = await node.ReadBackupAsync(backup, context.Request.Query["after"], context.RequestAborted) ?? throw NotKept();
             await context.WriteBytesAsync(page, Binary);
         });
 
@@ -51,11 +58,20 @@ internal sealed class BackupHandlers(Func<HttpContext, IBackupSource> find)
         {
             throw NoBackup(StatusCodes.Status503ServiceUnavailable, ProblemTypes.NoBackup, exception.Message);
         }
-        catch (InvalidDataException exception)
+        catch (Exception exception) when (exception is InvalidDataException or JsonException)
         {
             throw NoBackup(StatusCodes.Status400BadRequest, ProblemTypes.MalformedRequest, exception.Message);
         }
     }
+
+    private static CutRequest CutRequestIn(ReadOnlyMemory<byte> body) =>
+        JsonSerializer.Deserialize(body.Span, BackupJson.Default.CutRequest)
+            is { Ended: not null, Every.Ticks: > 0, Parent: null or { Cursors: not null } } request
+            ? request
+            : throw new InvalidDataException("The body is no request for the next backup of a chain.");
+
+    private static ProblemException NotKept() =>
+        NoBackup(StatusCodes.Status404NotFound, ProblemTypes.NotFound, "This node does not keep that backup. Begin a new one.");
 
     private static ProblemException NoBackup(int status, string type, string reason) => new(status, type, "There is no backup", reason);
 }

@@ -41,6 +41,7 @@ internal sealed class MembershipHost : ISiloMembership
         OwnBackups = new BackupNode(() => reconfiguration.Stores.Require(StoreIds.Registers), time);
         var requests = new NodeRequests(node, peers.PostAsync, OwnBackups, time);
         Backups = new ClusterBackups(requests, OwnBackups, time);
+        Chains = new ChainCuts(Backups, requests, OwnBackups, IdentifyAsync);
         Restores = new ClusterRestores(requests, OwnBackups, () => reconfiguration.Earlier, settings.Applicant, time);
         _exchange = new HeartbeatExchange(
             () => peers.Others,
@@ -78,6 +79,8 @@ internal sealed class MembershipHost : ISiloMembership
     public BackupNode OwnBackups { get; }
 
     public ClusterBackups Backups { get; }
+
+    public ChainCuts Chains { get; }
 
     public ClusterRestores Restores { get; }
 
@@ -181,6 +184,17 @@ internal sealed class MembershipHost : ISiloMembership
         var registers = Paxos.Identity;
         var starts = await Task.WhenAll(Identity.Nodes.Select(node => registers.ReadAsync(NodeKeys.Start(node, 1), cancellationToken)));
         return starts.Any(start => start is not null && StartRecord.VotesUnopened(start));
+    }
+
+    /// <exception cref="ClusteringException">The cluster has no data to back up yet, or no quorum answers.</exception>
+    private async Task<Guid> IdentifyAsync()
+    {
+        if (!HasApplicationRegisters || AwaitsBackup)
+            throw new ClusteringException(
+                HasApplicationRegisters ? "The cluster waits for a restore." : $"{Name} does not serve registers."
+            );
+        var setup = await ClusterSetup.FindAsync(Registers, (key, own) => Registers.ProposeAsync(key, own, CancellationToken.None));
+        return setup?.Id.Value ?? throw new ClusteringException("Too few nodes vote.");
     }
 
     /// <exception cref="ClusteringException">No quorum answers.</exception>

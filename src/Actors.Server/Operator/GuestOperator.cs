@@ -103,6 +103,28 @@ internal sealed class GuestOperator(
         CancellationToken cancellationToken = default
     ) => RunAsync(node => new BackupJob(node, progress, time).RestoreAsync(backup, cancellationToken), cancellationToken);
 
+    public Task BackUpContinuouslyAsync(
+        string directory,
+        ContinuousBackupOptions? options = null,
+        IProgress<BackupEvent>? progress = null,
+        CancellationToken cancellationToken = default
+    ) => new BackupFollower(directory, (options ?? new()).Validated(), FindVoterAsync, progress, time).RunAsync(cancellationToken);
+
+    public Task<BackupSummary> RestoreFromDirectoryAsync(
+        string directory,
+        DateTimeOffset? at = null,
+        IProgress<BackupProgress>? progress = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        RunAsync(
+            async node =>
+                await new BackupJob(node, progress, time).RestoreAsync(
+                    (await BackupCatalog.ReadAsync(directory, cancellationToken)).At(at),
+                    cancellationToken
+                ),
+            cancellationToken
+        );
+
     public async Task<IBackupNode> FindBackupNodeAsync(bool begins, CancellationToken cancellationToken) =>
         // It has no connection of its own, so the one before needs no disposal.
         _keeper = begins || _keeper is null ? (await FindAsync(cancellationToken)).Node : _keeper;
@@ -132,6 +154,15 @@ internal sealed class GuestOperator(
         {
             throw new BackupException(exception.Message, exception);
         }
+    }
+
+    /// <summary>The first node that answers may have lost its disk, and then makes no backup until it is replaced.</summary>
+    private async Task<IBackupNode> FindVoterAsync(CancellationToken cancellationToken)
+    {
+        var (first, status) = await FindAsync(cancellationToken);
+        return status.Nodes.FirstOrDefault(node => node.Votes) is { } voter && guest.Addresses.TryGetValue(voter.Name, out var address)
+            ? OperatorClient.At(address.ToString(), _way, certificates is not null, guest.Name)
+            : first;
     }
 
     /// <summary>Finds a node before anything is asked of it: half a backup must not go on at another one. In the middle of an upgrade,

@@ -1,5 +1,6 @@
 using Actors.Operations;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
@@ -109,16 +110,41 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
         CancellationToken cancellationToken = default
     ) => new BackupJob(this, progress, time).RestoreAsync(backup, cancellationToken);
 
+    public Task BackUpContinuouslyAsync(
+        string directory,
+        ContinuousBackupOptions? options = null,
+        IProgress<BackupEvent>? progress = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        new BackupFollower(
+            directory,
+            (options ?? new()).Validated(),
+            token => FindBackupNodeAsync(begins: true, token),
+            progress,
+            time
+        ).RunAsync(cancellationToken);
+
+    public async Task<BackupSummary> RestoreFromDirectoryAsync(
+        string directory,
+        DateTimeOffset? at = null,
+        IProgress<BackupProgress>? progress = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        await new BackupJob(this, progress, time).RestoreAsync(
+            (await BackupCatalog.ReadAsync(directory, cancellationToken)).At(at),
+            cancellationToken
+        );
+
     public Task<IBackupNode> FindBackupNodeAsync(bool begins, CancellationToken cancellationToken) => Task.FromResult<IBackupNode>(this);
 
     public Task<BackupHeader> BeginBackupAsync(CancellationToken cancellationToken) =>
-        UnlessRefused(async () =>
-        {
-            var now = time.GetUtcNow();
-            var backup = await node.Backups.BeginAsync(cancellationToken);
-            var (layout, id) = (backup.Layout, backup.Id);
-            return new BackupHeader(id, now, layout.Nodes, layout.Quorums.Acceptors, layout.Epoch, layout.Format);
-        });
+        UnlessRefused(async () => (await node.Backups.BeginAsync(cancellationToken)).Cut.Header);
+
+    public Task<BegunCut> BeginCutAsync(CutRequest request, CancellationToken cancellationToken) =>
+        UnlessRefused(() => node.Chains.BeginAsync(request, cancellationToken));
+
+    public Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken cancellationToken) =>
+        Task.FromResult(node.Backups.PositionOf(backup));
 
     public Task<byte[]?> ReadBackupAsync(Guid backup, string? after, CancellationToken cancellationToken) =>
         UnlessRefused(async () =>

@@ -86,6 +86,11 @@ internal sealed partial class OperatorEndpoints(
             ("POST", ["cluster", "format", "begin"]) => _cluster.BeginFormatAsync(context),
             ("POST", ["cluster", "compact"]) => CompactionEndpoint.AnswerAsync(node.Compaction, context),
             ("POST", ["cluster", "backups"]) => _backups.BeginAsync(context),
+            ("POST", ["cluster", "backups", "cuts"]) => _backups.BeginCutAsync(context),
+            ("GET", ["cluster", "backups", var id, "position"]) when Guid.TryParse(id, out var backup) => _backups.ShowPositionAsync(
+                context,
+                backup
+            ),
             ("GET", ["cluster", "backups", var id]) when Guid.TryParse(id, out var backup) => _backups.ReadAsync(context, backup),
             ("POST", ["cluster", "backups", var id, "end"]) when Guid.TryParse(id, out var backup) => _backups.EndAsync(context, backup),
             ("POST", ["cluster", "restores"])

@@ -22,6 +22,8 @@ internal static class Wire
     public const string Hold = "v1/backup/hold",
         Release = "v1/backup/release",
         FrozenPage = "v1/backup/page",
+        AdvanceChain = "v1/backup/advance",
+        ChainNotes = "v1/backup/notes",
         EndBackup = "v1/backup/end";
 
     /// <summary>POST, this node's part in restoring a backup: see <see cref="BackupNode"/>.</summary>

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Actors.ClusterClient;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 
 namespace Actors.Server.Transport;
@@ -14,6 +15,10 @@ namespace Actors.Server.Transport;
 [JsonSerializable(typeof(PageRequest))]
 [JsonSerializable(typeof(HoldRequest))]
 [JsonSerializable(typeof(FrozenPageRequest))]
+[JsonSerializable(typeof(AdvanceRequest))]
+[JsonSerializable(typeof(StorePlace))]
+[JsonSerializable(typeof(NotesRequest))]
+[JsonSerializable(typeof(NotePage))]
 [JsonSerializable(typeof(RestoreRecord))]
 [JsonSerializable(typeof(FormatOrder))]
 [JsonSerializable(typeof(Guid))]
@@ -43,12 +48,39 @@ internal sealed record PageRequest(
 /// <param name="Backup">The id of the backup for which its store is frozen meanwhile.</param>
 /// <param name="Epoch">The epoch that all nodes must be in.</param>
 /// <param name="Milliseconds">The time after which the node goes on in any case.</param>
-internal sealed record HoldRequest(Guid Backup, long Epoch, int Milliseconds);
+/// <param name="Chain">The chain of the backup; null for a single one. With a chain, the answer is a <see cref="StorePlace"/>.</param>
+/// <param name="Lane">The backup supersedes only those of the same lane.</param>
+internal sealed record HoldRequest(
+    Guid Backup,
+    long Epoch,
+    int Milliseconds,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Guid? Chain = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Lane = null
+);
+
+/// <summary>Tells a node how far a chain of backups has come. The answer is a <see cref="StorePlace"/>.</summary>
+/// <param name="Chain">The chain.</param>
+/// <param name="Cursors">Its place in the notes of each node; null if it is about to begin.</param>
+/// <param name="Ended">Chains that need no more notes.</param>
+internal sealed record AdvanceRequest(Guid Chain, IReadOnlyDictionary<string, NoteCursor>? Cursors, IReadOnlyList<Guid> Ended);
+
+/// <summary>Where a store stands for a chain.</summary>
+/// <param name="Cursor">The place after which it has all notes; null if it has lost the place of the chain.</param>
+/// <param name="Generation">Its generation of purges.</param>
+internal sealed record StorePlace(NoteCursor? Cursor, long Generation);
+
+/// <summary>Asks a node for a <see cref="NotePage"/> of the notes that a chain has yet to pass, up to a number.</summary>
+internal sealed record NotesRequest(Guid Chain, NoteCursor After, long Upto);
 
 /// <summary>Asks a node for a part of its frozen store.</summary>
 /// <param name="Backup">The id of the backup.</param>
 /// <param name="After">The key after which the page begins; null for the first.</param>
-internal sealed record FrozenPageRequest(Guid Backup, string? After);
+/// <param name="Spans">What an increment needs, each one key or the first and the last; null for all keys.</param>
+internal sealed record FrozenPageRequest(
+    Guid Backup,
+    string? After,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[][]? Spans = null
+);
 
 /// <summary>Whether the cluster may leave a format, as a register of the clustering has it.</summary>
 /// <param name="IsHeld">Whether an operator holds the next format back.</param>

@@ -1,18 +1,12 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Actors.Operations;
 
 namespace Actors.Tool;
 
 /// <summary>A directory that keeps the latest backups. They are the files called <c>backup-</c> and digits; no other file is
 /// touched.</summary>
-internal sealed partial class BackupDirectory(string path)
+internal sealed class BackupDirectory(string path)
 {
-    private const string Unfinished = ".part";
-
-    /// <summary>The names of the backups; none if there is no such directory, or it cannot be read.</summary>
-    public IReadOnlyList<string> Names() => Names(ending: "");
-
     /// <summary>Adds a backup, and then deletes those that are older than <paramref name="count"/> undamaged ones.</summary>
     /// <param name="now">Gives the backup its name.</param>
     /// <param name="count">How many undamaged backups stay. The new one is among them, whatever the clocks said at the others.</param>
@@ -30,9 +24,9 @@ internal sealed partial class BackupDirectory(string path)
         if (path == FileArguments.Standard || !Directory.Exists(path))
             throw new UsageException($"'{path}' is not a directory. With --keep, name an existing directory: the command names the file.");
         // Listed now: two runs that overlap would otherwise delete each other's backups.
-        var earlier = Names();
+        var earlier = BackupCatalog.SingleNames(path);
         var next = PathOf(string.Create(CultureInfo.InvariantCulture, $"backup-{now.UtcDateTime:yyyy-MM-dd-HHmmss}"));
-        await InheritAsync(next + Unfinished, cancellationToken);
+        await InheritAsync(next + WholeFile.Ending, cancellationToken);
         return (await write(next), await PruneAsync(next, earlier, count, cancellationToken));
     }
 
@@ -40,7 +34,7 @@ internal sealed partial class BackupDirectory(string path)
     /// may have filled the disk.</summary>
     private async Task InheritAsync(string heir, CancellationToken cancellationToken)
     {
-        foreach (var left in Names(Unfinished).Select(PathOf).OrderBy(File.GetLastWriteTimeUtc))
+        foreach (var left in BackupCatalog.SingleNames(path, WholeFile.Ending).Select(PathOf).OrderBy(File.GetLastWriteTimeUtc))
         {
             try
             {
@@ -58,7 +52,7 @@ internal sealed partial class BackupDirectory(string path)
 
     private async Task<Pruned> PruneAsync(string latest, IReadOnlyList<string> earlier, int count, CancellationToken cancellationToken)
     {
-        await VerifyAsync(latest, cancellationToken);
+        await BackupFiles.VerifyAsync(latest, progress: null, cancellationToken);
         var pruned = new Pruned([Path.GetFileName(latest)], [], []);
         List<(string Name, DateTimeOffset TakenAt)> others = [];
         foreach (var name in earlier.Except(pruned.Kept))
@@ -72,7 +66,7 @@ internal sealed partial class BackupDirectory(string path)
             if (pruned.Kept.Count < count)
                 await TryAsync($"{name} does not count", async () =>
                 {
-                    await VerifyAsync(PathOf(name), cancellationToken);
+                    await BackupFiles.VerifyAsync(PathOf(name), progress: null, cancellationToken);
                     pruned.Kept.Add(name);
                 });
             else
@@ -99,31 +93,7 @@ internal sealed partial class BackupDirectory(string path)
         }
     }
 
-    private static async Task VerifyAsync(string backup, CancellationToken cancellationToken)
-    {
-        await using var file = File.OpenRead(backup);
-        await BackupFiles.VerifyAsync(file, progress: null, cancellationToken);
-    }
-
-    /// <summary>A link is left out: it would count a backup twice, and the file behind it could be the one that is deleted. So is
-    /// what has no length: opening a named pipe would wait without end.</summary>
-    private List<string> Names(string ending) =>
-        Directory.Exists(path)
-            ?
-            [
-                .. new DirectoryInfo(path)
-                    .EnumerateFiles($"*{ending}", new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint })
-                    .Where(file => file.Length > 0)
-                    .Select(file => file.Name)
-                    .Where(name => Name().IsMatch(name[..^ending.Length]))
-                    .Order(StringComparer.Ordinal),
-            ]
-            : [];
-
     private string PathOf(string name) => Path.Combine(path, name);
-
-    [GeneratedRegex(@"^backup-[0-9][0-9-]*\z")]
-    private static partial Regex Name();
 }
 
 /// <summary>What became of the backups of a directory, by name, the latest first.</summary>

@@ -1,4 +1,5 @@
 using Actors.Operations;
+using Actors.Protocol.Node.Backups;
 
 namespace Actors.Tool;
 
@@ -9,6 +10,34 @@ internal sealed class BackupRoute(IClusterAccess cluster) : IBackupNode
 
     public async Task<BackupHeader> BeginBackupAsync(CancellationToken cancellationToken) =>
         await (_node = (await cluster.FindAsync(cancellationToken))[0]).BeginBackupAsync(cancellationToken);
+
+    /// <summary>Any node can make a cut. The first may be down, removed or without its disk, so the others are asked too.</summary>
+    public async Task<BegunCut> BeginCutAsync(CutRequest request, CancellationToken cancellationToken)
+    {
+        // The status tells the other nodes.
+        if (request.Parent is null || (await cluster.FindAsync(cancellationToken)).Count == 1)
+            await cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken);
+        try
+        {
+            return await cluster.AskAsync(node => (_node = node).BeginCutAsync(request, cancellationToken), cancellationToken);
+        }
+        catch (BackupException)
+        {
+            foreach (var node in (await cluster.FindAsync(cancellationToken)).Skip(1))
+                try
+                {
+                    return await (_node = node).BeginCutAsync(request, cancellationToken);
+                }
+                catch (Exception exception) when (exception is BackupException or UnreachableException)
+                {
+                    // The first refusal is reported.
+                }
+            throw;
+        }
+    }
+
+    public Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken cancellationToken) =>
+        _node!.FindPositionAsync(backup, cancellationToken);
 
     /// <summary>An interrupted run does not tell which node made its backup, so all are asked.</summary>
     public async Task<byte[]?> ReadBackupAsync(Guid backup, string? after, CancellationToken cancellationToken)

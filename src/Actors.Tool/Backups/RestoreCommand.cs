@@ -8,6 +8,7 @@ internal static class RestoreCommand
     public static Command Create(Runner runner, OperatorProgram program)
     {
         var file = BackupCommand.FileArgument();
+        var choice = new BackupChoice(runner);
         var keepAges = new Option<bool>("--keep-ages")
         {
             Description =
@@ -17,11 +18,13 @@ internal static class RestoreCommand
             "restore",
             "Restore a backup into a new, unused cluster whose nodes all run. Registers are available when the command ends. All locks "
                 + "are then free, and new fencing tokens and versions exceed all earlier ones. Exit code 1 if the cluster refuses.",
+            $"{program.Prefix}restore /backups --at \"10m ago\"",
             $"{program.Prefix}restore /backups/monday",
             $"{program.Prefix}restore /backups/monday {program.Elsewhere}"
         )
         {
             file,
+            choice.At,
             keepAges,
         };
         foreach (var option in program.Options)
@@ -31,16 +34,18 @@ internal static class RestoreCommand
         {
             using var cluster = program.Open(parsed);
             var path = parsed.GetRequiredValue(file);
-            await using var backup = BackupAnswer.Open(runner.Terminal, path);
             var (keeps, expiring) = (parsed.GetValue(keepAges), 0L);
-            var answer = await BackupAnswer.ShowAsync(runner, parsed, path, "The file is being checked.", async progress =>
-            {
-                var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time) { KeepsAges = keeps };
-                var summary = await job.RestoreAsync(backup, cancellationToken);
-                expiring = summary.ExpiringStates;
-                return summary;
-            });
+            var answer = await choice.UseAsync(parsed, path, RestoreAsync, cancellationToken);
             return expiring == 0 ? answer : BackupAnswer.With(answer, new RestoredExpiry(expiring, keeps));
+
+            Task<Answer> RestoreAsync(IBackup backup) =>
+                BackupAnswer.ShowAsync(runner, parsed, path, "The backup is being checked.", async progress =>
+                {
+                    var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time) { KeepsAges = keeps };
+                    var summary = await job.RestoreAsync(backup, cancellationToken);
+                    expiring = summary.ExpiringStates;
+                    return summary;
+                });
         });
         return command;
     }

@@ -1,5 +1,6 @@
 using System.CommandLine.Parsing;
 using System.Globalization;
+using Actors.Operations;
 using Actors.Protocol.Register;
 
 namespace Actors.Tool;
@@ -10,6 +11,8 @@ internal static class Parsers
     private const double SecondsMax = 86_400;
 
     private const string NoText = "It must be UTF-8, without the replacement character U+FFFD, which stands for many different bytes.";
+
+    private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(5);
 
     public static double Seconds(ArgumentResult result)
     {
@@ -27,25 +30,23 @@ internal static class Parsers
     public static TimeSpan Duration(ArgumentResult result, double daysMax = 1)
     {
         var text = result.Tokens[0].Value;
-        var number = text.TrimEnd('m', 's', 'h', 'd');
-        var unit = text[number.Length..] switch
-        {
-            "ms" => 0.001,
-            "s" or "" => 1,
-            "m" => 60,
-            "h" => 3600,
-            "d" => SecondsMax,
-            _ => double.NaN,
-        };
-        if (
-            double.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
-            && count * unit > 0
-            && count * unit <= daysMax * SecondsMax
-        )
-            return TimeSpan.FromSeconds(count * unit);
+        if (Moments.ParseSpan(text.Any(char.IsLetter) ? text : $"{text}s") is { Ticks: > 0 } span && span.TotalDays <= daysMax)
+            return span;
         var most = daysMax == 1 ? "a day" : string.Create(CultureInfo.InvariantCulture, $"{daysMax:N0} days");
         result.AddError($"'{text}' is not a duration above 0 and up to {most}: write 500ms, 60s, 5m, 2h or 1d.");
         return default;
+    }
+
+    /// <summary>Reads a time that has passed: see <see cref="Moments.Parse"/>. A time ahead is mostly one of another time zone.</summary>
+    public static DateTimeOffset? Moment(ArgumentResult result, TimeProvider time)
+    {
+        var text = result.Tokens[0].Value;
+        var (at, now) = (Moments.Parse(text, time), time.GetUtcNow());
+        if (at is null)
+            result.AddError($"'{text}' is not a time: write {Moments.Examples}.");
+        else if (at > now + ClockSkewMax)
+            result.AddError($"'{text}' is in the future: it is now {Moments.Show(now, time)}. Add the date or the offset that you mean.");
+        return at;
     }
 
     public static int Count(ArgumentResult result, int countMax)

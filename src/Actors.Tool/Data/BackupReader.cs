@@ -7,18 +7,18 @@ internal sealed class BackupReader : IStoredData, IAsyncDisposable
 {
     private static readonly TimeSpan TellInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Stream _stream;
+    private readonly IBackup _backup;
     private readonly ITimer _timer;
-    private BackupFile? _file;
+    private IBackupPages? _file;
     private BackupData? _data;
 
-    /// <param name="stream">The backup. It is not disposed of.</param>
+    /// <param name="backup">The backup.</param>
     /// <param name="tell">Gets how far the backup is read.</param>
     /// <param name="time">The clock.</param>
-    public BackupReader(Stream stream, Action<string> tell, TimeProvider time)
+    public BackupReader(IBackup backup, Action<string> tell, TimeProvider time)
     {
-        _stream = stream;
-        var total = stream.CanSeek ? $" of {Amounts.OfBytes(stream.Length)}" : "";
+        _backup = backup;
+        var total = backup.Size is { } size ? $" of {Amounts.OfBytes(size)}" : "";
         _timer = time.CreateTimer(
             _ => tell($"The backup is read: {Amounts.OfBytes(_file?.Bytes ?? 0)}{total}."),
             null,
@@ -28,7 +28,7 @@ internal sealed class BackupReader : IStoredData, IAsyncDisposable
     }
 
     /// <summary>Whether it answers only one question.</summary>
-    public bool IsPipe => !_stream.CanSeek;
+    public bool IsPipe => _backup.Size is null;
 
     public async Task<StatePage> ListStatesAsync(StateQuery query, string? after, int limit, bool withBytes, CancellationToken token) =>
         await (after is not null && _data is not null ? _data : await BeginAsync(token)).ListStatesAsync(
@@ -42,13 +42,16 @@ internal sealed class BackupReader : IStoredData, IAsyncDisposable
     public async Task<Usage> GetUsageAsync(bool recount, CancellationToken token) =>
         await (await BeginAsync(token)).GetUsageAsync(recount, token);
 
-    public ValueTask DisposeAsync() => _timer.DisposeAsync();
+    public ValueTask DisposeAsync()
+    {
+        _file?.Dispose();
+        return _timer.DisposeAsync();
+    }
 
     private async Task<BackupData> BeginAsync(CancellationToken cancellationToken)
     {
-        if (_file is not null)
-            _stream.Position = 0;
-        _file = await BackupFile.OpenAsync(_stream, cancellationToken);
+        _file?.Dispose();
+        _file = await _backup.OpenAsync(cancellationToken);
         return _data = new BackupData(_file);
     }
 }

@@ -19,23 +19,29 @@ internal sealed class DataAccess(Runner runner, OperatorProgram program, Option<
         return command;
     }
 
-    /// <summary>Gives a command the option <c>--backup</c>, and a body that only reads.</summary>
+    /// <summary>Gives a command the options <c>--backup</c> and <c>--at</c>, and a body that only reads.</summary>
     public ToolCommand Stored(ToolCommand command, Func<ParseResult, IStoredData, CancellationToken, Task<Answer>> body)
     {
         var backup = new Option<string>("--backup")
         {
-            Description = "Read this backup instead of the cluster; '-' reads it from the standard input.",
-            HelpName = "FILE",
+            Description = "Read this backup, or directory of backups, instead of the cluster; '-' reads it from the standard input.",
+            HelpName = "PATH",
         };
+        var choice = new BackupChoice(runner);
         command.Add(backup);
+        command.Add(choice.At);
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
-            if (parsed.GetValue(backup) is not { } path)
-                return await AskClusterAsync(parsed, body, cancellationToken);
-            await using var file = BackupAnswer.Open(runner.Terminal, path);
-            var tell = ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed));
-            await using var reader = new BackupReader(file, tell, runner.Time);
-            return await body(parsed, reader, cancellationToken);
+            return parsed.GetValue(backup) is { } path ? await choice.UseAsync(parsed, path, ReadAsync, cancellationToken)
+                : parsed.GetValue(choice.At) is null ? await AskClusterAsync(parsed, body, cancellationToken)
+                : throw new UsageException("--at needs --backup with the directory of the backups: the cluster has only the present.");
+
+            async Task<Answer> ReadAsync(IBackup chosen)
+            {
+                var tell = ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed));
+                await using var reader = new BackupReader(chosen, tell, runner.Time);
+                return await body(parsed, reader, cancellationToken);
+            }
         });
         return command;
     }

@@ -1,5 +1,6 @@
 using Actors.Operations;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Register;
 
 namespace Actors.Client.Tests;
@@ -97,6 +98,11 @@ public sealed class BackupJobTests : IDisposable
             var page = new StorePage([new(key, AcceptorState.Initial)], key.Value == keys[^1] ? null : key, keys.Length);
             return Task.FromResult<byte[]?>(PageCodec.Encode(page));
         }
+
+        public Task<BegunCut> BeginCutAsync(CutRequest request, CancellationToken cancellationToken) => throw new NotSupportedException();
+
+        public Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
 
         public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) => Task.CompletedTask;
 

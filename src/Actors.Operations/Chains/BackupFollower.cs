@@ -1,0 +1,187 @@
+using Actors.Protocol.Node.Backups;
+
+namespace Actors.Operations;
+
+/// <summary>Backs a cluster up continuously. It extends the current chain, and begins the next one when that has grown long or cannot
+/// continue. While the next base is read, both chains get increments. The files are its only state.</summary>
+/// <param name="directory">Gets the chains.</param>
+/// <param name="options">Its options, unchecked.</param>
+/// <param name="connect">Finds a node for one backup.</param>
+/// <param name="events">Told what happens, from any thread; null if that does not matter.</param>
+/// <param name="time">The clock.</param>
+internal sealed class BackupFollower(
+    string directory,
+    ContinuousBackupOptions options,
+    Func<CancellationToken, Task<IBackupNode>> connect,
+    IProgress<BackupEvent>? events,
+    TimeProvider time
+)
+{
+    private const int IncrementsMax = 10_000;
+
+    /// <summary>Smaller chains restore in a moment, whatever their base.</summary>
+    private const long RenewedBytesMin = 64_000_000;
+
+    private static readonly TimeSpan AgeMax = TimeSpan.FromDays(1),
+        Retry = TimeSpan.FromSeconds(2),
+        BaseRetryMax = TimeSpan.FromMinutes(10);
+
+    private readonly ChainWriter _writer = new(options, events, time);
+    private FollowedDirectory _held = null!;
+    private Guid? _cluster;
+    private Guid _nextId = Guid.NewGuid();
+    private BackupChain? _current;
+    private bool _isBroken;
+    private string? _needsBase;
+    private (BackupChain Chain, Task<(BackupFile File, ChainPosition Position)> Base)? _next;
+    private (long At, TimeSpan Pause) _baseFailure;
+
+    /// <summary>Runs until it is cancelled. It reports failures, and tries again.</summary>
+    /// <exception cref="BackupException">The directory cannot be used.</exception>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        using var held = _held = new(directory);
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        try
+        {
+            await ResumeAsync(stopping.Token);
+            while (true)
+            {
+                var isDone = await StepAsync(stopping.Token);
+                // Cuts fall on round times, so that "14:02" finds the one of 14:02:00.
+                var wait = TimeSpan.FromTicks(options.Every.Ticks - (time.GetUtcNow().UtcTicks % options.Every.Ticks));
+                var due = Task.Delay((isDone || wait < Retry ? wait : Retry) + TimeSpan.FromMilliseconds(5), time, stopping.Token);
+                if (_next is { } next && await Task.WhenAny(next.Base, due) != due && !await TryAsync(SettleAsync, stopping.Token))
+                    continue;
+                await due;
+            }
+        }
+        finally
+        {
+            await stopping.CancelAsync();
+            await (_next?.Base ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task ResumeAsync(CancellationToken cancellationToken)
+    {
+        var chains = (await BackupCatalog.ReadAsync(directory, cancellationToken)).Chains;
+        if (chains.Any(chain => chain.Folder.Path == Path.TrimEndingDirectorySeparator(directory)))
+            throw new BackupException($"'{directory}' is the folder of one chain. Name the directory above it.");
+        _cluster = chains.LastOrDefault(chain => chain.Files.Count > 0)?.Files[0].Link!.Cluster;
+        _current = chains.LastOrDefault(chain => chain.Moments.Count > 0);
+        _needsBase = chains.LastOrDefault(chain => !chain.IsUnfinished) is { } last ? last.Problem : "It is the first one.";
+        _isBroken = _needsBase is not null;
+        if (chains is [.., { IsUnfinished: true, End: not null } unfinished])
+            _next = (unfinished, FinishAsync(unfinished, null, cancellationToken));
+        foreach (var chain in chains)
+            if (chain != _current && chain != _next?.Chain)
+                await TryAsync(() => Task.Run(() => _held.Retire(chain)), cancellationToken);
+            else if (chain.Problem is null)
+                events?.Report(new(BackupEventKind.Begun, $"Continues {chain.Folder.Path} after {Moments.Show(chain.LastAt)}."));
+    }
+
+    /// <returns>Whether nothing has to be tried again soon.</returns>
+    private async Task<bool> StepAsync(CancellationToken token)
+    {
+        var isDone = _isBroken || await TryAsync(() => ExtendCurrentAsync(_current!, token), token);
+        // A failure here is not urgent, and a retry would cut the current chain again.
+        if (_next is { } next)
+            await TryAsync(() => ExtendNextAsync(next.Chain, token), token);
+        else if (_needsBase is { } reason)
+            isDone &=
+                (time.GetElapsedTime(_baseFailure.At) >= _baseFailure.Pause && await TryAsync(() => BeginAsync(reason, token), token))
+                || !_isBroken;
+        await TryAsync(() => Task.Run(Prune), token);
+        return isDone;
+    }
+
+    private async Task ExtendCurrentAsync(BackupChain chain, CancellationToken cancellationToken)
+    {
+        var (isCut, reason) = await ExtendAsync(chain, cancellationToken);
+        (_isBroken, _needsBase) = (!isCut, reason ?? _needsBase ?? WhyRenew(chain));
+    }
+
+    /// <summary>If it cannot continue now, it may once its base is whole.</summary>
+    private async Task ExtendNextAsync(BackupChain chain, CancellationToken cancellationToken)
+    {
+        if (await ExtendAsync(chain, cancellationToken) is (false, var reason))
+            throw new BackupException($"{chain.Folder.Path} gets no increment during its full backup. {reason}");
+    }
+
+    private async Task<(bool IsCut, string? NeedsBase)> ExtendAsync(BackupChain chain, CancellationToken cancellationToken)
+    {
+        if (chain.Moments.Count > 0 && !chain.Folder.Numbers.SequenceEqual(Enumerable.Range(0, chain.Files.Count)))
+            return (false, $"Another program has added or removed files in {chain.Folder.Path}.");
+        var (node, link) = (await connect(cancellationToken), chain.Files[0].Link!);
+        var cut = await node.BeginCutAsync(
+            new(link.Chain, options.Every, _held.Ended, link.Cluster, chain.End!.Value.Position),
+            cancellationToken
+        );
+        if (cut.Header is { } header)
+            await _writer.AppendAsync(node, chain, header, cancellationToken);
+        return (cut.Header is not null, cut.NeedsBase);
+    }
+
+    private string? WhyRenew(BackupChain chain) =>
+        chain.LastAt - chain.BeganAt is var age && age >= AgeMax ? "The last one is a day old."
+        : age >= options.Keep ? "The last one is as old as backups are kept."
+        : chain.Files.Count > IncrementsMax ? $"The last one has {IncrementsMax:N0} increments."
+        : chain.Files.Skip(1).Sum(file => file.Bytes) > Math.Max(RenewedBytesMin, chain.Files[0].Bytes)
+            ? "The increments have outgrown the last one."
+        : null;
+
+    private async Task BeginAsync(string reason, CancellationToken cancellationToken)
+    {
+        var node = await connect(cancellationToken);
+        var cut = await node.BeginCutAsync(new(_nextId, options.Every, _held.Ended, _cluster), cancellationToken);
+        var chain = await _writer.BeginAsync(directory, _nextId, cut, reason, cancellationToken);
+        (_cluster, _nextId, _next) = (cut.Cluster, Guid.NewGuid(), (chain, FinishAsync(chain, node, cancellationToken)));
+    }
+
+    private Task<(BackupFile, ChainPosition)> FinishAsync(BackupChain chain, IBackupNode? node, CancellationToken token) =>
+        Task.Run(async () => await _writer.FinishAsync(node ?? await connect(token), chain.Folder.PathOf(0), token));
+
+    /// <summary>The next base has ended: its chain takes over, or is given up.</summary>
+    private async Task SettleAsync()
+    {
+        var (chain, finished) = _next!.Value;
+        _next = null;
+        if (finished.IsFaulted)
+        {
+            var pause = (2 * _baseFailure.Pause) + Retry;
+            _baseFailure = (time.GetTimestamp(), pause < BaseRetryMax ? pause : BaseRetryMax);
+            _held.Retire(chain);
+        }
+        var (file, position) = await finished;
+        chain.Complete(file, position);
+        if (_current is not null)
+            _held.Retire(_current);
+        (_current, _isBroken, _needsBase, _baseFailure) = (chain, false, null, default);
+        _writer.Tell(chain.Files[0]);
+    }
+
+    /// <summary>Goes by the earlier of two clocks, so that neither a wrong one nor a long outage deletes the history.</summary>
+    private void Prune()
+    {
+        if (options.Keep is not { } keep || _current is null)
+            return;
+        foreach (var folder in _held.Prune((time.GetUtcNow() is var now && now < _current.LastAt ? now : _current.LastAt) - keep))
+            events?.Report(new(BackupEventKind.Deleted, $"Deleted {folder.Path}: it is older than backups are kept."));
+    }
+
+    private async Task<bool> TryAsync(Func<Task> step, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await step();
+            return true;
+        }
+        catch (Exception exception)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            events?.Report(new(BackupEventKind.Failed, exception.Message));
+            return false;
+        }
+    }
+}

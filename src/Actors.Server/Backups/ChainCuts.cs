@@ -1,0 +1,106 @@
+using System.Text.Json;
+using Actors.Operations;
+using Actors.Protocol.Node.Backups;
+using Actors.Protocol.Node.Identity;
+using Actors.Server.Clustering;
+using Actors.Server.Transport;
+
+namespace Actors.Server.Backups;
+
+/// <summary>Begins the backups of chains. The follower keeps the position of its chain, so any node can make the next cut.</summary>
+/// <param name="backups">Makes the cuts.</param>
+/// <param name="requests">Asks the nodes.</param>
+/// <param name="own">This node's own part in backups.</param>
+/// <param name="identify">Finds the id of this cluster's setup; throws <see cref="ClusteringException"/> if it cannot be backed up
+/// now.</param>
+internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, BackupNode own, Func<Task<Guid>> identify)
+{
+    /// <summary>This node holds the changed keys of an increment in memory.</summary>
+    private const int ChangesMax = 1_000_000;
+
+    /// <exception cref="ClusteringException">There is no cut now; a later attempt may succeed.</exception>
+    public async Task<BegunCut> BeginAsync(CutRequest request, CancellationToken cancellationToken)
+    {
+        var (cluster, layout) = (await identify(), own.Layout);
+        if (layout.Format < FormatRange.Changes)
+            throw new ClusteringException(
+                $"Continuous backups need format {FormatRange.Changes}, and the cluster works in format {layout.Format}. "
+                    + "'actors status' shows what the format waits for. Single backups work meanwhile."
+            );
+        if (request.Cluster is { } followed && followed != cluster)
+        {
+            // Otherwise the empty backup of a wiped cluster would become the latest one, and in time replace the others.
+            if (!await own.WasRestoredAsync(cancellationToken))
+                throw new ClusteringException(
+                    "The directory has the backups of another cluster. Restore them into this one, or give it a directory of its own."
+                );
+            if (request.Parent is not null)
+                return new(cluster, NeedsBase: "The cluster was restored from a backup.");
+        }
+        // This also keeps a node that hangs from prolonging the pause of the others.
+        var advance = new AdvanceRequest(request.Chain, request.Parent?.Cursors, request.Ended);
+        var (voters, problems) = await backups.AdvanceAsync(layout.Nodes, advance, cancellationToken);
+        if (!layout.Covers(voters.Keys))
+            throw BackupState.TooFew(problems);
+        if (request.Parent is not { } parent)
+        {
+            var cut = await backups.CutAsync(request, voters.Keys, cut => cut.Stores.Count == voters.Count, cancellationToken);
+            backups.Keep(new FullBackup(cut, requests));
+            return new(cluster, cut.Header, new(cut.Layout.Epoch, cut.Generation, cut.CursorsOf(cut.Stores.Keys), [], IsProvisional: true));
+        }
+        var (header, needsBase) = await ContinueAsync(request, parent, voters, cancellationToken);
+        return new(cluster, header, NeedsBase: needsBase);
+    }
+
+    private async Task<(BackupHeader? Header, string? NeedsBase)> ContinueAsync(
+        CutRequest request,
+        ChainPosition parent,
+        Dictionary<string, StorePlace> voters,
+        CancellationToken cancellationToken
+    )
+    {
+        var sources = voters.Where(voter => voter.Value.Cursor is not null).ToDictionary();
+        string[] strangers = [.. voters.Keys.Except(sources.Keys)];
+        var gap = strangers is [] ? null : WhyNoSource(parent, strangers);
+        if (RefusalOf(own.Layout, sources) is { } refusal)
+            return (null, own.Layout.Epoch == parent.Epoch ? gap ?? refusal : refusal);
+        var cut = await backups.CutAsync(request, sources.Keys, cut => RefusalOf(cut.Layout, cut.Stores) is null, cancellationToken);
+        if (RefusalOf(cut.Layout, cut.Stores) is { } late)
+            throw new ClusteringException(late);
+        if (await ReadNotesAsync(cut, parent, cancellationToken) is not { } changed)
+        {
+            await backups.ThawAsync(cut, cancellationToken);
+            return (null, $"More than {ChangesMax:N0} states and registers have changed since the last backup.");
+        }
+        var cursors = parent.Cursors.ExceptBy(strangers, cursor => cursor.Key).ToDictionary();
+        backups.Keep(new IncrementalBackup(cut, requests, parent with { Cursors = cursors }, changed));
+        return (cut.Header, gap);
+
+        string? RefusalOf(ClusterLayout layout, IReadOnlyDictionary<string, StorePlace> stores) =>
+            parent.Refusal(layout, [.. stores.Keys], stores.Values.Max(store => (long?)store.Generation) ?? 0);
+    }
+
+    private static string WhyNoSource(ChainPosition parent, string[] nodes) =>
+        nodes.Where(parent.Cursors.ContainsKey).ToArray() is [_, ..] dropped
+            ? $"The notes of changes on {string.Join(", ", dropped)} do not reach back to the last backup: they have overflowed, "
+                + "a compaction has erased them, or later files of the chain are lost."
+            : $"The last full backup was taken without {string.Join(", ", nodes)}.";
+
+    /// <summary>What any source has changed between its cursor and the cut; null if that is too much.</summary>
+    private async Task<HashSet<string>?> ReadNotesAsync(Cut cut, ChainPosition parent, CancellationToken cancellationToken)
+    {
+        var changed = new HashSet<string>();
+        foreach (var (node, upto) in cut.CursorsOf(cut.Stores.Keys))
+            for (var after = parent.Cursors[node]; after.Number < upto.Number; )
+            {
+                var body = JsonSerializer.SerializeToUtf8Bytes(new(cut.Request!.Chain, after, upto.Number), WireJson.Default.NotesRequest);
+                var (answers, problems) = await requests.AskAsync([node], Wire.ChainNotes, body, NodeRequests.AnswerMax, cancellationToken);
+                var page = WireJson.Read(answers.GetValueOrDefault(node) ?? throw BackupState.TooFew(problems), WireJson.Default.NotePage);
+                changed.UnionWith(page.Changed);
+                after = page.Upto;
+                if (changed.Count > ChangesMax)
+                    return null;
+            }
+        return changed;
+    }
+}

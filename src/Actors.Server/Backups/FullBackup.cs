@@ -1,0 +1,34 @@
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Backups;
+using Actors.Protocol.Register;
+
+namespace Actors.Server.Backups;
+
+/// <summary>All registers of a cut: see <see cref="BackupPages.Merge"/> and <see cref="FloorFilter"/>. Its caller may go back.</summary>
+internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(cut, requests)
+{
+    private readonly OpenRegisters? _open = cut.Request is null ? null : new(cut.Layout, []);
+
+    // The floors that were last read. They mostly serve the next page too, unless a source has dropped out: a caller that goes back may
+    // get lower floors then.
+    private (RegisterKey After, StorePage Page, int Sources)? _floors;
+
+    protected override async Task<StorePage?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken)
+    {
+        var sources = await AskAsync(new(Id, after?.Value), cancellationToken);
+        var filter = new FloorFilter(after, BackupPages.Merge(Cut.Layout, sources));
+        if (_floors is { } last && last.Sources == Sources.Count)
+            filter.Take(last.After, last.Page);
+        while (filter.After is { } from)
+        {
+            var floors = BackupPages.Merge(Cut.Layout, await AskAsync(new(Id, from.Value), cancellationToken));
+            filter.Take(from, floors);
+            _floors = (from, floors, Sources.Count);
+        }
+        var page = filter.Page;
+        _open?.Take(sources, page);
+        if (_open is not null && page.Upto is null)
+            Position = new(Cut.Layout.Epoch, Cut.Generation, Cut.CursorsOf(Sources), _open.Keys, IsProvisional: false);
+        return page;
+    }
+}

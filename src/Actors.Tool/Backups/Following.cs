@@ -1,0 +1,54 @@
+using System.CommandLine;
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>Runs <c>backup --follow</c>, and prints a line for each thing that it does.</summary>
+internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<BackupEvent>
+{
+    private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _lock = new();
+    private readonly Action<string> _progress = ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed));
+    private (string Message, long At)? _failure;
+
+    public async Task<Answer> RunAsync(OperatorProgram program, string directory, ContinuousBackupOptions options, CancellationToken token)
+    {
+        if (directory == FileArguments.Standard || File.Exists(directory))
+            throw new UsageException($"'{directory}' is not a directory. With --follow, name one: the command names the files.");
+        if (options.Every < ContinuousBackupOptions.EveryMin)
+            throw new UsageException("--every is at least 5s, because each increment pauses the nodes for some milliseconds.");
+        if (options.Keep < options.Every)
+            throw new UsageException("--keep is at least as long as --every.");
+        using var cluster = program.Open(parsed);
+        try
+        {
+            await new BackupFollower(directory, options, ConnectAsync, this, runner.Time).RunAsync(token);
+        }
+        catch (OperationCanceledException) when (token.IsCancellationRequested)
+        {
+            // That is how it ends.
+        }
+        return Answer.Printed;
+
+        Task<IBackupNode> ConnectAsync(CancellationToken _) => Task.FromResult<IBackupNode>(new BackupRoute(cluster));
+    }
+
+    public void Report(BackupEvent value)
+    {
+        lock (_lock)
+            if (value.Kind is BackupEventKind.Progress)
+                _progress(value.Message);
+            else if (value.Kind is not BackupEventKind.Failed)
+            {
+                _failure = null;
+                Answer.Line(ExitCode.Done, value, value.Message).Write(runner.Terminal, runner.AsJson(parsed));
+            }
+            else if (_failure is not { } last || last.Message != value.Message || runner.Time.GetElapsedTime(last.At) >= RepeatAfter)
+            {
+                _failure = (value.Message, runner.Time.GetTimestamp());
+                var line = $"{Moments.Show(runner.Time.GetUtcNow())}: failed, and will try again. {value.Message}";
+                Answer.Without(ExitCode.Done, value, line).Write(runner.Terminal, runner.AsJson(parsed));
+            }
+    }
+}
