@@ -16,6 +16,7 @@ return await new RootCommand("Consensus in made-up worlds: the product's own cla
     HeirsCommand.Make(),
     WorldsCommands.Purges(),
     WorldsCommands.Zones(),
+    WorldsCommands.Chains(),
 }
     .Parse(args)
     .InvokeAsync();

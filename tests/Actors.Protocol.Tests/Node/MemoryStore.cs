@@ -1,9 +1,10 @@
+using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Tests;
 
 /// <summary>A store whose disk can be put back from an older copy.</summary>
-internal sealed class MemoryStore : IRegisterStore
+internal sealed class MemoryStore : IRegisterStore, IStoreView
 {
     private Dictionary<RegisterKey, AcceptorState> _states = [];
     private long _incarnation;
@@ -19,6 +20,10 @@ internal sealed class MemoryStore : IRegisterStore
     public int Writes { get; private set; }
 
     public AcceptorState Read(RegisterKey key) => _states.GetValueOrDefault(key, AcceptorState.Initial);
+
+    AcceptorState IStoreView.Read(RegisterKey key) => Read(key);
+
+    public IStoreView Freeze() => Copy();
 
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable)
     {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Simulation.Chains;
 using Actors.Simulation.Sabotages;
 using Actors.Simulation.Worlds;
 using Actors.Simulation.Zones;
@@ -12,6 +13,8 @@ internal static class WorldsCommands
         Make<PurgeWorlds>("purges", "states that are cleared, purged and written again", plan => plan.HavePurges());
 
     public static Command Zones() => Make<ZoneWorlds>("zones", "clusters that move to zones and lose them", ZonePlan.Draw);
+
+    public static Command Chains() => Make<ChainWorlds>("chains", "clusters with continuous backups", ChainPlan.Draw);
 
     private static Command Make<TMistakes>(string name, string worlds, Action<WorldPlan> prepare) =>
         new SeedsCommand(

@@ -95,6 +95,7 @@ internal enum PageUse
 {
     Inheritance,
     Backup,
+    Increment,
     Recovery,
     List,
 }

@@ -129,6 +129,17 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("clean-up-unsettled", "delete displaced copies before the heirs have inherited", () => new CleanUpUnsettled()),
         new("remove-into-lost-zone", "remove a node whose heirs are lost with it", () => new RemoveIntoLostZone()),
         new("inherit-from-empty-store", "inherit from another node of the zone that has lost its disk", () => new InheritFromEmptyStore()),
+        // Chains.cs
+        new("notes-of-one-source", "limit an increment to what one source has noted", () => new NotesOfOneSource()),
+        new("read-where-noted", "read a key only from the sources that have noted it", () => new ReadWhereNoted()),
+        new("forget-open-registers", "keep an undecided value when the sources change", () => new ForgetOpenRegisters()),
+        new("outrun-the-base", "go on without a source before the open registers of the base are known", () => new OutrunTheBase()),
+        new("ignore-lost-notes", "go on with a source that has dropped its notes", () => new SourceWithoutNotes(withCursor: true)),
+        new("source-without-cursor", "take a source that the base has not read", () => new SourceWithoutNotes(withCursor: false)),
+        new("note-after-batch", "note a change in a write of its own", () => new NoteAfterBatch()),
+        new("trim-without-note", "note no trim", () => new TrimWithoutNote()),
+        new("purge-without-note", "note no purge", () => new PurgeWithoutNote()),
+        new("cut-before-purge", "go on with sources that all lack a purge that the chain has", () => new CutBeforePurge()),
         // Callers.cs
         new("repeat-under-a-new-id", "repeat a call that was not answered as a new proposal", () => new RepeatUnderANewId()),
         new("join-sent-reads", "join a read that has been sent already", () => new JoinSentReads()),

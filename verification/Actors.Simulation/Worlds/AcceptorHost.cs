@@ -109,6 +109,15 @@ internal sealed class AcceptorHost
     /// <exception cref="OtherConfigurationException">It has left the epoch of the step.</exception>
     public void Clean(CleanupStep step) => Try(() => _engine.Cleanup.Take(step), "while it cleans up");
 
+    /// <summary>Does something for a backup, between two batches.</summary>
+    /// <returns>The default if the store fails, or if the node has just crashed.</returns>
+    public T? BackUp<T>(Func<AcceptorEngine, T> work)
+    {
+        var result = default(T);
+        Try(() => result = work(_engine), "in a backup");
+        return result;
+    }
+
     private bool Try(Action action, string when)
     {
         try

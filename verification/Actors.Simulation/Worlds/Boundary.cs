@@ -191,6 +191,15 @@ internal class Boundary
     /// <summary>What is merged of the pages of some nodes.</summary>
     public virtual IReadOnlyDictionary<string, StorePage> OnPages(PageUse use, IReadOnlyDictionary<string, StorePage> pages) => pages;
 
+    /// <summary>What an increment takes for the position of its chain.</summary>
+    public virtual ChainPosition OnParent(ChainPosition parent) => parent;
+
+    /// <summary>Whether a node that cannot tell its changes is a source of an increment, where it has a cursor, or not.</summary>
+    public virtual bool IsSourceWithoutNotes(bool hasCursor) => false;
+
+    /// <summary>What an increment takes for changed, of what each source has noted.</summary>
+    public virtual IEnumerable<string> Changed(IReadOnlyDictionary<string, List<string>> noted) => noted.Values.SelectMany(keys => keys);
+
     /// <summary>Whether a caller is told that it won.</summary>
     public virtual bool Won(Proposal own, Proposal holds) => own.Id == holds.Id;
 }

@@ -1,5 +1,7 @@
 using System.Buffers;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Backups;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Simulation.Worlds;
@@ -74,6 +76,8 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
         var rest = _view.Where(state => after is not { } key || state.Key.CompareTo(key) > 0).OrderBy(state => state.Key).ToArray();
         return new StorePage([.. rest.Take(count)], rest.Length > count ? rest[count - 1].Key : null);
     }
+
+    public IStoreView Freeze() => new FrozenDisk(_view);
 
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable) =>
         Write(batch, durable, counts: durable);
@@ -207,10 +211,10 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
         _unsynced.Clear();
     }
 
-    /// <summary>A deleted row of a state leaves no key.</summary>
+    /// <summary>A deleted row of a state, or a deleted note, leaves no key.</summary>
     private static void Put(Dictionary<RegisterKey, AcceptorState> states, RegisterKey key, AcceptorState state)
     {
-        if (state == AcceptorState.Initial && PurgeList.LogOf(key) is not null)
+        if (state == AcceptorState.Initial && (PurgeList.LogOf(key) is not null || NodeKeys.AreOfStore(key)))
             states.Remove(key);
         else
             states[key] = state;

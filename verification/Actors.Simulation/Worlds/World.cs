@@ -1,6 +1,7 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Simulation.Chains;
 using Actors.Simulation.Checkers;
 using Actors.Simulation.Purges;
 using Actors.Simulation.Zones;
@@ -50,6 +51,8 @@ internal sealed class World
             _ = new Stranger(this, _workload);
         if (plan.Zones is not null)
             new ZoneFaults(this).Begin();
+        if (plan.IsFollowed)
+            new Follower(this).Begin();
         Silos = [.. Enumerable.Range(0, plan.Silos).Select(number => new SimulatedSilo(this, _table, number))];
     }
 

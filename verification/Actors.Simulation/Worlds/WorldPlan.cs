@@ -123,6 +123,9 @@ internal sealed class WorldPlan
     /// <summary>Whether states are cleared and purged: see <see cref="HavePurges"/>.</summary>
     public bool Purges { get; private set; }
 
+    /// <summary>Whether a follower takes chains of backups. Default: no, whatever the seed.</summary>
+    public bool IsFollowed { get; set; }
+
     /// <summary>The zones of the nodes; null if they have none: see <see cref="HaveZones"/>.</summary>
     public ZonePlan? Zones { get; private set; }
 
