@@ -28,6 +28,8 @@ internal static class ProblemNames
 {
     public const string StreamDelayed = "stream-delayed",
         StreamFailures = "stream-failures",
+        FeedBehind = "feed-behind",
+        FeedRefused = "feed-refused",
         ScheduleOverdue = "schedule-overdue",
         ScheduleFailed = "schedule-failed",
         SettingRejected = "setting-rejected",

@@ -43,7 +43,9 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
     /// <summary>The history changes each second, so the page is rendered while it is held.</summary>
     private async Task<IResult> ClusterAsync(Visit visit)
     {
+        var asked = sources.Feeds.GetAsync();
         var (status, problem) = await sources.Status.GetAsync().WaitAsync(visit.Context.RequestAborted);
+        var (feeds, _) = await asked.WaitAsync(visit.Context.RequestAborted);
         return await sources.History.ShowAsync(
             sources.Services.GetRequiredService<IClusterFigures>(),
             history =>
@@ -53,6 +55,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
                         [nameof(ClusterPage.History)] = history,
                         [nameof(ClusterPage.Status)] = status,
                         [nameof(ClusterPage.Problem)] = problem,
+                        [nameof(ClusterPage.Feeds)] = feeds,
                     }
                 ),
             visit.Context.RequestAborted

@@ -11,6 +11,9 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
     /// <summary>Null while the sweep runs, if it has failed, and from a node of 0.5.</summary>
     public KeptGrains? Kept { get; init; }
 
+    /// <summary>The feeds that have not passed on all erasures. Null in the same cases.</summary>
+    public IReadOnlyList<FeedStatus>? Feeds { get; init; }
+
     [JsonIgnore]
     public bool IsOver => Nodes.All(node => node.State != CompactionState.Running);
 
@@ -35,7 +38,7 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
         {
             Problem =
                 SweepProblem is not null ? $"Any node may still have cleared state, because the sweep is incomplete. {SweepProblem}"
-                : left is [] ? null
+                : left is [] ? FeedProblem()
                 : $"{string.Join(", ", left.Select(node => node.Name))} may still have cleared state. "
                     + string.Concat(left.Select(node => $"{node.Name}: {node.Detail} "))
                     + (
@@ -48,6 +51,13 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
             KeptIds = Kept?.Ids ?? [],
         };
     }
+
+    private string? FeedProblem() =>
+        Feeds is [_, ..]
+            ? "The target of a feed may still have cleared state, and its stored place the ids. "
+                + string.Concat(Feeds.Select(feed => $"{feed.Hindrance} "))
+                + "See 'actors feed list', and compact again."
+            : null;
 }
 
 /// <summary>The grains whose ids stay in the stores without a state.</summary>

@@ -3,7 +3,8 @@ namespace Actors.Operations;
 /// <summary>How a compaction of the cluster has ended.</summary>
 public sealed class CompactionSummary
 {
-    /// <summary>Whether no node's files have a state that was cleared or overwritten before the compaction.</summary>
+    /// <summary>Whether no node's files have a state that was cleared or overwritten before the compaction, and all feeds have
+    /// passed on the deletions.</summary>
     public bool IsDone => Problem is null;
 
     /// <summary>Where such a state may be left, and what to do; null if it is done.</summary>

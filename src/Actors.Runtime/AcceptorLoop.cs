@@ -35,6 +35,7 @@ internal sealed class AcceptorLoop : IDisposable
     private readonly NodeMetrics? _metrics;
     private readonly Thread _thread;
     private string? _refusesBecause;
+    private (StoreMark Before, TaskCompletionSource Signal)? _nextWrite;
 
     /// <param name="engine">Used by this loop alone.</param>
     /// <param name="onChosen">Told what the node has learned, after it is stored.</param>
@@ -75,6 +76,9 @@ internal sealed class AcceptorLoop : IDisposable
     /// <summary>Does something that the node wants for itself, between two batches. Completes when it is durable: all that is answered
     /// later is answered after it.</summary>
     public Task DoAsync(Action<AcceptorEngine> does) => EnqueueAsync(new AcceptorRequest("", default, []), does, isBrief: false);
+
+    /// <summary>Completes after the next durable write. Only for what <see cref="DoAsync"/> runs.</summary>
+    public Task NextWrite() => (_nextWrite ??= (_engine.Mark, new(TaskCreationOptions.RunContinuationsAsynchronously))).Signal.Task;
 
     private Task<AcceptorResult> EnqueueAsync(AcceptorRequest asked, Action<AcceptorEngine>? does, bool isBrief)
     {
@@ -208,6 +212,11 @@ internal sealed class AcceptorLoop : IDisposable
                 observer.OnAnswered(request.From, request.Messages, replies);
             request.TrySetResult(result with { Replies = replies });
             next += request.Messages.Count;
+        }
+        if (_nextWrite is var (before, signal) && before != result.Mark)
+        {
+            _nextWrite = null;
+            signal.SetResult();
         }
         if (result.Chosen.Count > 0)
             _onChosen(result.Chosen);

@@ -69,6 +69,9 @@ internal sealed partial class PaxosNode
         return result;
     }
 
+    /// <inheritdoc cref="AcceptorLoop.NextWrite"/>
+    public Task NextWrite() => _acceptors.NextWrite();
+
     /// <inheritdoc cref="StoreGeneration.ReadPage"/>
     public StorePage ReadPage(RegisterKey? after, int bytesMax) => StoreGeneration.ReadPage(_store, after, bytesMax);
 

@@ -13,6 +13,7 @@ return await new RootCommand("Consensus in made-up worlds: the product's own cla
     ActivationsCommand.Make(),
     SchedulesCommand.Make(),
     MapsCommand.Make(),
+    FeedsCommand.Make(),
     HeirsCommand.Make(),
     WorldsCommands.Purges(),
     WorldsCommands.Zones(),

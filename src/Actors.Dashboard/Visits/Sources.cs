@@ -35,6 +35,12 @@ internal sealed class Sources
             Time,
             staleMax: TimeSpan.FromSeconds(10)
         );
+        Feeds = new(
+            () => AskAsync(ended => services.GetRequiredService<IStateFeeds>().ListAsync(ended), ShortPatience, default),
+            TimeSpan.Zero,
+            Time,
+            staleMax: TimeSpan.FromSeconds(10)
+        );
         Logs = new(name => new LogWatch(services.GetRequiredService<IRegisters>(), name, Time), Time);
         Locks = new(name => new LockService(services.GetRequiredService<IRegisters>(), name, LockOptions.OnlyShown, Time), Time);
         _application.ApplicationStopping.Register(() =>
@@ -55,6 +61,9 @@ internal sealed class Sources
 
     /// <summary>While a node is down, the cluster takes seconds to say how it is, so an open page shows the answer before.</summary>
     public SharedAnswer<(ClusterStatus? Status, string? Problem)> Status { get; }
+
+    /// <inheritdoc cref="Status"/>
+    public SharedAnswer<(IReadOnlyList<FeedStatus>? Feeds, string? Problem)> Feeds { get; }
 
     public Watched<LogWatch> Logs { get; }
 

@@ -14,6 +14,8 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(MapChange))]
 [JsonSerializable(typeof(IReadOnlyList<ScheduleStatus>))]
 [JsonSerializable(typeof(IReadOnlyList<StreamFailureStatus>))]
+[JsonSerializable(typeof(IReadOnlyList<FeedStatus>))]
+[JsonSerializable(typeof(FeedProgress))]
 [JsonSerializable(typeof(StateRows))]
 [JsonSerializable(typeof(StateChangeResult))]
 [JsonSerializable(typeof(RegisterRows))]

@@ -101,6 +101,7 @@ internal static class FeatureKinds
         Streams = "streams",
         Schedule = "schedule",
         Singleton = "singleton",
+        Feed = "feed",
         Journals = "journals",
         Transactions = "transactions",
         DurableJobs = "durable jobs",

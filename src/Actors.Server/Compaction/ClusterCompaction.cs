@@ -2,6 +2,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Actors.Operations;
+using Actors.Server.Feeds;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
 using Actors.Server.Transport;
@@ -38,13 +39,14 @@ internal sealed class ClusterCompaction(
                 Swept = Volatile.Read(ref swept),
             };
         } while (await Task.WhenAny(sweeping, Task.Delay(Interval, time, CancellationToken.None)) != sweeping);
-        var (missed, problem, kept) = await sweeping;
+        var (missed, problem, kept, behind) = await sweeping;
         for (var id = Guid.NewGuid(); ; await Task.Delay(Interval, time, cancellationToken))
         {
             var nodes = await Task.WhenAll(status.Nodes.Select(node => AskAsync(node, id, cancellationToken)));
             yield return status = new([.. nodes.Select(node => missed.Contains(node.Name) ? Unswept(node) : node)], null, problem)
             {
                 Kept = kept,
+                Feeds = behind,
             };
             if (status.IsOver)
                 yield break;
@@ -61,7 +63,7 @@ internal sealed class ClusterCompaction(
             };
 
     /// <summary>If it fails, the nodes still remove what they have deleted.</summary>
-    private async Task<(IReadOnlyList<string> Missed, string? Problem, KeptGrains? Kept)> SweepAsync(
+    private async Task<(IReadOnlyList<string> Missed, string? Problem, KeptGrains? Kept, IReadOnlyList<FeedStatus>? Feeds)> SweepAsync(
         Action<long> onLogs,
         CancellationToken cancellationToken
     )
@@ -72,11 +74,12 @@ internal sealed class ClusterCompaction(
             // A node that is missed is named anyway.
             var names = result.Missed.Count == 0 ? result.NamesStayBecause : null;
             var kept = await ActivatorUtilities.CreateInstance<KeptIds>(services).FindAsync(cancellationToken);
-            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : names, kept);
+            var behind = await services.GetRequiredService<StateFeeds>().FindUnerasedAsync(cancellationToken);
+            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : names, kept, behind);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
-            return ([], exception.Message, null);
+            return ([], exception.Message, null, null);
         }
     }
 

@@ -17,6 +17,7 @@ internal static class RepeatedLines
         ("Actors.Server.Data.DataService", LogLevel.Warning),
         ("Actors.Server.Declarations.DeclarationService", LogLevel.Warning),
         ("Actors.Server.Features.FeatureService", LogLevel.Warning),
+        ("Actors.Server.Feeds.FeedService", LogLevel.Warning),
         ("Actors.Server.Handover.HandoverService", LogLevel.Warning),
         ("Actors.Server.Problems.ProblemService", LogLevel.Warning),
         // ClusterCertificates says why a certificate is refused, now and then.

@@ -11,6 +11,7 @@ using Actors.Server.Data;
 using Actors.Server.Declarations;
 using Actors.Server.Diagnostics;
 using Actors.Server.Features;
+using Actors.Server.Feeds;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Grains;
 using Actors.Server.GrainState;
@@ -105,6 +106,7 @@ public static class WriteOnceSiloBuilderExtensions
         DirectoryFeatures.Add(builder.Services);
         FeatureSilos.Add(builder.Services);
         StoredData.Add(builder.Services);
+        StateFeeds.Add(builder.Services);
         MapExpiry.Add(builder.Services);
         SweepService.Add(builder.Services);
         Compactor.Add(builder.Services);

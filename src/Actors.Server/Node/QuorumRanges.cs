@@ -29,11 +29,21 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
 
     /// <summary>The answers of enough nodes of one layout, by their names.</summary>
     /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
-    public async Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> AskAllAsync(
+    public Task<(ClusterLayout Layout, Dictionary<string, NodeRange> Answers)> AskAllAsync(
         PaxosNode node,
         RangeRequest request,
         CancellationToken cancellationToken
+    ) => AskAllAsync<NodeRange>(node, (name, layout) => ReadAtAsync(node, name, request, layout), RangeMerge.IsEnough, cancellationToken);
+
+    /// <summary>The same for any question about the stores.</summary>
+    /// <exception cref="NoQuorumException">Too few nodes answer.</exception>
+    public async Task<(ClusterLayout Layout, Dictionary<string, T> Answers)> AskAllAsync<T>(
+        PaxosNode node,
+        Func<string, ClusterLayout, Task<T>> ask,
+        Func<ClusterLayout, Dictionary<string, T>, bool> isEnough,
+        CancellationToken cancellationToken
     )
+        where T : class
     {
         var started = time.GetTimestamp();
         for (var attempt = 0; ; attempt++)
@@ -42,17 +52,17 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
             var layout = node.Layout;
             var asked = layout
                 .Nodes.Where(name => attempt > 0 || !(_overdue.TryGetValue(name, out var earlier) && !earlier.IsCompleted))
-                .Select(name => (Node: name, Answer: AskAsync(node, name, request, layout)))
+                .Select(name => (Node: name, Answer: AwaitAsync(name, ask(name, layout))))
                 .ToList();
-            var answers = await GatherAsync(node, layout, asked, cancellationToken).ConfigureAwait(false);
-            if (RangeMerge.IsEnough(layout, answers))
+            var answers = await GatherAsync(node, some => isEnough(layout, some), asked, cancellationToken).ConfigureAwait(false);
+            if (isEnough(layout, answers))
                 return (layout, answers);
             if (attempt > 0 && layout == node.Layout && time.GetElapsedTime(started) >= options.Value.Proposer.NoQuorumAfter)
                 throw new NoQuorumException(
                     string.Join(" ", asked.Select(each => each.Answer.Result.Problem).OfType<string>().Prepend("Too few nodes answer.")),
                     "Try again when more nodes are up."
                 );
-            if (RangeMerge.MissingPurge(answers.Values) is { } purge)
+            if (RangeMerge.MissingPurge([.. answers.Values.OfType<NodeRange>()]) is { } purge)
                 await node.ReadAsync(purge, cancellationToken).ConfigureAwait(false);
             await Task.Delay(Pause, time, cancellationToken).ConfigureAwait(false);
         }
@@ -60,14 +70,14 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
 
     /// <summary>Waits until the answers are enough or all have come, and then some time for the others: without all its votes, the fast
     /// round of a register looks open.</summary>
-    private async Task<Dictionary<string, NodeRange>> GatherAsync(
+    private async Task<Dictionary<string, T>> GatherAsync<T>(
         PaxosNode node,
-        ClusterLayout layout,
-        List<(string Node, Task<Answer> Answer)> asked,
+        Func<Dictionary<string, T>, bool> isEnough,
+        List<(string Node, Task<Answer<T>> Answer)> asked,
         CancellationToken cancellationToken
     )
     {
-        while (Open() is [_, ..] open && !RangeMerge.IsEnough(layout, Answers()))
+        while (Open() is [_, ..] open && !isEnough(Answers()))
             await Task.WhenAny(open.Select(each => each.Answer)).WaitAsync(cancellationToken).ConfigureAwait(false);
         Task rest = Task.WhenAll(Open().Where(each => !node.Suspects(each.Node)).Select(each => each.Answer));
         await rest.WaitAsync(options.Value.MessageTimeout, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -76,36 +86,38 @@ internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFac
             _overdue[name] = answer;
         return Answers();
 
-        List<(string Node, Task<Answer> Answer)> Open() => asked.FindAll(each => !each.Answer.IsCompleted);
+        List<(string Node, Task<Answer<T>> Answer)> Open() => asked.FindAll(each => !each.Answer.IsCompleted);
 
-        Dictionary<string, NodeRange> Answers() =>
+        Dictionary<string, T> Answers() =>
             asked
-                .Where(each => each.Answer is { IsCompleted: true, Result.Range: not null })
-                .ToDictionary(each => each.Node, each => each.Answer.Result.Range!);
+                .Where(each => each.Answer is { IsCompleted: true, Result.Value: not null })
+                .ToDictionary(each => each.Node, each => each.Answer.Result.Value!);
     }
 
-    private async Task<Answer> AskAsync(PaxosNode node, string name, RangeRequest request, ClusterLayout layout)
+    private async Task<Answer<T>> AwaitAsync<T>(string name, Task<T> answer)
+        where T : class
     {
         try
         {
-            var range = name == node.Name ? Source.ReadAsync(node, request, layout.Epoch, layout.Fingerprint) : AskPeerAsync();
-            return new(await range.WaitAsync(options.Value.OperationTimeout, time).ConfigureAwait(false), null);
+            return new(await answer.WaitAsync(options.Value.OperationTimeout, time).ConfigureAwait(false), null);
         }
         catch (Exception exception)
         {
             return new(null, LiveNodes.ReasonOf(name, exception));
         }
-
-        async Task<NodeRange> AskPeerAsync()
-        {
-            nodes.Require(name);
-            var (page, inherits) = await grains
-                .GetGrain<IAcceptorBatchGrain>(name)
-                .ReadRangeAsync(RangeCodec.Encode(request), layout.Epoch, layout.Fingerprint)
-                .ConfigureAwait(false);
-            return new(PageCodec.Decode(page), inherits);
-        }
     }
 
-    private readonly record struct Answer(NodeRange? Range, string? Problem);
+    private async Task<NodeRange> ReadAtAsync(PaxosNode node, string name, RangeRequest request, ClusterLayout layout)
+    {
+        if (name == node.Name)
+            return await Source.ReadAsync(node, request, layout.Epoch, layout.Fingerprint).ConfigureAwait(false);
+        nodes.Require(name);
+        var (page, inherits) = await grains
+            .GetGrain<IAcceptorBatchGrain>(name)
+            .ReadRangeAsync(RangeCodec.Encode(request), layout.Epoch, layout.Fingerprint)
+            .ConfigureAwait(false);
+        return new(PageCodec.Decode(page), inherits);
+    }
+
+    private readonly record struct Answer<T>(T? Value, string? Problem);
 }

@@ -6,6 +6,7 @@ using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Server.Data;
 using Actors.Server.Features;
+using Actors.Server.Feeds;
 using Actors.Server.Http;
 using Actors.Server.Maps;
 using Actors.Server.Node;
@@ -59,6 +60,7 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
             ("POST", ["schedules", .. { Length: > 0 } name, var action]) => SteerAsync(string.Join('/', name), action, context),
             ("GET", ["streams", "failures"]) => ListFailuresAsync(context),
             ("POST", ["streams", { Length: > 0 } provider, "failures", var id, var action]) => SteerAsync(provider, id, action, context),
+            (_, ["feeds", .. var rest]) => AnswerFeedsAsync(context, rest),
             (_, ["states" or "reminders" or "usage", ..] or ["registers"]) => AnswerDataAsync(context, path),
             _ => throw NoSuchCall(),
         };
@@ -66,6 +68,12 @@ internal sealed class ApplicationEndpoints(IServiceProvider services, Applicatio
     private async Task AnswerDataAsync(HttpContext context, string[] path)
     {
         if (!await DataEndpoints.TryAnswerAsync(services.GetService<StoredData>() ?? throw NoRegisters(), context, path))
+            throw NoSuchCall();
+    }
+
+    private async Task AnswerFeedsAsync(HttpContext context, string[] path)
+    {
+        if (!await FeedEndpoints.TryAnswerAsync(services.GetService<StateFeeds>() ?? throw NoRegisters(), context, path))
             throw NoSuchCall();
     }
 

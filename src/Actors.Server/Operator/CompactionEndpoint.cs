@@ -32,5 +32,6 @@ internal static class CompactionEndpoint
     private static IEnumerable<string> OutcomesOf(CompactionStatus status) =>
         status
             .Nodes.Select(node => $"{node.Name} {node.State.ToString().ToLowerInvariant()}")
-            .Concat(status.SweepProblem is null ? [] : ["sweep failed"]);
+            .Concat(status.SweepProblem is null ? [] : ["sweep failed"])
+            .Concat(status.Feeds?.Select(feed => $"feed {feed.Name} behind") ?? []);
 }

@@ -39,6 +39,7 @@ public sealed class WireNamesTests
     [InlineData(typeof(Data.IDataService), "Actors.Server.Data.IDataService")]
     [InlineData(typeof(Declarations.IDeclarationService), "Actors.Server.Declarations.IDeclarationService")]
     [InlineData(typeof(Features.IFeatureService), "Actors.Server.Features.IFeatureService")]
+    [InlineData(typeof(Feeds.IFeedService), "Actors.Server.Feeds.IFeedService")]
     [InlineData(typeof(Handover.IHandoverService), "Actors.Server.Handover.IHandoverService")]
     public void A_grain_service_keeps_its_full_name(Type service, string name) => Assert.Equal(name, service.FullName);
 

@@ -22,8 +22,11 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>From this format on, a store notes its changes while they have a reader, and nodes make increments of backups.</summary>
     public const int Changes = 13;
 
+    /// <summary>From this format on, nodes answer feeds of state, and a compaction asks the feeds.</summary>
+    public const int Feeds = 14;
+
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, Changes);
+    public static FormatRange Present { get; } = new(First, Feeds);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
     public static (string Name, int Format) LastRelease { get; } = ("0.5", Second);

@@ -4,7 +4,7 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Listing;
 
 /// <summary>The binary form of a <see cref="RangeRequest"/>: kind, most rows, then the prefix and the key before the page, each after a
-/// byte that says whether there is one. The answer has the form of <see cref="PageCodec"/>.</summary>
+/// byte that says whether there is one, and any named logs. The answer has the form of <see cref="PageCodec"/>.</summary>
 internal static class RangeCodec
 {
     public static byte[] Encode(RangeRequest request)
@@ -18,6 +18,8 @@ internal static class RangeCodec
             if (key is { } present)
                 PaxosCodec.Write(output, present);
         }
+        foreach (var log in request.Logs)
+            PaxosCodec.Write(output, new RegisterKey(log));
         return output.WrittenSpan.ToArray();
     }
 
@@ -27,9 +29,12 @@ internal static class RangeCodec
         var input = new WireReader(bytes);
         var (kind, rows) = ((RangeKind)input.ReadByte(), input.ReadNumber());
         var (prefix, after) = (ReadKey(ref input)?.Value ?? "", ReadKey(ref input));
+        List<string>? logs = null;
+        while (kind is RangeKind.NamedHeads && !input.AtEnd)
+            (logs ??= []).Add(PaxosCodec.ReadKey(ref input).Value);
         var isOfLogs = IsOfLogs(prefix) && IsOfLogs(after?.Value ?? prefix);
         return input.AtEnd && Enum.IsDefined(kind) && rows is > 0 and <= int.MaxValue && (kind is not RangeKind.Heads || isOfLogs)
-            ? new(kind, prefix, after, (int)rows)
+            ? new(kind, prefix, after, (int)rows) { Logs = logs?.ToArray() ?? [] }
             : throw new InvalidDataException("This is no request for a page of a list.");
     }
 

@@ -13,6 +13,13 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     /// <summary>How many bytes of its value an outline has.</summary>
     public const int OutlineBytes = 64;
 
+    /// <summary>For <see cref="RangeKind.NamedHeads"/>: the logs, in the order of their slots.</summary>
+    public IReadOnlyList<string> Logs { get; init; } = [];
+
+    /// <summary>Asks for the heads of some <see cref="Logs"/>.</summary>
+    public static RangeRequest HeadsOf(IReadOnlyList<string> logs) =>
+        new(RangeKind.NamedHeads, KeySpace.Log, null, logs.Count) { Logs = logs };
+
     /// <summary>The error for a cluster that has not reached <see cref="FormatRange.Second"/>.</summary>
     public static NotSupportedException TooEarly(int format) =>
         new(
@@ -43,4 +50,7 @@ internal enum RangeKind
     /// <summary>The same rows, with only the start of each value. <see cref="StorePage.Total"/> is the number of bytes that the store has
     /// read for the page.</summary>
     Outlines,
+
+    /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>. From <see cref="FormatRange.Feeds"/> on.</summary>
+    NamedHeads,
 }

@@ -29,6 +29,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
         {
             RangeKind.Registers => ReadRows(),
             RangeKind.Heads => StoreGeneration.Read(store, ReadHeads),
+            RangeKind.NamedHeads => StoreGeneration.Read(store, ReadNamedHeads),
             RangeKind.Outlines => StoreGeneration.Read(store, ReadOutlines),
             _ => StoreGeneration.Read(store, ReadRows),
         };
@@ -101,6 +102,36 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
             RangeMerge.AddHead(heads, row);
         return new StorePage(heads, upto);
     }
+
+    private StorePage ReadNamedHeads()
+    {
+        var heads = new List<Row>(request.Logs.Count);
+        foreach (var log in request.Logs)
+        {
+            if (HeadOf(log) is { } head)
+                heads.Add(Count(head));
+            if (Scanned > 4 * BytesMax)
+                return new StorePage(heads, new SlotKey(log, SlotKey.SlotMax).Key);
+        }
+        return new StorePage(heads, null);
+    }
+
+    private Row? HeadOf(string log)
+    {
+        var floorKey = new SlotKey(log, 0).FloorKey;
+        var floor = new SlotKey(log, TrimmedSlot.FloorOf(store.Read(floorKey)));
+        var last = store.FindLastSlot(floor) ?? Scan($"{KeySpace.Log}{log}/", null).Max(row => SlotIn(log, row)) ?? -1;
+        var key = new SlotKey(log, Math.Max(0, last)).Key;
+        var state = store.Read(key);
+        // The floor again, for the same reason as in a list.
+        return TrimmedSlot.FloorOf(store.Read(floorKey)) is > 0 and var trimmed && trimmed > last
+                ? new(new SlotKey(log, trimmed).Key, AcceptorState.Initial)
+            : last >= 0 ? new(key, state)
+            : null;
+    }
+
+    private static long? SlotIn(string log, Row row) =>
+        HasValue(row.Value) && SlotKey.TrySplit(row.Key, out var name, out var slot) && name.SequenceEqual(log) ? slot : null;
 
     /// <summary>Adds the last slots of whole logs, and returns the key up to which it has come; null at the end.</summary>
     private RegisterKey? AddSlots(List<Row> heads)

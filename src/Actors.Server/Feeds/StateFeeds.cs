@@ -1,0 +1,195 @@
+using System.Text.Json;
+using Actors.GrainState.Versions;
+using Actors.Infrastructure;
+using Actors.Operations;
+using Actors.Protocol.Declarations;
+using Actors.Protocol.Node.Listing;
+using Actors.Protocol.Register;
+using Actors.Server.Declarations;
+using Actors.Server.Features;
+using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Server.Feeds;
+
+/// <inheritdoc cref="IStateFeeds"/>
+internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloRegisters silo, GrainLogs logs, [OwnClock] TimeProvider time)
+    : IStateFeeds
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2),
+        Pause = TimeSpan.FromMilliseconds(100);
+
+    public static void Add(IServiceCollection services)
+    {
+        services.AddGrainService<FeedService>();
+        services.AddSingleton<FeedNodes>();
+        services.AddSingleton<FeedReader>();
+        services.AddSingleton<RunningFeeds>();
+        services.AddSingleton<StateFeeds>();
+        services.AddSingleton<IStateFeeds>(static services => services.GetRequiredService<StateFeeds>());
+        services.AddSingleton<IProblemSource, FeedProblems>();
+        services.Declare(static services =>
+            [
+                .. from feed in services.GetServices<FeedDefinition>()
+                select Feature.Of(
+                    FeatureKinds.Feed,
+                    feed.Name,
+                    ("States", FeedDefinition.Describe(FeedDefinition.SelectionOf(feed.Query)))
+                ),
+            ]
+        );
+    }
+
+    public Task WaitAsync(string feed, CancellationToken cancellationToken = default) =>
+        WaitAsync(feed, static _ => true, cancellationToken);
+
+    public Task WaitAsync(string feed, GrainId grain, CancellationToken cancellationToken = default) =>
+        WaitAsync(feed, state => state.Grain == grain.ToString(), cancellationToken);
+
+    public async Task<IReadOnlyList<FeedStatus>> ListAsync(CancellationToken cancellationToken = default)
+    {
+        var silos = await SilosAsync(cancellationToken);
+        return await ListAsync((await StoredAsync(cancellationToken)).Union(silos.Select(feed => feed.Key)), silos, cancellationToken);
+    }
+
+    /// <summary>The feeds that no running silo has.</summary>
+    public async Task<IReadOnlyList<FeedStatus>> ListOrphansAsync(CancellationToken cancellationToken) =>
+        await StoredAsync(cancellationToken) is [_, ..] stored && await SilosAsync(cancellationToken) is var silos
+            ? await ListAsync(stored.Where(name => !silos.Contains(name)), silos, cancellationToken)
+            : [];
+
+    public Task PauseAsync(string feed, CancellationToken cancellationToken = default) =>
+        ChangeAsync(feed, static record => record with { IsPaused = true }, cancellationToken);
+
+    public Task ResumeAsync(string feed, CancellationToken cancellationToken = default) =>
+        ChangeAsync(feed, static record => record with { IsPaused = false }, cancellationToken);
+
+    public Task RebuildAsync(string feed, CancellationToken cancellationToken = default) =>
+        ChangeAsync(feed, static record => record with { Place = record.Place?.Listing(record.Reserved + 1) }, cancellationToken);
+
+    public async Task RemoveAsync(string feed, CancellationToken cancellationToken = default)
+    {
+        if ((await SilosAsync(cancellationToken))[feed].FirstOrDefault() is { } running)
+            throw new InvalidOperationException($"Silo '{running.Name}' has feed '{feed}'. Remove it from the code first, or pause it.");
+        await ChangeAsync(feed, static _ => null, cancellationToken);
+        await nodes.DropAsync(
+            (await silo.Inspector.GetNodesAsync(cancellationToken)).Where(node => node.Answers).Select(node => node.Node),
+            FeedDefinition.Prefix + feed
+        );
+    }
+
+    /// <summary>Waits for some seconds until a feed has passed the writes that were confirmed some time ago.</summary>
+    public async Task<FeedProgress> AwaitAsync(string feed, TimeSpan waited, CancellationToken cancellationToken)
+    {
+        FeedDefinition.RequireName(feed);
+        return await FindAsync(feed, await SilosAsync(cancellationToken), waited, cancellationToken) ?? throw Unknown(feed);
+    }
+
+    /// <summary>Lets all feeds pass on the erasures so far, and returns those that have not. Their records may have the ids too.</summary>
+    public async Task<IReadOnlyList<FeedStatus>> FindUnerasedAsync(CancellationToken cancellationToken)
+    {
+        var feeds = await Task.WhenAll(
+            (await StoredAsync(cancellationToken)).Select(async name =>
+            {
+                var began = time.GetTimestamp();
+                FeedProgress? feed;
+                while (
+                    (feed = await FindAsync(name, await SilosAsync(cancellationToken), time.GetElapsedTime(began), cancellationToken))
+                        is { HasPassed: false }
+                    && time.GetElapsedTime(began) < Patience
+                )
+                    await Task.Delay(Pause, time, cancellationToken);
+                await new FeedLog(logs, name).TrimAsync(cancellationToken);
+                return feed is { HasPassed: true } && !feed.Status.SetAside.Any(state => state.IsDeleted) ? null : feed?.Status;
+            })
+        );
+        return [.. feeds.OfType<FeedStatus>()];
+    }
+
+    private static ArgumentException Unknown(string feed) => new($"The cluster has no feed '{feed}'. 'actors feed list' shows its feeds.");
+
+    private async Task WaitAsync(string feed, Func<SetAsideState, bool> counts, CancellationToken cancellationToken)
+    {
+        var began = time.GetTimestamp();
+        while (
+            await AwaitAsync(feed, time.GetElapsedTime(began), cancellationToken) is var (status, hasPassed)
+            && (!hasPassed || status.SetAside.Any(counts))
+        )
+            await Task.Delay(Pause, time, cancellationToken);
+    }
+
+    private async Task ChangeAsync(string feed, Func<FeedRecord, FeedRecord?> change, CancellationToken cancellationToken)
+    {
+        FeedDefinition.RequireName(feed);
+        var (log, isDeclared) = (new FeedLog(logs, feed), (await SilosAsync(cancellationToken)).Contains(feed));
+        await log.ChangeAsync(
+            record =>
+                !log.Exists && !isDeclared ? throw Unknown(feed)
+                : FeedDefinition.TooEarly(silo.Registers.Format) is { } reason ? throw new InvalidOperationException(reason)
+                : change(record),
+            cancellationToken
+        );
+    }
+
+    private async Task<IReadOnlyList<FeedStatus>> ListAsync(
+        IEnumerable<string> names,
+        ILookup<string, RunningSilo> silos,
+        CancellationToken cancellationToken
+    )
+    {
+        var feeds = await Task.WhenAll(
+            names.Order(StringComparer.Ordinal).Select(name => FindAsync(name, silos, waited: null, cancellationToken))
+        );
+        return [.. feeds.OfType<FeedProgress>().Select(feed => feed.Status)];
+    }
+
+    /// <summary>What its leader says, or else its record; null if there is no such feed.</summary>
+    private async Task<FeedProgress?> FindAsync(
+        string feed,
+        ILookup<string, RunningSilo> silos,
+        TimeSpan? waited,
+        CancellationToken cancellationToken
+    )
+    {
+        await foreach (
+            var asked in Task.WhenEach(silos[feed].Select(each => AskAsync(each, feed, waited))).WithCancellation(cancellationToken)
+        )
+            if (await asked is { } json)
+                return JsonSerializer.Deserialize(json, OperatorJson.Default.FeedProgress);
+        var log = new FeedLog(logs, feed);
+        var status = (await log.ReadAsync().WaitAsync(cancellationToken)).ToStatus(feed, FeedPhase.Stopped);
+        return silos.Contains(feed) ? new(status with { Phase = FeedPhase.Waiting, Detail = "No silo has taken it over yet." }, false)
+            : log.Exists ? new(status with { Detail = "No running silo has it." }, false)
+            : null;
+    }
+
+    private async Task<byte[]?> AskAsync(RunningSilo candidate, string feed, TimeSpan? waited)
+    {
+        try
+        {
+            var answer = nodes.At(candidate.Address).ReportAsync(feed, waited);
+            answer.Ignore();
+            return await answer.WaitAsync(waited is not null ? FeedLeader.WaitMax + Patience : Patience, time);
+        }
+        catch (Exception)
+        {
+            // If it was the leader, another silo follows.
+            return null;
+        }
+    }
+
+    private Task<ILookup<string, RunningSilo>> SilosAsync(CancellationToken cancellationToken) =>
+        features.RunningAsync(FeatureKinds.Feed, serviceId: null, cancellationToken);
+
+    /// <summary>The names that have a log, also those of removed feeds.</summary>
+    private async Task<List<string>> StoredAsync(CancellationToken cancellationToken)
+    {
+        var names = new List<string>();
+        if (FeedDefinition.TooEarly(silo.Registers.Format) is null)
+            await foreach (var page in silo.PagesAsync(RangeKind.Heads, KeySpace.Log + FeedLog.Prefix, cancellationToken))
+            foreach (var (key, _) in page.Registers)
+                if (SlotKey.TryParse(key, out var last))
+                    names.Add(last.Log[FeedLog.Prefix.Length..]);
+        return names;
+    }
+}

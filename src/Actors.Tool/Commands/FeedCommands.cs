@@ -1,0 +1,118 @@
+using System.CommandLine;
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>Show and steer the feeds of state.</summary>
+internal static class FeedCommands
+{
+    private const int NameMax = 100,
+        NamedMax = 20;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+
+    public static Command Create(Runner runner, OperatorProgram program)
+    {
+        return new ToolCommand("feed", "Feeds, which keep a database or an index equal to the state of grains.")
+        {
+            List(runner, program),
+            Steer("pause", "Stop a feed after its present batch, until it is resumed. No change is lost.", "is paused"),
+            Steer("resume", "Continue a paused feed.", "is resumed"),
+            Steer("rebuild", "Pass on all states again, then remove the other rows of the target.", "will list all its states again"),
+            Steer("remove", "Forget a feed that no silo has any more. Its target stays as it is.", "is removed"),
+            Wait(runner, program),
+        };
+
+        ToolCommand Steer(string action, string description, string done)
+        {
+            var name = Name();
+            var command = new ToolCommand(action, description, $"{program.Prefix}feed {action} search") { name };
+            command.Advice = $"'{program.CommandOf("feed list")}' shows whether it has taken effect.";
+            runner.Handle(command, async (parsed, cancellationToken) =>
+            {
+                using var cluster = program.Open(parsed);
+                var feed = parsed.GetRequiredValue(name);
+                return
+                    await cluster.AskAsync(node => node.SteerFeedAsync(feed, action, cancellationToken), cancellationToken) is { } refusal
+                    ? Answer.Failure(ExitCode.Lost, "refused", refusal)
+                    : Answer.Line(ExitCode.Done, new { Name = feed, Action = action }, $"Feed '{feed}' {done}.");
+            });
+            return command;
+        }
+    }
+
+    private static Argument<string> Name() =>
+        new("NAME") { Description = "The name of the feed.", CustomParser = result => Parsers.Name(result, NameMax)! };
+
+    private static ToolCommand List(Runner runner, OperatorProgram program)
+    {
+        var command = new ToolCommand(
+            "list",
+            "List the feeds, their lag, and the states that they have set aside.",
+            $"{program.Prefix}feed list"
+        );
+        runner.Handle(command, async (parsed, cancellationToken) =>
+        {
+            using var cluster = program.Open(parsed);
+            var feeds = await cluster.AskAsync(node => node.GetFeedsAsync(cancellationToken), cancellationToken);
+            return feeds is []
+                ? Answer.Line(ExitCode.Done, new { Feeds = feeds }, "The cluster has no feeds: no silo has called AddStateFeed.")
+                : new Answer(ExitCode.Done, new { Feeds = feeds }, terminal => Print(feeds, terminal.Output));
+        });
+        return command;
+    }
+
+    private static void Print(IReadOnlyList<FeedStatus> feeds, TextWriter output)
+    {
+        new Columns("feed", "states", "silo", ">lag", "phase").Write(
+            output,
+            feeds.Select(feed =>
+                new[] { feed.Name, feed.States, feed.Silo ?? "", feed.LagSeconds is { } lag ? $"{lag:N1} s" : "", feed.Doing }
+            )
+        );
+        foreach (var feed in feeds.Where(feed => feed.Detail is not null || feed.SetAside.Count > 0))
+        {
+            output.WriteLine();
+            output.WriteLine(VisibleText.InLine(feed.Hindrance));
+            foreach (var state in feed.SetAside.Take(NamedMax))
+                output.WriteLine(
+                    VisibleText.InLine($"  {state.Grain}, {(state.IsDeleted ? "deletion of " : "")}state {state.State}: {state.Reason}")
+                );
+            if (feed.SetAside.Count > NamedMax)
+                output.WriteLine("  and more: --json names all");
+        }
+    }
+
+    private static ToolCommand Wait(Runner runner, OperatorProgram program)
+    {
+        var name = Name();
+        var command = new ToolCommand(
+            "wait",
+            "Wait until the target has every write that was confirmed before, however long that takes.",
+            $"{program.Prefix}feed wait search"
+        )
+        {
+            name,
+        };
+        command.Advice = "Run the same command again.";
+        runner.Handle(command, async (parsed, cancellationToken) =>
+        {
+            using var cluster = program.Open(parsed);
+            var feed = parsed.GetRequiredValue(name);
+            var show = ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed));
+            var began = runner.Time.GetTimestamp();
+            while (true)
+            {
+                var (status, hasPassed) = await cluster.AskAsync(
+                    node => node.AwaitFeedAsync(feed, runner.Time.GetElapsedTime(began), cancellationToken),
+                    cancellationToken
+                );
+                if (hasPassed && status.SetAside is [])
+                    return Answer.Line(ExitCode.Done, status, $"The target of feed '{feed}' has all writes so far.");
+                show(VisibleText.InLine(status.Hindrance));
+                await Task.Delay(Pause, runner.Time, cancellationToken);
+            }
+        });
+        return command;
+    }
+}

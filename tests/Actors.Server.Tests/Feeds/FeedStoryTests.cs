@@ -1,0 +1,93 @@
+using Actors.Operations;
+using Actors.Protocol.Node.Identity;
+using Actors.Server.Clustering;
+using Actors.Server.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Tests;
+
+/// <summary>Feeds on real stores.</summary>
+public sealed class FeedStoryTests
+{
+    private readonly Mirror _mirror = new("story");
+
+    private static CancellationToken End => TestContext.Current.CancellationToken;
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task On_guests_a_feed_waits_for_its_format_and_outlives_nodes_leaders_and_its_code()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartInFormatAsync(FormatRange.Changes);
+        await nodes.StartGuestAsync("web", silo => _mirror.AddTo(silo));
+        var node = nodes.Services("n1");
+        var feeds = node.GetRequiredService<IStateFeeds>();
+        await _mirror.SetAsync(node, "a", 1);
+        await Eventually.IsAsync("it says why it waits", async () =>
+            await feeds.ListAsync(End) is [{ Phase: FeedPhase.Waiting, Detail: { } why }] && why.Contains("format 13")
+        );
+        await Assert.ThrowsAsync<InvalidOperationException>(() => feeds.PauseAsync(_mirror.Name, End));
+        await nodes.UpgradeAsync();
+        await _mirror.HasAsync(node, "a=1");
+
+        await nodes.StopAsync("n3");
+        await _mirror.SetAsync(node, "b", 2);
+        await _mirror.HasAsync(node, "a=1 b=2");
+        await nodes.StartAsync("n3", NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => nodes.Fill(o, "n3")))));
+        await nodes.StopAsync("n2");
+        await _mirror.SetAsync(node, "b", 3);
+        await _mirror.HasAsync(node, "a=1 b=3");
+
+        await nodes.StopAsync("web");
+        await nodes.StartGuestAsync("next", silo => _mirror.AddTo(silo, keys: "b"));
+        await _mirror.HasAsync(nodes.Services("next"), "b=3");
+
+        await nodes.StopAsync("next");
+        await Eventually.IsAsync("the feed without a silo is a problem", async () =>
+            (await node.GetRequiredService<IClusterOperator>().GetStatusAsync(End)).Problems!.Any(problem =>
+                problem.Remedy.Contains("feed remove story")
+            )
+        );
+        await feeds.RemoveAsync(_mirror.Name, End);
+        Assert.Empty(await feeds.ListAsync(End));
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task One_silo_lists_after_a_missed_purge_and_not_after_a_restart()
+    {
+        await using var nodes = new NodeSet(1);
+        var (port, seen, missed) = (FreePorts.Consecutive(4), new string('s', 500), new string('m', 500));
+        var silo = await StartAsync();
+        foreach (var key in (string[])["a", seen, missed])
+            await _mirror.SetAsync(silo, key, 1);
+        await _mirror.HasAsync(silo, $"a=1 {missed}=1 {seen}=1");
+        await nodes.StopAsync();
+
+        silo = await StartAsync();
+        var (feeds, cluster) = (silo.GetRequiredService<IStateFeeds>(), silo.GetRequiredService<IClusterOperator>());
+        // The sweep leaves overwritten versions for that long.
+        silo.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromSeconds(2);
+        await _mirror.SetAsync(silo, seen, null);
+        await _mirror.HasAsync(silo, $"a=1 {missed}=1");
+        Assert.Null((await cluster.CompactAsync(cancellationToken: End)).Problem);
+        Assert.Equal(1, _mirror.Lists);
+
+        await feeds.PauseAsync(_mirror.Name, End);
+        await _mirror.SetAsync(silo, missed, null);
+        await silo.GetRequiredService<Sweeps.Sweeper>().RunAsync(_ => { }, End);
+        await feeds.ResumeAsync(_mirror.Name, End);
+        await _mirror.HasAsync(silo, "a=1");
+        Assert.Equal(2, _mirror.Lists);
+
+        _mirror.Before = batch => batch.States.Count > 0 ? throw new IOException() : Task.CompletedTask;
+        await _mirror.SetAsync(silo, "a", null);
+        Assert.Contains("Feed 'story'", (await cluster.CompactAsync(cancellationToken: End)).Problem);
+
+        async Task<IServiceProvider> StartAsync()
+        {
+            await nodes.StartAsync((builder, node) => _mirror.AddTo(builder.UseWriteOnceLocalhost(port, nodes.DataOf(node))));
+            return nodes.Services("n1");
+        }
+    }
+}
