@@ -29,7 +29,11 @@ byte folded, chain_generation;
 bool open;
 
 /* Within one step only. */
-hidden byte i, best, top, votes, seen, cut_generation, whole, rereads, stays, has_chosen, equals_full, is_unreached;
+byte i, best, top, votes, seen, cut_generation, whole, rereads, stays, has_chosen, equals_full, is_unreached;
+
+inline forget() {
+    i = 0; best = 0; top = 0; votes = 0; seen = 0; cut_generation = 0; whole = 0; rereads = 0; stays = 0
+}
 
 #define IN(set, n) ((set) >> (n) & 1)
 #define SIZE(set) (IN(set, 0) + IN(set, 1) + IN(set, 2))
@@ -126,7 +130,7 @@ inline cut(set) {
 #define FOLLOWS(set) (GENERATION(set) >= chain_generation)
 #endif
 
-#define CUT(set) :: d_step { !cursors || (HAVE_NOTES(set) && FOLLOWS(set)) -> cut(set) }
+#define CUT(set) :: d_step { !cursors || (HAVE_NOTES(set) && FOLLOWS(set)) -> cut(set); forget() }
 #define OTHERS (7 - (1 << node))
 #define MAY_PROMISE(n) (n == node || (IN(current, n) && promised[n] < round))
 
@@ -145,10 +149,10 @@ active proctype World() {
         :: IN(lost, node) && cursors == 7 -> printf("node %d leaves the chain\n", node); cursors = OTHERS; lost = lost & OTHERS
         :: else
         fi;
-        node = 0; round = 0; wish = 0 }
+        node = 0; round = 0; wish = 0; forget() }
     :: d_step { chosen && generation < PURGES ->
         printf("a purge is decided\n");
         for (i : 0 .. BALLOTS) { sent[i] = 0; voters[i] = 0 };
-        generation++; current = 0; chosen = 0 }
+        generation++; current = 0; chosen = 0; forget() }
     od
 }

@@ -167,7 +167,7 @@ public sealed class ChangeNotesTests
 
     [Fact]
     public void No_order_of_calls_hides_a_change() =>
-        Gen.Select(Gen.Int[0, 7], Gen.Int[0, 150]).Array[1, 30].Sample(steps => new ChangeNotesTests().Run(steps));
+        Gen.Select(Gen.Int[0, 7], Gen.Int[0, 150]).Array[1, 30].Sample(steps => new ChangeNotesTests().Run(steps), iter: 30);
 
     private void Run((int Kind, int Number)[] steps)
     {

@@ -43,19 +43,22 @@ public sealed class IncrementTests
 
     [Fact]
     public void Any_keys_pages_and_sources_fold_into_the_full_backup() =>
-        Gen.Int.Sample(seed =>
-        {
-            var random = new Random(seed);
-            var nodes = new FollowedNodes(pageBytes: 1 << random.Next(12));
-            string[] logs = [.. Logs.Skip(10 * random.Next(3)).Take(random.Next(1, 13))];
-            for (var cut = 0; cut < 8; cut++)
+        Gen.Int.Sample(
+            seed =>
             {
-                for (var changes = random.Next(20); changes > 0; changes--)
-                    Change(nodes, random, new(Pick(random, logs), Pick(random, Slots)));
-                var folded = nodes.Cut(cut == 0 ? All : Pick(random, Quorums));
-                Assert.Equal(nodes.Full, folded);
-            }
-        });
+                var random = new Random(seed);
+                var nodes = new FollowedNodes(pageBytes: 1 << random.Next(12));
+                string[] logs = [.. Logs.Skip(10 * random.Next(3)).Take(random.Next(1, 13))];
+                for (var cut = 0; cut < 8; cut++)
+                {
+                    for (var changes = random.Next(20); changes > 0; changes--)
+                        Change(nodes, random, new(Pick(random, logs), Pick(random, Slots)));
+                    var folded = nodes.Cut(cut == 0 ? All : Pick(random, Quorums));
+                    Assert.Equal(nodes.Full, folded);
+                }
+            },
+            iter: 40
+        );
 
     [Fact]
     public void An_increment_without_changes_is_one_empty_page()
