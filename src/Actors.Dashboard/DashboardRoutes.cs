@@ -30,6 +30,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
 
         GetData(PageAddresses.Grains, visit => visit["prefix"] is null ? visit.ShowAsync<TypesPage>() : visit.ShowAsync<GrainsPage>());
         GetData(PageAddresses.State, visit => visit.ShowAsync<GrainStatePage>());
+        GetData(PageAddresses.History, visit => visit.ShowAsync<HistoryPage>());
         GetData(PageAddresses.Download, ShownState.DownloadAsync);
         GetData(PageAddresses.Reminders, visit => visit.ShowAsync<RemindersPage>());
         GetData(PageAddresses.Map, visit => visit.ShowAsync<MapPage>());
@@ -101,7 +102,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         group.MapMethods(part, [method], (Delegate)AnswerAsync);
 
         async Task<IResult> AnswerAsync(HttpContext context) =>
-            await answer(new(context, part, sources, await Operators.WhyNotAsync(context, options.OperatorPolicy), options.AllowEditing));
+            await answer(new(context, part, sources, await Operators.WhyNotAsync(context, options.OperatorPolicy), options));
     }
 
     private static string? WhyForeign(HttpRequest request) =>

@@ -95,7 +95,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
     private static ToolCommand StateCommand(DataAccess data) =>
         new(
             "state",
-            "List, show, correct, export, import and rename the state of grains.",
+            "List, show, correct, export, import, rename and revert the state of grains.",
             "state types",
             "state list cart",
             "state get cart/ada",
@@ -110,5 +110,8 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             StateExportCommand.Create(data),
             StateImportCommand.Create(data),
             StateRenameCommand.Create(data),
+            StateHistoryCommand.Create(data.Runner),
+            StateRevertCommands.Revert(data),
+            StateRevertCommands.Undo(data),
         };
 }

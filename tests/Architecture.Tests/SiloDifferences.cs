@@ -62,6 +62,7 @@ internal static class SiloDifferences
         ("MachineQuota", "Bytes Keys", Quota),
         ("WriteOnceApiOptions", "ReaderPolicy WriterPolicy OperatorPolicy RefuseWrite", MayDiffer("each guards only its own port")),
         ("WriteOnceApiOptions", "GetStatus", MayDiffer()),
+        ("WriteOnceDashboardOptions", "BackupDirectory", MayDiffer("each reads its own files")),
         ("WriteOnceDashboardOptions", "OperatorPolicy AllowEditing", MayDiffer("each guards only its own port")),
         ("WriteOnceOptions", "Nodes", Refused(NodesTest)),
         ("WriteOnceOptions", "Acceptors", Acceptors),

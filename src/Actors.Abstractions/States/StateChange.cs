@@ -22,6 +22,17 @@ internal sealed record StateChange(
     /// member is a mistake.</summary>
     [Id(5)]
     public bool MayHaveMore { get; init; }
+
+    /// <summary>Whether it is one of the many changes of a revert. Their sender has compared the versions, so a dry run reads nothing. It
+    /// also deactivates the grains, all together.</summary>
+    [Id(6)]
+    public bool IsRevert { get; init; }
+
+    /// <summary>Its outcome if it is made.</summary>
+    public StateChangeOutcome Effect =>
+        Bytes is null ? StateChangeOutcome.Cleared
+        : ETag is null ? StateChangeOutcome.Created
+        : StateChangeOutcome.Replaced;
 }
 
 /// <summary>What a <see cref="StateChange"/> did, or would do.</summary>

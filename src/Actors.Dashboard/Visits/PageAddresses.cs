@@ -8,6 +8,7 @@ internal sealed record PageAddresses(string Root)
     public const string Cluster = "",
         Grains = "/grains",
         State = "/grains/state",
+        History = "/grains/history",
         Download = "/grains/download",
         Reminders = "/reminders",
         Map = "/map",

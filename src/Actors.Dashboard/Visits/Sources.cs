@@ -73,7 +73,8 @@ internal sealed class Sources
     public async Task<(T? Answer, string? Problem)> AskAsync<T>(
         Func<CancellationToken, Task<T>> ask,
         TimeSpan patience,
-        CancellationToken aborted
+        CancellationToken aborted,
+        string advice = Advice
     )
     {
         using var late = new CancellationTokenSource(patience, Time);
@@ -90,7 +91,7 @@ internal sealed class Sources
                 default,
                 exception switch
                 {
-                    _ when late.IsCancellationRequested => $"No answer came within {patience.TotalSeconds:0} s. {Advice}",
+                    _ when late.IsCancellationRequested => $"No answer came within {patience.TotalSeconds:0} s. {advice}",
                     RegisterException unsure => unsure.Advising(Advice),
                     ArgumentException { ParamName: { } name } => exception.Message.Replace($" (Parameter '{name}')", ""),
                     _ => exception.Message,

@@ -1,4 +1,5 @@
 using Actors.Server.Data;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http;
@@ -18,11 +19,11 @@ public sealed class Visit
     /// <summary>The pages need nothing of the application's own Blazor, if it has any.</summary>
     private static readonly ServiceProvider None = new ServiceCollection().BuildServiceProvider();
 
-    private readonly bool _allowsEditing;
+    private readonly WriteOnceDashboardOptions _options;
 
-    internal Visit(HttpContext context, string part, Sources sources, string? whyNoOperator, bool allowsEditing)
+    internal Visit(HttpContext context, string part, Sources sources, string? whyNoOperator, WriteOnceDashboardOptions options)
     {
-        (Context, Part, Sources, WhyNoOperator, _allowsEditing) = (context, part, sources, whyNoOperator, allowsEditing);
+        (Context, Part, Sources, WhyNoOperator, _options) = (context, part, sources, whyNoOperator, options);
         Addresses = PageAddresses.From((context.Request.PathBase + context.Request.Path).ToUriComponent(), part);
         context.Response.Headers.ContentSecurityPolicy = ContentPolicy;
         context.Response.Headers.XContentTypeOptions = "nosniff";
@@ -47,7 +48,9 @@ public sealed class Visit
 
     /// <summary>Why the visitor may not change the application's data; null if it may.</summary>
     internal string? WhyNoEditor =>
-        WhyNoOperator ?? (_allowsEditing ? null : "Editing is off. To switch it on, set AllowEditing in MapWriteOnceDashboard.");
+        WhyNoOperator ?? (_options.AllowEditing ? null : "Editing is off. To switch it on, set AllowEditing in MapWriteOnceDashboard.");
+
+    internal string? BackupDirectory => _options.BackupDirectory is { Length: > 0 } directory ? directory : null;
 
     internal bool MaySteer => LocalOnly.MaySteer(Context);
 

@@ -10,4 +10,8 @@ public sealed class WriteOnceDashboardOptions
 
     /// <summary>Whether operators may set and clear states, and remove reminders. Default: false.</summary>
     public bool AllowEditing { get; set; }
+
+    /// <summary>The directory of backups from which operators see the history of a state. This process must be able to read it.
+    /// Default: null, no history.</summary>
+    public string? BackupDirectory { get; set; }
 }

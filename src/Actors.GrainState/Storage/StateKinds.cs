@@ -40,7 +40,8 @@ internal sealed class StateKinds
             ? _declared[(grainId.Type, stateName)] = Declared(grain.GetType(), stateName)
         : StateKind.Plain;
 
-    private static StateKind Declared(Type grain, string stateName)
+    /// <summary>The kind of a state, as the class of its grain declares it.</summary>
+    public static StateKind Declared(Type grain, string stateName)
     {
         for (var type = grain; type is not null && stateName == grain.FullName; type = type.BaseType)
             if ($"{type.Namespace}.{type.Name}" == JournaledGrain)

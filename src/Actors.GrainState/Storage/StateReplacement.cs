@@ -10,6 +10,8 @@ internal static class StateReplacement
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     public static async Task<StateChangeResult> MakeAsync(StateLog log, StateChange change)
     {
+        if (change is { IsRevert: true, IsDryRun: false, ETag: not null } && await TryAsync(log, change).ConfigureAwait(false) is { } made)
+            return made;
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         var isSame = false;
         try
@@ -48,6 +50,21 @@ internal static class StateReplacement
         catch (InconsistentStateException)
         {
             return Conflict(change, (await log.FindAsync(Math.Max(0, latest.Slot)).ConfigureAwait(false)).ETag);
+        }
+    }
+
+    /// <summary>Writes behind the expected version, without a search for the latest one. Null if there is a later one.</summary>
+    private static async Task<StateChangeResult?> TryAsync(StateLog log, StateChange change)
+    {
+        try
+        {
+            var position = log.PositionAt(await log.FindAsync(change.ETag!).ConfigureAwait(false), change.ETag);
+            await (change.Bytes is null ? log.ClearAsync(position) : log.WriteAsync(position, change.Bytes)).ConfigureAwait(false);
+            return new(change.Effect, position.ETag);
+        }
+        catch (InconsistentStateException)
+        {
+            return null;
         }
     }
 

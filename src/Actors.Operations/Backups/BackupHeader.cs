@@ -11,6 +11,7 @@ namespace Actors.Operations;
 /// <param name="Epoch">The number of the configuration that they were in.</param>
 /// <param name="Format">The format in which they wrote: a cluster that does not read it refuses the backup.</param>
 /// <param name="Losses">The register that says what may be missing, if this is what was left of a cluster; null if nothing is.</param>
+/// <param name="Stores">The ids of some stores of the cluster, which tell it from any other; null before 0.6.</param>
 internal sealed record BackupHeader(
     Guid Id,
     DateTimeOffset TakenAt,
@@ -18,7 +19,8 @@ internal sealed record BackupHeader(
     int Acceptors,
     long Epoch,
     int Format,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Losses = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Losses = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<Guid>? Stores = null
 );
 
 /// <summary>The parts of a backup that are JSON.</summary>

@@ -13,10 +13,11 @@ internal sealed class BackupData(IBackupPages backup) : IStoredData
 {
     private const string States = KeySpace.Log + GrainLogNames.States;
 
-    // They sort before the states.
-    private readonly Dictionary<string, GrainStateId> _names = [];
     private readonly Queue<KeyValuePair<RegisterKey, AcceptorState>> _rows = [];
     private bool _isRead;
+
+    /// <summary>The states of hashed logs. Their names sort before the states, or are in an earlier file of a chain.</summary>
+    public Dictionary<string, GrainStateId> Names { get; init; } = [];
 
     /// <inheritdoc/>
     public async Task<StatePage> ListStatesAsync(
@@ -36,7 +37,7 @@ internal sealed class BackupData(IBackupPages backup) : IStoredData
         {
             if (fold.Size is null || cursor.HasPassed(new SlotKey(fold.Log, 0).Key))
                 continue;
-            if ((_names.TryGetValue(fold.Log, out var named) ? named : GrainLogNames.Parse(fold.Log)) is not { } id)
+            if (IdOf(fold) is not { } id)
                 nameless += GrainLogNames.NameLogOf(fold.Log) is null ? 0 : 1;
             else if (query.Selects(id))
             {
@@ -64,28 +65,33 @@ internal sealed class BackupData(IBackupPages backup) : IStoredData
         return count.End(UsageBasis.Count, backup.Header.TakenAt);
     }
 
-    /// <summary>Reads all slots of the next log of a state; null at the end of the backup.</summary>
-    private async ValueTask<StateFold?> NextLogAsync(CancellationToken cancellationToken)
+    /// <summary>The state in a log; null if it has no name.</summary>
+    public GrainStateId? IdOf(StateFold fold) => Names.TryGetValue(fold.Log, out var named) ? named : GrainLogNames.Parse(fold.Log);
+
+    /// <summary>Reads all slots of the next log of a state, which has none if an increment removes it; null at the end.</summary>
+    public async ValueTask<StateFold?> NextLogAsync(CancellationToken cancellationToken)
     {
         StateFold? fold = null;
         while (await FillAsync(cancellationToken))
         {
             var (key, row) = _rows.Peek();
-            if (SlotKey.TryParse(key, out var slot) && row.Chosen is { } winner)
+            if (SlotKey.TryParse(key, out var slot))
             {
                 if (fold is not null && fold.Log != slot.Log)
                     break;
                 if (key.Value.StartsWith(States, StringComparison.Ordinal))
-                    (fold ??= new(slot.Log)).Add(slot.Slot, winner);
-                else if (slot.Log.StartsWith(GrainLogNames.Names, StringComparison.Ordinal) && GrainLogNames.Parse(winner) is { } id)
+                    fold ??= new(slot.Log);
+                else if (slot.Log.StartsWith(GrainLogNames.Names, StringComparison.Ordinal) && GrainLogNames.Parse(row.Chosen) is { } id)
                     Name(id);
+                if (row.Chosen is { } winner)
+                    fold?.Add(slot.Slot, winner);
             }
             _rows.Dequeue();
         }
         return fold;
     }
 
-    private void Name(GrainStateId id) => _names[GrainLogNames.Of(id)] = id;
+    private void Name(GrainStateId id) => Names[GrainLogNames.Of(id)] = id;
 
     /// <summary>Whether there is a further row.</summary>
     private async ValueTask<bool> FillAsync(CancellationToken cancellationToken)

@@ -45,6 +45,10 @@ internal interface ILiveData : IStoredData
     /// <see cref="StateChangeOutcome.Unchanged"/> if it was made.</exception>
     Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken);
 
+    /// <summary>Makes or checks some changes of a revert side by side, each by itself. It refuses transactional states.</summary>
+    /// <inheritdoc cref="ChangeStateAsync" path="/exception"/>
+    Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken);
+
     /// <summary>Makes one step of a rename. Any step may be repeated.</summary>
     /// <param name="rename">What to move.</param>
     /// <param name="after">The token of the step before; null for the first step.</param>

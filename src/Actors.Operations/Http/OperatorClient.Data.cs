@@ -58,6 +58,16 @@ internal sealed partial class OperatorClient : ILiveData
         );
 
     /// <inheritdoc/>
+    public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>
+        AskAsync(
+            HttpMethod.Post,
+            isDryRun ? "states/revert/check" : "states/revert",
+            JsonContent.Create(new StateRows([.. changes.Select(StateRow.Of)], null, 0), OperatorJson.Default.StateRows),
+            OperatorJson.Default.StateChangeResultArray,
+            cancellationToken
+        );
+
+    /// <inheritdoc/>
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
         AskAsync(
             isDryRun ? HttpMethod.Get : HttpMethod.Post,

@@ -18,6 +18,7 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(FeedProgress))]
 [JsonSerializable(typeof(StateRows))]
 [JsonSerializable(typeof(StateChangeResult))]
+[JsonSerializable(typeof(StateChangeResult[]))]
 [JsonSerializable(typeof(RegisterRows))]
 [JsonSerializable(typeof(ReminderPage))]
 [JsonSerializable(typeof(RenameStep))]

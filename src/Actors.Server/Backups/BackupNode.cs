@@ -88,14 +88,15 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     private async Task<byte[]> HoldAsync(HoldRequest asked)
     {
         var reader = asked.Chain is { } chain ? ReaderOf(chain) : null;
-        var hold = await RequireVoting().HoldAsync(TimeSpan.FromMilliseconds(asked.Milliseconds), reader);
+        var store = RequireVoting();
+        var hold = await store.HoldAsync(TimeSpan.FromMilliseconds(asked.Milliseconds), reader);
         if (hold.Epoch != asked.Epoch)
         {
             hold.Dispose();
             throw Refused($"It is in epoch {hold.Epoch}.");
         }
         _frozen.Add(asked.Backup, asked.Lane, hold);
-        return reader is null ? [] : Encode(new(hold.Cursor, hold.View.Generation.Number));
+        return Encode(new(hold.Cursor, hold.View.Generation.Number, store.StoreId));
     }
 
     private async Task ReleaseAsync(Guid backup)

@@ -26,7 +26,16 @@ internal sealed record Cut(
 {
     public long Generation => Stores.Values.Max(store => store.Generation);
 
-    public BackupHeader Header => new(Id, TakenAt, Layout.Nodes, Layout.Quorums.Acceptors, Layout.Epoch, Layout.Format);
+    public BackupHeader Header =>
+        new(
+            Id,
+            TakenAt,
+            Layout.Nodes,
+            Layout.Quorums.Acceptors,
+            Layout.Epoch,
+            Layout.Format,
+            Stores: [.. Stores.Values.Select(store => store.Id).OfType<Guid>()]
+        );
 
     public Dictionary<string, NoteCursor> CursorsOf(IEnumerable<string> nodes) =>
         nodes.ToDictionary(node => node, node => Stores[node].Cursor!.Value);

@@ -50,7 +50,7 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
             var (sources, late) = await requests.AskAsync(held.Keys, Wire.Release, Encode(id), NodeRequests.AnswerMax, cancellationToken);
             var stores = sources.Keys.ToDictionary(
                 node => node,
-                node => request is null ? new(null, 0) : WireJson.Read(held[node], WireJson.Default.StorePlace)
+                node => request is null && held[node] is [] ? new(null, 0) : WireJson.Read(held[node], WireJson.Default.StorePlace)
             );
             var cut = new Cut(id, layout, now, stores, request);
             if (layout.Covers(sources.Keys) && (isGood(cut) || patience >= PatienceMax))

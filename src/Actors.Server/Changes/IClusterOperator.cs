@@ -211,6 +211,53 @@ public interface IClusterOperator
     Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default) =>
         throw TooOld();
 
+    /// <summary>Takes states back to a moment while the cluster runs, as <c>actors state revert</c> does. It makes a plan, syncs it to a
+    /// file, and writes each value as a new version if the state has not been written since the plan. If it is interrupted, call it again
+    /// with the same arguments: it finishes that plan.</summary>
+    /// <param name="revert">Which states, and which moment.</param>
+    /// <param name="undoFile">The path of a new file on the machine of this silo, which gets the replaced values. On Unix, only its owner
+    /// can read it.</param>
+    /// <param name="options">How it runs; null for the defaults.</param>
+    /// <param name="cancellationToken">Interrupts the call.</param>
+    /// <returns>What was done. Without an <see cref="RevertSummary.UndoFile"/> it is only the plan.</returns>
+    /// <exception cref="ArgumentException">No grain type or prefix is named.</exception>
+    /// <exception cref="BackupException">A file cannot be used, the plan is refused, or the run with this file has ended.</exception>
+    /// <exception cref="RegisterException">No quorum answers. Some states may be changed: call it again.</exception>
+    /// <exception cref="ClusteringException">This silo is a guest, and its node does not answer. Call it again.</exception>
+    /// <exception cref="InvalidOperationException">The registers of this silo's node are not running.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task<RevertSummary> RevertStatesAsync(
+        StateRevert revert,
+        string undoFile,
+        RevertOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => throw TooOld();
+
+    /// <summary>Takes back a revert, also an unfinished one, in each state that still has what the revert wrote. If it is interrupted, call
+    /// it again.</summary>
+    /// <param name="undoFile">The file of that revert. The undo leaves one of its own, with <c>.redo</c> after this path.</param>
+    /// <param name="options">How it runs; null for the defaults.</param>
+    /// <param name="cancellationToken">Interrupts the call.</param>
+    /// <inheritdoc cref="RevertStatesAsync" path="/returns|/exception"/>
+    Task<RevertSummary> UndoRevertAsync(string undoFile, RevertOptions? options = null, CancellationToken cancellationToken = default) =>
+        throw TooOld();
+
+    /// <summary>Reads the versions of a grain's states from backups, as <c>actors state history</c> does. It asks no node.</summary>
+    /// <param name="grain">As in <c>GrainId.Parse("cart/ada")</c>.</param>
+    /// <param name="backups">The path of a directory of backups, on the machine of this silo.</param>
+    /// <param name="since">It begins with the last backup at or before this time; null to read all files.</param>
+    /// <param name="limit">The most versions, at least 1.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <returns>The latest versions, and what changed with each.</returns>
+    /// <exception cref="BackupException">There is no backup at that path.</exception>
+    Task<StateHistory> GetStateHistoryAsync(
+        GrainId grain,
+        string backups,
+        DateTimeOffset? since = null,
+        int limit = 100,
+        CancellationToken cancellationToken = default
+    ) => new HistoryReader(new() { Prefix = grain.ToString(), IsExact = true }, limit).ReadAsync(backups, since, cancellationToken);
+
     private static NotSupportedException TooOld() =>
         new("This implementation of IClusterOperator has been written for an earlier version.");
 }

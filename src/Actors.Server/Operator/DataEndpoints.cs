@@ -26,6 +26,8 @@ internal static class DataEndpoints
                 ("GET", ["states"]) => StateRows.Of(await data.ListStatesAsync(QueryOf(request), after, limit, Is(request, "bytes"), end)),
                 ("POST", ["states", "change"]) => await ChangeAsync(data, context, isDryRun: false),
                 ("POST", ["states", "check"]) => await ChangeAsync(data, context, isDryRun: true),
+                ("POST", ["states", "revert"]) => await RevertAsync(data, context, isDryRun: false),
+                ("POST", ["states", "revert", "check"]) => await RevertAsync(data, context, isDryRun: true),
                 ("GET", ["states", "rename"]) => await data.RenameAsync(RenameOf(request), after, isDryRun: true, end),
                 ("POST", ["states", "rename"]) => await RenameAsync(data, context, after),
                 ("GET", ["registers"]) => RegisterRows.Of(await data.ListRegistersAsync(prefix, after, limit, end)),
@@ -78,6 +80,20 @@ internal static class DataEndpoints
         var result = await data.ChangeStateAsync(change, CancellationToken.None);
         context.Features.Set(new AuditSubject($"{subject}: {result.Outcome.ToString().ToLowerInvariant()}"));
         return result;
+    }
+
+    private static async Task<StateChangeResult[]> RevertAsync(StoredData data, HttpContext context, bool isDryRun)
+    {
+        var rows = JsonSerializer.Deserialize(await context.ReadBodyAsync(ChangeBytesMax), OperatorJson.Default.StateRows)?.States;
+        if (rows is not { Count: > 0 and <= RevertPlan.BatchMax } || rows.Any(row => row is null))
+            throw ProblemException.Malformed($"The body must have 1 to {RevertPlan.BatchMax} 'states'.");
+        var changes = rows.Select(row => new StateChange(row.ToId(), row.Bytes?.ToArray(), row.ETag)).ToList();
+        var subject = $"revert from {changes[0].Id} to {changes[^1].Id}";
+        context.Features.Set(new AuditSubject(subject));
+        var results = await data.RevertAsync(changes, isDryRun, CancellationToken.None);
+        var counts = results.CountBy(result => result.Outcome).Select(count => $"{count.Key} {count.Value}".ToLowerInvariant());
+        context.Features.Set(new AuditSubject($"{subject}: {string.Join(", ", counts)}"));
+        return results;
     }
 
     private static TypeRename RenameOf(HttpRequest request) =>

@@ -69,6 +69,19 @@ internal sealed class GuestOperator(
     public Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) =>
         AskAsync(found => found.BeginFormatAsync(despiteClients, cancellationToken), cancellationToken);
 
+    public Task<RevertSummary> RevertStatesAsync(
+        StateRevert revert,
+        string undoFile,
+        RevertOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => RevertAsync(job => job.RevertAsync(revert, undoFile), options, cancellationToken);
+
+    public Task<RevertSummary> UndoRevertAsync(
+        string undoFile,
+        RevertOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => RevertAsync(job => job.UndoAsync(undoFile), options, cancellationToken);
+
     public async Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default)
     {
         try
@@ -130,6 +143,18 @@ internal sealed class GuestOperator(
         _keeper = begins || _keeper is null ? (await FindAsync(cancellationToken)).Node : _keeper;
 
     public void Dispose() => _way.Dispose();
+
+    private async Task<RevertSummary> RevertAsync(Func<RevertJob, Task<RevertSummary>> run, RevertOptions? options, CancellationToken token)
+    {
+        try
+        {
+            return await AskAsync(async node => await run(new(node, await node.GetStatusAsync(token), options ?? new(), token)), token);
+        }
+        catch (RefusedException exception)
+        {
+            throw new BackupException(exception.Message, exception);
+        }
+    }
 
     private async Task<T> AskAsync<T>(Func<OperatorClient, Task<T>> call, CancellationToken cancellationToken)
     {

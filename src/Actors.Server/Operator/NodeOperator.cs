@@ -6,6 +6,7 @@ using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Compaction;
+using Actors.Server.Data;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
 using Actors.Server.Http;
@@ -79,6 +80,19 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
 
     public Task<string?> BeginFormatAsync(bool despiteClients = false, CancellationToken cancellationToken = default) =>
         node.Hold.BeginAsync(despiteClients, cancellationToken);
+
+    public Task<RevertSummary> RevertStatesAsync(
+        StateRevert revert,
+        string undoFile,
+        RevertOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => RevertAsync(job => job.RevertAsync(revert, undoFile), options, cancellationToken);
+
+    public Task<RevertSummary> UndoRevertAsync(
+        string undoFile,
+        RevertOptions? options = null,
+        CancellationToken cancellationToken = default
+    ) => RevertAsync(job => job.UndoAsync(undoFile), options, cancellationToken);
 
     public async Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default)
     {
@@ -230,6 +244,21 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
             // It stops.
         }
         return [.. Layout.Nodes.Select(name => new NodeView(name, Answers: false, $"The silo of {node.Name} does not serve.", null, null))];
+    }
+
+    private async Task<RevertSummary> RevertAsync(Func<RevertJob, Task<RevertSummary>> run, RevertOptions? options, CancellationToken token)
+    {
+        try
+        {
+            var data = Silo?.GetService<StoredData>() ?? throw new InvalidOperationException("The registers of this silo are not running.");
+            var job = new RevertJob(data, await AskNodesAsync(token), options ?? new(), token);
+            // The caller may be a grain.
+            return await Task.Run(() => run(job), token);
+        }
+        catch (RefusedException exception)
+        {
+            throw new BackupException(exception.Message, exception);
+        }
     }
 
     private static async Task<T> UnlessRefused<T>(Func<Task<T>> call)

@@ -42,7 +42,7 @@ internal sealed partial class OperatorEndpoints(
                 throw new InvalidDataException($"The header {OperatorClient.Header} must name the operator, as in ada@laptop.");
             var path = PathOf(context);
             // A restore has thousands of parts, and a check changes nothing.
-            if (!HttpMethods.IsGet(context.Request.Method) && path is not ([.., "parts"] or ["states", "check"]))
+            if (!HttpMethods.IsGet(context.Request.Method) && path is not ([.., "parts"] or ["states", .., "check"]))
                 context.Response.OnCompleted(() =>
                 {
                     LogLine(LineOf(context, caller));

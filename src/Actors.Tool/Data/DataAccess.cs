@@ -12,6 +12,12 @@ internal sealed class DataAccess(Runner runner, OperatorProgram program, Option<
 {
     public Runner Runner => runner;
 
+    public async Task<ClusterStatus> GetStatusAsync(ParseResult parsed, CancellationToken cancellationToken)
+    {
+        using var cluster = program.Open(parsed);
+        return await cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken);
+    }
+
     /// <summary>Gives a command a body that needs the cluster. No node is asked before the body asks.</summary>
     public ToolCommand Live(ToolCommand command, Func<ParseResult, ILiveData, CancellationToken, Task<Answer>> body)
     {

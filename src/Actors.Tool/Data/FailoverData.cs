@@ -38,15 +38,19 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
             (StateChangeOutcome.Conflict or StateChangeOutcome.Refused, true) => throw new UnknownOutcomeException(
                 $"A change of the {change.Id} got no answer, and may have been made. Its repetition was not: {result.Refusal}"
             ),
-            (StateChangeOutcome.Unchanged, true) when result.ETag != change.ETag => result with
-            {
-                Outcome =
-                    change.Bytes is null ? StateChangeOutcome.Cleared
-                    : change.ETag is null ? StateChangeOutcome.Created
-                    : StateChangeOutcome.Replaced,
-            },
+            (StateChangeOutcome.Unchanged, true) when result.ETag != change.ETag => result with { Outcome = change.Effect },
             _ => result,
         };
+    }
+
+    /// <summary>If a state has its new value after an attempt without an answer, that attempt may have written it.</summary>
+    public async Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken token)
+    {
+        var (results, isRepeated) = await AskAsync(async (node, again) => (await node.RevertAsync(changes, isDryRun, token), again), token);
+        for (var at = 0; isRepeated && at < results.Length; at++)
+            if (results[at].Outcome is StateChangeOutcome.Unchanged)
+                results[at] = results[at] with { Outcome = changes[at].Effect };
+        return results;
     }
 
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken token) =>

@@ -108,6 +108,9 @@ internal sealed class FakeData : ILiveData
         }
     }
 
+    public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 

@@ -113,6 +113,8 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
 
         public int Port { get; } = FreePorts.Consecutive(3);
 
+        public IServiceProvider Services => _host.Services;
+
         public IGrainFactory Grains => _host.Services.GetRequiredService<IGrainFactory>();
 
         public async ValueTask InitializeAsync() => await _host.StartAsync();

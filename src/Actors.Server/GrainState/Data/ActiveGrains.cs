@@ -33,6 +33,28 @@ internal sealed partial class ActiveGrains(
         }
     }
 
+    /// <summary>Does the same for many grains, with one message to a silo for those of one type.</summary>
+    public Task DeactivateAsync(IEnumerable<GrainId> ids) =>
+        // A type may have slashes.
+        Task.WhenAll(ids.Select(id => id.ToString()).GroupBy(id => id[..id.LastIndexOf('/')], (_, alike) => AskAllAsync([.. alike])));
+
+    private async Task AskAllAsync(string[] alike)
+    {
+        try
+        {
+            var hosts = (await services.HostsOfAsync(alike[0], Patience / 2, CancellationToken.None)).ConvertAll(services.Of);
+            await (
+                hosts.Contains(null)
+                    ? Task.WhenAll(alike.Select(grain => DeactivateAsync(GrainId.Parse(grain))))
+                    : Task.WhenAll(hosts.Select(silo => silo!.DeactivateAllAsync(alike))).WaitAsync(Patience, time)
+            );
+        }
+        catch (Exception exception)
+        {
+            LogNotDeactivated(GrainId.Parse(alike[0]), $"{exception.Message} So may {alike.Length - 1} more, up to {alike[^1]}.");
+        }
+    }
+
     private async Task<bool> AskAsync(string grain)
     {
         var hosts = await services.HostsOfAsync(grain, Patience / 2, CancellationToken.None);

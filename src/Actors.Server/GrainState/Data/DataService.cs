@@ -27,6 +27,10 @@ internal interface IDataService : IGrainService
     [Alias("deactivate")]
     Task<bool> DeactivateAsync(string grain);
 
+    /// <summary>Does the same as <see cref="DeactivateAsync"/> for many grains.</summary>
+    [Alias("deactivate-all")]
+    Task DeactivateAllAsync(string[] grains);
+
     /// <summary>A <see cref="ReminderPage"/> as JSON.</summary>
     [Alias("list-reminders")]
     Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit);
@@ -66,6 +70,8 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
         active.ForEach(activation => activation.Deactivate(Reason));
         return Task.FromResult(active.Count > 0);
     }
+
+    public Task DeactivateAllAsync(string[] grains) => Task.WhenAll(grains.Select(DeactivateAsync));
 
     public async Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit) =>
         JsonSerializer.SerializeToUtf8Bytes(

@@ -12,6 +12,7 @@ internal sealed class StateChanges(
     DeclaredSilos silos,
     DataServices others,
     RosterStore roster,
+    ActiveGrains active,
     IGrainFactory grains
 )
 {
@@ -29,6 +30,26 @@ internal sealed class StateChanges(
         return silo.Manifest!.HasClass(DataGrain.Type)
             ? await FeatureSilos.AskAsync(silo, () => grains.GetGrain<IDataGrain>(silo.Name).ChangeAsync(change), cancellationToken)
             : StateEditor.Refuse(change, "Only silos of an earlier release have the class of its grain. Upgrade one of them.");
+    }
+
+    /// <inheritdoc cref="Operations.ILiveData.RevertAsync"/>
+    public async Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun)
+    {
+        var all = changes
+            .Select(change => change with { IsRevert = true, IsDryRun = isDryRun, MayHaveMore = true })
+            .Select(change => MakeAsync(change, CancellationToken.None))
+            .ToList();
+        try
+        {
+            return await Task.WhenAll(all);
+        }
+        finally
+        {
+            // Also after an unknown outcome, and for a repeated change that finds its own version.
+            var made = changes.Where((_, at) => all[at] is not { IsCompletedSuccessfully: true, Result.Refusal: not null });
+            if (!isDryRun)
+                await active.DeactivateAsync(made.Select(change => change.Id.Grain));
+        }
     }
 
     /// <summary>If the application does not run, the roster tells what its silos have declared.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using Actors.GrainState.Storage;
 using Actors.Server.Declarations;
 using Orleans.Metadata;
 using Orleans.Providers;
@@ -12,6 +13,7 @@ internal sealed class StateClasses(GrainClassMap grains)
     private const string Default = ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME;
 
     private readonly ConcurrentDictionary<Type, DeclaredState[]> _states = new();
+    private readonly ConcurrentDictionary<(Type Grain, string State), StateKind> _kinds = new();
 
     /// <summary>Whether this silo has the class of a grain.</summary>
     public bool Has(GrainId grain) => ClassOf(Identify(grain).Type) is not null;
@@ -35,6 +37,11 @@ internal sealed class StateClasses(GrainClassMap grains)
         && Array.Exists(_states.GetOrAdd(grain.GetGenericTypeDefinition(), Declared), each =>
             each.State == id.State && each.Class.ContainsGenericParameters
         );
+
+    /// <summary>Whether the grain declares a state with <c>[TransactionalState]</c>.</summary>
+    public bool IsTransactional(GrainStateId id) =>
+        ClassOf(id.Grain.Type) is { } grain
+        && _kinds.GetOrAdd((grain, id.State), static key => StateKinds.Declared(key.Grain, key.State)) is StateKind.Transactional;
 
     private Type? ClassOf(GrainType type)
     {

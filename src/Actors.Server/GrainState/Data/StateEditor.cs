@@ -1,6 +1,8 @@
 using System.Reflection;
 using Actors.GrainState.Storage;
+using Actors.GrainState.Transactions;
 using Actors.GrainState.Versions;
+using Actors.Operations;
 using Actors.Server.GrainState;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
@@ -16,7 +18,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
     /// <summary>Whether this silo has a storage in the registers.</summary>
     public bool Has(string storage) => services.GetKeyedService<OwnStorage>(storage) is not null;
 
-    /// <inheritdoc cref="Operations.ILiveData.ChangeStateAsync"/>
+    /// <inheritdoc cref="ILiveData.ChangeStateAsync"/>
     public async Task<StateChangeResult> ChangeAsync(StateChange change)
     {
         var id = change.Id with { Grain = classes.Identify(change.Id.Grain) };
@@ -39,6 +41,10 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
             await Task.Run(() => (Task)ReadAs.MakeGenericMethod(declared).Invoke(null, [wrapper, id])!)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         var type = (wrapper is null ? declared : null) ?? storage.ClassOf(id);
+        if (change.IsRevert && (classes.IsTransactional(id) || (type is not null && TransactionRecords.Is(type))))
+            return Refuse(change, RevertRefusals.Transactional);
+        if (change is { IsRevert: true, Bytes: null } && move is not null)
+            return Refuse(change, "Its storage has MoveFrom, so a state that seems new may only have moved in. Use 'actors state clear'.");
         if (type is null && move is not null)
             return Refuse(
                 change,
@@ -54,7 +60,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         change = change with { Id = id, MayHaveMore = change.MayHaveMore && (wrapper is null || type == declared) };
         var result = await (
             type is null
-                ? storage.ChangeAsync(change)
+                ? Passed(change) ?? storage.ChangeAsync(change)
                 : (Task<StateChangeResult>)ChangeAs.MakeGenericMethod(type).Invoke(null, [change, storage, move])!
         );
         if (result.Outcome is StateChangeOutcome.Refused && wrapper is not null && type != declared)
@@ -75,12 +81,16 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
 
     /// <summary>A change that is repeated after an unknown outcome finds its own version.</summary>
     private async Task<StateChangeResult> DeactivateAsync(StateChange change, StateChangeResult result) =>
-        change.IsDryRun || result.Refusal is not null || result.ETag == change.ETag
+        change.IsDryRun || change.IsRevert || result.Refusal is not null || result.ETag == change.ETag
             ? result
             : result with
             {
                 WasActive = await active.DeactivateAsync(change.Id.Grain),
             };
+
+    /// <summary>The answer to the dry run of a revert; null for any other change.</summary>
+    private static Task<StateChangeResult>? Passed(StateChange change) =>
+        change is { IsRevert: true, IsDryRun: true } ? Task.FromResult(new StateChangeResult(change.Effect, change.ETag)) : null;
 
     private static MethodInfo Generic(string name) => typeof(StateEditor).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!;
 
@@ -95,7 +105,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
     {
         if (change.Bytes is { } bytes && storage.ProblemOf<T>(bytes, change.MayHaveMore) is { } problem)
             return Refuse(change, $"The class {typeof(T)} cannot read it. {problem}");
-        var result = await (move is null ? storage.ChangeAsync(change) : move.ChangeAsync<T>(change));
+        var result = await (Passed(change) ?? move?.ChangeAsync<T>(change) ?? storage.ChangeAsync(change));
         return result with { CheckedAs = typeof(T).ToString() };
     }
 }

@@ -12,7 +12,7 @@ internal sealed class StoredData(
     SiloRegisters silo,
     StateListing states,
     UsageCounter usage,
-    StateChanges changes,
+    StateChanges editors,
     StoredReminders reminders,
     TypeRenamer renamer,
     IClusterManifestProvider manifests
@@ -90,7 +90,11 @@ internal sealed class StoredData(
 
     /// <inheritdoc/>
     public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken) =>
-        changes.MakeAsync(change, cancellationToken);
+        editors.MakeAsync(change, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>
+        editors.RevertAsync(changes, isDryRun).WaitAsync(cancellationToken);
 
     /// <inheritdoc/>
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken cancellationToken) =>

@@ -1,0 +1,52 @@
+namespace Actors.Operations;
+
+/// <summary>Takes the steps of a revert in order, has the cluster check them, and writes them to an <see cref="UndoFile"/>.</summary>
+internal sealed class RevertPlan(ILiveData data, Stream file, IProgress<string>? progress, CancellationToken cancellationToken)
+{
+    /// <summary>The most steps that a node makes at once.</summary>
+    public const int BatchMax = 512;
+
+    private const int BatchBytesMax = 2 * 1024 * 1024;
+
+    private readonly List<RevertStep> _batch = [];
+    private int _bytes;
+    private long _compared;
+
+    public RevertTally Tally { get; } = new();
+
+    /// <param name="step">What would revert a state.</param>
+    /// <param name="left">Why the state is left; null if it is to be written.</param>
+    /// <param name="refusal">Why it cannot be written; null if the caller knows no reason.</param>
+    public async ValueTask AddAsync(RevertStep step, RevertOutcome? left, string? refusal)
+    {
+        if (++_compared % BatchMax == 0)
+            progress?.Report($"Compared {Amounts.Of(_compared, "state")}.");
+        if (left is { } outcome)
+            Tally.Add(outcome, step);
+        else if ((refusal ?? RevertRefusals.Of(step)) is { } reason)
+            Tally.Add(RevertOutcome.Refused, step, $"The {step.Id} was not changed. {reason}");
+        else
+        {
+            if (_batch.Count == BatchMax || _bytes + step.Size > BatchBytesMax)
+                await FlushAsync();
+            _batch.Add(step);
+            _bytes += step.Size;
+        }
+    }
+
+    public async Task FlushAsync()
+    {
+        if (_batch.Count == 0)
+            return;
+        var results = await data.RevertAsync(_batch.ConvertAll(step => step.ToChange()), isDryRun: true, cancellationToken);
+        foreach (var (step, result) in _batch.Zip(results))
+        {
+            Tally.Add(result.Refusal is null ? step.Effect : RevertOutcome.Refused, step, result.Refusal);
+            Tally.Unchecked += result is { Refusal: null, CheckedAs: null } ? 1 : 0;
+        }
+        if (_batch.Where((_, at) => results[at].Refusal is null).ToList() is [_, ..] passed)
+            UndoFile.Add(file, passed);
+        _batch.Clear();
+        _bytes = 0;
+    }
+}

@@ -1,0 +1,42 @@
+namespace Actors.Operations;
+
+/// <summary>Gives states of a running cluster the values that they had at an earlier moment, and clears those created since.</summary>
+public sealed class StateRevert
+{
+    /// <summary>Which states: a grain type such as <c>"cart"</c>, or a prefix of ids, which must not be empty.</summary>
+    public required StateQuery States { get; init; }
+
+    /// <summary>Whether the prefix is the whole id of a grain, so that <c>cart/4</c> omits <c>cart/42</c>. Default: false.</summary>
+    public bool OneGrain { get; init; }
+
+    /// <summary>The path of a directory of backups, or of one backup.</summary>
+    public required string Backups { get; init; }
+
+    /// <summary>The values come from the last backup at or before this time.</summary>
+    public required DateTimeOffset To { get; init; }
+
+    /// <summary>Spares each state that has changed since the last backup at or before this time. Default: null, none is spared.</summary>
+    public DateTimeOffset? Until { get; init; }
+
+    /// <summary>Whether to bring back states that were cleared since, which may be those of erased customers. Default: false.</summary>
+    public bool BringBack { get; init; }
+}
+
+/// <summary>How a revert or its undo runs.</summary>
+public sealed class RevertOptions
+{
+    /// <summary>Whether to make the plan only, and write neither states nor a file. Default: false.</summary>
+    public bool DryRun { get; init; }
+
+    /// <summary>Whether to leave the states that are refused, and change the others. Default: false, a refusal ends the call.</summary>
+    public bool SkipRefused { get; init; }
+
+    /// <summary>Whether to go on despite a <see cref="RevertSummary.Warning"/>. Default: false.</summary>
+    public bool Force { get; init; }
+
+    /// <summary>Gets the plan before the first write, and returns whether to go on. Default: null, it goes on.</summary>
+    public Func<RevertSummary, CancellationToken, Task<bool>>? Confirm { get; init; }
+
+    /// <summary>Told how far it is, in words for people. Default: null.</summary>
+    public IProgress<string>? Progress { get; init; }
+}

@@ -1,0 +1,168 @@
+using System.CommandLine;
+using System.Text.Json;
+using Actors.Operations;
+
+namespace Actors.Tool;
+
+/// <summary>What a command has asked for.</summary>
+/// <param name="Subject">The states, for people.</param>
+/// <param name="File">The undo file that it leaves.</param>
+/// <param name="Run">Does it.</param>
+internal sealed record RevertCall(string Subject, string File, Func<RevertJob, Task<RevertSummary>> Run);
+
+/// <summary>Shows the plan of a revert or an undo, asks, and tells the result.</summary>
+internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall call)
+{
+    private string UndoCommand => CommandFor("undo");
+
+    /// <summary>Gives a command the options of a run, and its body.</summary>
+    public static Command Handle(DataAccess access, ToolCommand command, Func<ParseResult, RevertCall> read)
+    {
+        var dryRun = Flag("--dry-run", "Show the plan, and change nothing.");
+        var yes = Flag("--yes", "Do not ask.");
+        var skip = Flag("--skip-refused", "Leave the states that are refused, and change the others.");
+        var force = Flag("--force", "Go on although the plan warns that the values may be of another cluster, or that all is cleared.");
+        command.Advice = "Nothing is lost, but some states may be changed. Run the same command again: it goes on with the others.";
+        return access.Live(command, async (parsed, data, cancellationToken) =>
+        {
+            var (runner, call) = (access.Runner, read(parsed));
+            if (call.File is "" or FileArguments.Standard)
+                throw new UsageException("The undo file needs a name.");
+            var dialog = new RevertDialog(runner, parsed, call);
+            var options = new RevertOptions
+            {
+                DryRun = parsed.GetValue(dryRun),
+                SkipRefused = parsed.GetValue(skip),
+                Force = parsed.GetValue(force),
+                Confirm = (plan, token) => dialog.ConfirmAsync(plan, asks: !parsed.GetValue(yes), token),
+                Progress = new Told<string>(ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed))),
+            };
+            var cluster = await access.GetStatusAsync(parsed, cancellationToken);
+            var job = new RevertJob(data, cluster, options, cancellationToken) { Show = runner.AsJson(parsed) ? null : dialog.Show };
+            return dialog.AnswerOf(await call.Run(job), options);
+        });
+
+        Option<bool> Flag(string name, string description)
+        {
+            var option = new Option<bool>(name) { Description = description };
+            command.Add(option);
+            return option;
+        }
+    }
+
+    private void Show(RevertSummary plan)
+    {
+        if (plan.UndoFile is { } unfinished)
+            Say($"Resuming '{unfinished}'. A part of this plan may be done.");
+        Say(plan.To is { } to ? $"Revert {call.Subject} to the backup of {Moments.Show(to, runner.Time)}:" : $"Undo {call.Subject}:");
+        foreach (var (outcome, count) in plan.Counts.Where(each => each.Value > 0 || each.Key <= RevertOutcome.Cleared))
+        {
+            Say($"{count, 10:N0} {WordsFor(outcome, plan)}");
+            foreach (var example in outcome is RevertOutcome.Unchanged ? [] : plan.Examples[outcome])
+                Say($"{"", 13}{example}");
+        }
+        if (plan.Unchecked > 0)
+            Say($"unchecked: No silo knows the class of {Amounts.Of(plan.Unchecked, "state")}, so none has checked their values or kind.");
+        if (plan.Nameless > 0)
+            Say(Pages.NamelessLine(plan.Nameless));
+        if (plan.Warning is { } warning)
+            Say($"warning: {warning}");
+
+        void Say(string line) => runner.Terminal.Output.WriteLine(VisibleText.InLine(line));
+    }
+
+    private string WordsFor(RevertOutcome outcome, RevertSummary plan) =>
+        outcome switch
+        {
+            RevertOutcome.Changed => "to change",
+            RevertOutcome.BroughtBack => "to bring back",
+            RevertOutcome.Cleared => "to clear",
+            RevertOutcome.Unchanged => "with that value already",
+            RevertOutcome.NotBroughtBack => "left: cleared since, perhaps to erase a customer. --bring-back reverts these too",
+            RevertOutcome.Spared =>
+                $"spared: changed since{(plan.Until is { } end ? $" the backup of {Moments.Show(end, runner.Time)}" : "")}",
+            _ => "refused",
+        };
+
+    private async Task<bool> ConfirmAsync(RevertSummary plan, bool asks, CancellationToken cancellationToken)
+    {
+        var terminal = runner.Terminal;
+        if (asks)
+        {
+            if (!terminal.IsInputTerminal || runner.AsJson(parsed))
+                throw new UsageException("Nothing was changed. Without a terminal, or with --json, give --yes or --dry-run.");
+            terminal.Error.Write($"Write {Amounts.Of(plan.Writes, "state")}? [y/N] ");
+            using var input = new StreamReader(terminal.OpenInput());
+            // A read of the console ignores a token.
+            var answer = await Task.Run(input.ReadLine, cancellationToken).WaitAsync(cancellationToken);
+            if (answer?.Trim().ToLowerInvariant() is not ("y" or "yes"))
+                return false;
+        }
+        if (!runner.AsJson(parsed))
+            terminal.Error.WriteLine($"If this is interrupted, finish it with: {CommandFor("revert --resume")}");
+        return true;
+    }
+
+    private Answer AnswerOf(RevertSummary summary, RevertOptions options)
+    {
+        var (counts, isMade) = (summary.Counts, summary.UndoFile is not null);
+        if (summary.To is not null && counts.Values.Sum() == 0)
+            return Answer.Failure(ExitCode.Lost, "missing", $"Neither the cluster nor the backup has such a state. {GrainNames.Rules}");
+        if (!isMade && !options.DryRun && summary.Writes > 0)
+            return Answer.Failure(ExitCode.Lost, "declined", "Nothing was changed.");
+        var (refusal, conflicts) = (options.DryRun ? RevertJob.RefusalOf(summary, options) : null, counts[RevertOutcome.Conflict]);
+        var answer = Answer.Line(
+            refusal is not null || (conflicts > 0 && summary is { To: not null, Until: null }) ? ExitCode.Lost : ExitCode.Done,
+            JsonOf(summary, options.DryRun, refusal),
+            options.DryRun ? "dry run: Nothing was changed."
+                : !isMade ? "unchanged: There is nothing to write."
+                : $"{(summary.To is null ? "undone" : "reverted")}: changed {counts[RevertOutcome.Changed]:N0}, brought back "
+                    + $"{counts[RevertOutcome.BroughtBack]:N0}, cleared {counts[RevertOutcome.Cleared]:N0}. "
+                    + $"To take this back:\n  {UndoCommand}"
+        );
+        if (isMade && counts[RevertOutcome.Refused] is > 0 and var refused)
+            answer = answer.Noting($"skipped: {Amounts.Of(refused, "refused state")}.");
+        if (conflicts > 0)
+            answer = answer.Noting(
+                $"left: {Amounts.Of(conflicts, "state")}, written after the plan was made, such as "
+                    + $"{string.Join(", ", summary.Examples[RevertOutcome.Conflict])}. Check with 'state get'."
+            );
+        return refusal is null ? answer : answer.Noting($"refused: {refusal}");
+    }
+
+    private object JsonOf(RevertSummary summary, bool isDryRun, string? refusal) =>
+        new
+        {
+            Error = refusal is null ? null : "refused",
+            Message = refusal,
+            DryRun = isDryRun,
+            summary.To,
+            summary.Until,
+            Counts = Named(summary.Counts),
+            Examples = Named(summary.Examples.Where(each => each.Value.Count > 0)),
+            summary.Unchecked,
+            summary.Nameless,
+            summary.Warning,
+            summary.UndoFile,
+            UndoCommand = summary.UndoFile is null ? null : UndoCommand,
+        };
+
+    private static Dictionary<string, T> Named<T>(IEnumerable<KeyValuePair<RevertOutcome, T>> all) =>
+        all.ToDictionary(each => JsonNamingPolicy.CamelCase.ConvertName($"{each.Key}"), each => each.Value);
+
+    /// <summary>A command on the undo file that reaches the same cluster.</summary>
+    private string CommandFor(string verb)
+    {
+        var given =
+            from option in parsed.RootCommandResult.Command.Options
+            where option.ValueType != typeof(bool)
+            from token in parsed.GetResult(option)?.Tokens ?? []
+            select $" {option.Name} {Quoted(token.Value)}";
+        return $"actors state {verb} {Quoted(Path.GetFullPath(call.File))}{string.Concat(given)}";
+    }
+
+    private static string Quoted(string word) =>
+        word.All(c => char.IsLetterOrDigit(c) || "/.:-_,".Contains(c)) ? word
+        : OperatingSystem.IsWindows() ? $"\"{word}\""
+        : $"'{word.Replace("'", @"'\''")}'";
+}

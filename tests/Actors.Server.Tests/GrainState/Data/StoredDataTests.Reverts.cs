@@ -1,0 +1,47 @@
+using Actors.Operations;
+using Actors.Server.Clustering;
+
+namespace Actors.Server.Tests;
+
+public sealed partial class StoredDataTests
+{
+    [Theory]
+    [InlineData("n2")]
+    [InlineData("guest")]
+    public async Task A_revert_and_its_undo_reach_the_active_grains_of_all_silos(string silo)
+    {
+        using var directory = new TempDirectory();
+        var (backup, undo) = (Path.Combine(directory.Path, "backup"), Path.Combine(directory.Path, "undo"));
+        var (cluster, shoppers) = (shop.Get<IClusterOperator>(silo), Enumerable.Range(0, 12).Select(key => Shopper($"undo-{silo}-{key}")));
+        await Task.WhenAll(shoppers.Select(shopper => shopper.SetAsync("good")));
+        var good = (await cluster.BackUpToFileAsync(backup, null, End)).TakenAt;
+        await Task.WhenAll(shoppers.Select(shopper => shopper.SetAsync("bad")));
+
+        var made = await cluster.RevertStatesAsync(
+            new()
+            {
+                States = $"shopper/undo-{silo}-",
+                Backups = backup,
+                To = good,
+            },
+            undo,
+            null,
+            End
+        );
+
+        Assert.Equal((24, 0), (made.Counts[RevertOutcome.Changed], made.Unchecked));
+        Assert.Equal(["good"], (await Task.WhenAll(shoppers.Select(shopper => shopper.GetAsync()))).Distinct());
+        await cluster.UndoRevertAsync(undo, null, End);
+        Assert.Equal(["bad"], (await Task.WhenAll(shoppers.Select(shopper => shopper.GetAsync()))).Distinct());
+        await Assert.ThrowsAsync<BackupException>(() => cluster.UndoRevertAsync(undo, null, End));
+    }
+
+    [Theory]
+    [InlineData("account/undo", "balance", "Default", "is transactional")]
+    [InlineData("invoice/undo", "state", "invoices", "may only have moved in")]
+    public async Task The_silo_with_the_class_refuses_what_no_revert_may_clear(string grain, string state, string storage, string reason)
+    {
+        var results = await shop.Operator.RevertAsync([new(new(GrainId.Parse(grain), state, storage), null, "0-ab")], isDryRun: true, End);
+        Assert.Contains(reason, results[0].Refusal, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,248 @@
+using Actors.Operations;
+using Actors.Server.Clustering;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Tool.Tests;
+
+/// <summary>History, revert and undo against an application. Each test has a grain type of its own.</summary>
+public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Application>
+{
+    private readonly RealDataTests.Application _application;
+    private readonly string _type = $"t{Guid.NewGuid():N}";
+
+    public RevertTests(RealDataTests.Application application)
+    {
+        _application = application;
+        (Tool.Nodes, Tool.Options) = (null, ["--connect-timeout", "60", "--timeout", "60", "--node", $"127.0.0.1:{application.Port}"]);
+        Directory.CreateDirectory(Backups);
+    }
+
+    private static CancellationToken End => TestContext.Current.CancellationToken;
+
+    private string Backups => PathOf("backups");
+
+    private string Undo => PathOf("undo");
+
+    private IClusterOperator Operator => _application.Services.GetRequiredService<IClusterOperator>();
+
+    private IGrainStates States => _application.Services.GetRequiredService<IGrainStates>();
+
+    [Fact]
+    public async Task A_revert_asks_and_reaches_an_active_grain_and_so_does_its_undo()
+    {
+        var (cart, other) = (_application.Grains.GetGrain<ICartGrain>(4), _application.Grains.GetGrain<ICartGrain>(0x42));
+        await cart.AddAsync("tea");
+        var revert = $"{Revert(await BackUpAsync(), "cart/4")} --exact";
+        await Task.WhenAll(cart.AddAsync("junk"), other.AddAsync("milk"));
+
+        await ExpectAsync(0, $"{revert} --dry-run");
+        Assert.Contains("cart/4 (items): Items[1]: \"junk\" -> (none)", Tool.Output, StringComparison.Ordinal);
+        await ExpectAsync(2, revert, "give --yes");
+        (Tool.IsTerminal, Tool.Input) = (true, "\n"u8.ToArray());
+        await ExpectAsync(1, revert, "Write 1 state?", "declined");
+        Assert.Empty(Directory.GetFiles(PathOf("")));
+        Assert.Equal("tea junk", await cart.ListAsync());
+
+        Tool.Input = "y\n"u8.ToArray();
+        await ExpectAsync(0, revert);
+        Assert.Matches($"actors state undo .*undo.* --node 127.0.0.1:{_application.Port}", Tool.Output);
+        Assert.Equal(("tea", "milk"), (await cart.ListAsync(), await other.ListAsync()));
+        if (!OperatingSystem.IsWindows())
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Undo));
+        await ExpectAsync(1, revert, "has ended");
+        await ExpectAsync(0, $"state undo {Undo}");
+        Assert.Equal("tea junk", await cart.ListAsync());
+        await ExpectAsync(0, $"state undo {Undo}.redo");
+        Assert.Equal("tea", await cart.ListAsync());
+    }
+
+    [Theory]
+    [InlineData("", "a=1 a-b=1 same=1 late=3 later=3")]
+    [InlineData(" --bring-back", "a=1 a-b=1 same=1 late=3 later=3 gone=1")]
+    public async Task Each_state_gets_what_its_story_demands(string options, string reverted)
+    {
+        await SetAsync("a=1 a-b=1 gone=1 same=1 late=1");
+        var good = await BackUpAsync();
+        await SetAsync("a=2 a-b=2 a.new=2 gone= late=2");
+        var repaired = await BackUpAsync();
+        await SetAsync("late=3 later=3");
+
+        await ExpectAsync(0, $"{Revert(good)} --until {repaired:O} --yes{options}");
+        await HasAsync(reverted);
+        await SetAsync("a=4");
+        await ExpectAsync(0, $"state undo {Undo} --yes");
+        await HasAsync("a=4 a-b=2 a.new=2 same=1 late=3 later=3");
+    }
+
+    [Fact]
+    public async Task A_chain_tells_the_history_and_that_a_state_was_erased_before_it_came_again()
+    {
+        var key = new string('k', 500);
+        await SetAsync($"{key}=1 b=1");
+        var good = await FollowAsync();
+        await SetAsync($"{key}= b=2");
+        await FollowAsync();
+        await SetAsync($"{key}=3");
+        await FollowAsync();
+
+        await ExpectAsync(0, $"state history {_type}/{key} --backup {Backups}");
+        Assert.Matches("first seen: \"1\"\n.*cleared\n.*created: \"3\"\n", Tool.Output);
+        var history = await Operator.GetStateHistoryAsync(IdOf("b").Grain, Backups, limit: 1, cancellationToken: End);
+        Assert.Equal((1, "\"1\" -> \"2\""), (history.Omitted, history.Versions.Single().Changes.Single()));
+        await ExpectAsync(1, $"state history {_type}/c --backup {Backups}", "missing");
+        await ExpectAsync(0, $"{Revert(good)} --yes");
+        await HasAsync($"{key}=3 b=1");
+    }
+
+    [Fact]
+    public async Task What_is_written_or_erased_after_the_plan_stays_also_after_the_undo()
+    {
+        await SetAsync("a=1 b=1 c=1");
+        var good = await BackUpAsync();
+        await SetAsync("a=2 b=2 c=2 new=2");
+
+        var made = await RevertAsync(good, new() { Confirm = WriteMeanwhileAsync }, End);
+        Assert.Equal(2, made.Counts[RevertOutcome.Conflict]);
+        await HasAsync("a=1 b=3");
+        await Operator.UndoRevertAsync(Undo, cancellationToken: End);
+        await HasAsync("a=2 b=3");
+
+        async Task<bool> WriteMeanwhileAsync(RevertSummary plan, CancellationToken token)
+        {
+            await SetAsync("b=3 c= new=");
+            return true;
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_interrupted_revert_loses_neither_its_undo_nor_later_writes(bool resumes)
+    {
+        await SetAsync($"a=1 z=1 {Many(1)}");
+        var good = await BackUpAsync();
+        await SetAsync($"a=2 z=2 {Many(2)}");
+        using var stop = new CancellationTokenSource();
+        var progress = new Told<string>(line => (line.StartsWith("Wrote", StringComparison.Ordinal) ? stop : null)?.Cancel());
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => RevertAsync(good, new() { Progress = progress }, stop.Token));
+        // As after a crash while the first outcomes were written.
+        await File.WriteAllBytesAsync(Undo, (await File.ReadAllBytesAsync(Undo, End))[..^100], End);
+        await SetAsync("a=3 z=3");
+
+        await ExpectAsync(1, $"{Revert(good)} --bring-back --yes", "unfinished revert");
+        if (resumes)
+        {
+            await ExpectAsync(1, $"{Revert(good)} --yes", "left: 2 states");
+            await HasAsync($"a=3 z=3 {Many(1)}");
+        }
+        await ExpectAsync(0, $"state undo {Undo} --yes");
+        await ExpectAsync(1, $"state revert --resume {Undo} --yes", "has ended");
+        await HasAsync($"a=3 z=3 {Many(2)}");
+        await File.WriteAllBytesAsync(Undo, (await File.ReadAllBytesAsync(Undo, End))[..1000], End);
+        await ExpectAsync(1, $"state undo {Undo} --yes", "cut or damaged");
+
+        static string Many(int value) => string.Join(' ', Enumerable.Range(0, RevertPlan.BatchMax).Select(key => $"k{key}={value}"));
+    }
+
+    [Theory]
+    [InlineData("PubSubRendezvousGrain", "{}", "subscriptions of a stream")]
+    [InlineData("balance", """{"CommittedSequenceId":1,"PendingStates":[]}""", "is transactional")]
+    public async Task A_state_of_Orleans_own_is_refused_before_any_write(string state, string json, string reason)
+    {
+        await SetAsync("a=1");
+        var good = await BackUpAsync();
+        await SetAsync("a=2");
+        await ExpectAsync(0, $"state set {_type}/a {json} --state {state} --if-absent");
+
+        await ExpectAsync(1, $"{Revert(good)} --yes --force", reason);
+        await HasAsync("a=2");
+        await ExpectAsync(0, $"{Revert(good)} --yes --skip-refused");
+        await HasAsync("a=1");
+        await ExpectAsync(0, $"state get {_type}/a --state {state}");
+    }
+
+    [Fact]
+    public async Task A_large_state_of_a_generic_grain_is_found_by_its_plain_type()
+    {
+        var (id, large) = (new GrainStateId(GrainId.Parse($"{_type}`1[[int]]/a"), "text"), new string('x', 200_000));
+        await SetAsync(id, large);
+        var good = await BackUpAsync();
+        await SetAsync(id, "spoilt");
+
+        await ExpectAsync(0, $"{Revert(good)} --yes");
+        Assert.Equal(large, (await States.FindAsync<string>(id, End))?.State);
+        await ExpectAsync(0, $"state undo {Undo} --yes");
+        Assert.Equal("spoilt", (await States.FindAsync<string>(id, End))?.State);
+    }
+
+    [Fact]
+    public async Task A_backup_without_the_states_or_of_another_cluster_needs_force()
+    {
+        var empty = await BackUpAsync();
+        await ExpectAsync(1, $"{Revert(empty)} --yes", "missing");
+        await SetAsync("a=1");
+        await ExpectAsync(1, $"{Revert(empty)} --yes", "all would be cleared");
+
+        await using var other = new RealDataTests.Application();
+        await other.InitializeAsync();
+        await other.Services.GetRequiredService<IGrainStates>().WriteAsync(IdOf("a"), "7", etag: null, End);
+        var foreign = await BackUpAsync(other.Services.GetRequiredService<IClusterOperator>());
+        await ExpectAsync(1, $"{Revert(foreign)} --yes", "another cluster");
+        await HasAsync("a=1");
+        await ExpectAsync(0, $"{Revert(foreign)} --yes --force");
+        await HasAsync("a=7");
+        Tool.Options[^1] = $"127.0.0.1:{other.Port}";
+        await ExpectAsync(1, $"state undo {Undo} --yes", "another cluster");
+    }
+
+    private string Revert(DateTimeOffset to, string? grains = null) =>
+        $"state revert {grains ?? _type} --to {to:O} --backup {Backups} --undo-file {Undo}";
+
+    private Task<RevertSummary> RevertAsync(DateTimeOffset to, RevertOptions options, CancellationToken token) =>
+        Operator.RevertStatesAsync(
+            new()
+            {
+                States = _type,
+                Backups = Backups,
+                To = to,
+            },
+            Undo,
+            options,
+            token
+        );
+
+    private async Task<DateTimeOffset> BackUpAsync(IClusterOperator? cluster = null) =>
+        (await (cluster ?? Operator).BackUpToFileAsync(Path.Combine(Backups, $"backup-{DateTime.UtcNow.Ticks}"), null, End)).TakenAt;
+
+    /// <summary>Adds one file to a chain.</summary>
+    private async Task<DateTimeOffset> FollowAsync()
+    {
+        var begin = DateTimeOffset.UtcNow;
+        using var stop = new CancellationTokenSource();
+        Task following = Operator.BackUpContinuouslyAsync(Backups, null, null, stop.Token);
+        await Eventually.IsAsync("there is a new backup", async () =>
+            (await BackupCatalog.ReadAsync(Backups, End)).Moments.Any(moment => moment.TakenAt >= begin)
+        );
+        await stop.CancelAsync();
+        await following.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return DateTimeOffset.UtcNow;
+    }
+
+    private GrainStateId IdOf(string key) => new(GrainId.Create(_type, key), "text");
+
+    /// <summary>Writes pairs such as <c>a=1</c>. An empty value clears.</summary>
+    private Task SetAsync(string pairs) =>
+        Task.WhenAll(pairs.Split(' ').Select(pair => pair.Split('=')).Select(pair => SetAsync(IdOf(pair[0]), pair[1])));
+
+    private async Task SetAsync(GrainStateId id, string value)
+    {
+        var etag = (await States.FindAsync<string>(id, End))?.ETag;
+        await (value.Length == 0 ? States.ClearAsync(id, etag!, End) : States.WriteAsync(id, value, etag, End));
+    }
+
+    private async Task HasAsync(string pairs)
+    {
+        var states = await States.ListAsync<string>(new() { Prefix = $"{_type}/", State = "text" }, End).ToListAsync(End);
+        Assert.Equal(pairs.Split(' ').Order(), states.Select(state => $"{state.Id.Grain.Key}={state.State}").Order());
+    }
+}
