@@ -10,7 +10,12 @@ internal static class GrainTypes
     public static IEnumerable<GrainId> ReadingsOf(string grain)
     {
         for (var slash = grain.IndexOf('/'); slash >= 0; slash = grain.IndexOf('/', slash + 1))
+        {
             yield return new(GrainType.Create(grain[..slash]), IdSpan.Create(grain[(slash + 1)..]));
+            // Type arguments end a type. Orleans ignores what follows them, and would find the class for a longer one too.
+            if (grain.AsSpan(0, slash) is [.., ']'] type && type.Contains('`') && type.Count('[') == type.Count(']'))
+                yield break;
+        }
     }
 
     /// <summary>The grain types, without type arguments, that a grain with this id may have.</summary>
