@@ -32,6 +32,7 @@ public sealed class RoomsTests
         ["Actors.Dashboard"] = ["Actors.Server"],
         ["Actors.Node"] = ["Actors.AspNetCore", "Actors.Dashboard", "Actors.Server"],
         ["Actors.Scheduling"] = ["Actors.Log", "Actors.Server"],
+        ["Actors.Feeds.PostgreSql"] = ["Actors.Server"],
         ["Actors.Streaming"] = ["Actors.Log", "Actors.Server"],
         ["Actors.Aspire.Hosting"] = [],
         ["Actors.Testing"] = ["Actors.Abstractions", "Actors.Protocol"],
@@ -45,6 +46,7 @@ public sealed class RoomsTests
         ["Actors.Rungs"] = ["Actors.Abstractions", "Actors.Server"],
         // The samples reference packages.
         ["Bank"] = [],
+        ["Carts"] = [],
         ["Counter"] = [],
         ["NightlyJob"] = [],
         ["Orders"] = [],
@@ -79,6 +81,7 @@ public sealed class RoomsTests
             "Actors.Bench.OneSilo",
             "Actors.Bench.OneSilo.Memory",
             "Actors.ClusterClient",
+            "Actors.Feeds.PostgreSql",
             "Actors.Log",
             "Actors.Server",
             "Actors.Storage.RocksDb",

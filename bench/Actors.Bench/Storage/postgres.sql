@@ -47,4 +47,6 @@ values
         where (id_hash, type_hash, id_high, id_low, type, service)
                 = (@GrainIdHash, @GrainTypeHash, @GrainIdN0, @GrainIdN1, @GrainTypeString, @ServiceId)
             and id_text is not distinct from @GrainIdExtensionString'),
-    ('ClearStorageKey', 'the bench clears no state');
+    ('ClearStorageKey',
+        'select write_state(@GrainIdHash, @GrainTypeHash, @GrainIdN0, @GrainIdN1, @GrainIdExtensionString, @GrainTypeString, @ServiceId,
+            @GrainStateVersion, null)');

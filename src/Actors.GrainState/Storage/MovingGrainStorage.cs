@@ -16,8 +16,7 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
     : IGrainStorage,
         IGrainStorageMove
 {
-    private const int AttemptsMax = 10,
-        SweptAtOnce = 16;
+    private const int SweptAtOnce = 16;
 
     private static readonly Action<ILogger, string, GrainId, Exception?> NotCopied = LoggerMessage.Define<string, GrainId>(
         LogLevel.Warning,
@@ -27,14 +26,7 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
     );
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Move);
-
-    private enum Change
-    {
-        None,
-        MovedIn,
-        CopiedBack,
-        Failed,
-    }
+    private readonly StateCopies _copies = new(here, other, movesIn: true);
 
     /// <inheritdoc cref="MovingGrainStorage" path="/param[@name='here']"/>
     public WriteOnceGrainStorage Here => here;
@@ -102,73 +94,32 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
         return counts;
     }
 
-    private static MoveCounts Add(MoveCounts counts, Change change) =>
+    private static MoveCounts Add(MoveCounts counts, Leveled change) =>
         new()
         {
             Grains = counts.Grains + 1,
-            MovedIn = counts.MovedIn + (change is Change.MovedIn ? 1 : 0),
-            CopiedBack = counts.CopiedBack + (change is Change.CopiedBack ? 1 : 0),
-            Failed = counts.Failed + (change is Change.Failed ? 1 : 0),
+            MovedIn = counts.MovedIn + (change is Leveled.MovedIn ? 1 : 0),
+            CopiedBack = counts.CopiedBack + (change is Leveled.Copied or Leveled.Cleared ? 1 : 0),
+            Failed = counts.Failed + (change is Leveled.Failed ? 1 : 0),
         };
 
     /// <summary>Before an activation uses its state for the first time: also before it takes the fence, which is a version too.</summary>
     private async ValueTask MoveInAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         if (!here.Knows(grainState) && !await here.HasBegunAsync(stateName, grainId).ConfigureAwait(false))
-            await LevelAsync<T>(stateName, grainId, isNew: false).ConfigureAwait(false);
+            await _copies.LevelAsync<T>(stateName, grainId, isNew: false).ConfigureAwait(false);
     }
 
-    private async Task<Change> TryLevelAsync<T>(string stateName, GrainId grainId, bool isNew)
+    private async Task<Leveled> TryLevelAsync<T>(string stateName, GrainId grainId, bool isNew)
     {
         try
         {
-            return await LevelAsync<T>(stateName, grainId, isNew).ConfigureAwait(false);
+            return await _copies.LevelAsync<T>(stateName, grainId, isNew).ConfigureAwait(false);
         }
         catch (Exception exception)
         {
             NotCopied(_logger, stateName, grainId, exception);
-            return Change.Failed;
+            return Leveled.Failed;
         }
     }
-
-    /// <summary>Makes both storages have the same state.</summary>
-    /// <remarks>It reads the other storage first. If a later version is copied there meanwhile, the ETag that it has read is stale, and it
-    /// begins again. So however many callers copy at the same time, the latest version stays. One case is left to the next sweep: the state
-    /// was cleared before its first copy, and that copy comes late.</remarks>
-    /// <param name="stateName">The name of the state.</param>
-    /// <param name="grainId">The grain.</param>
-    /// <param name="isNew">Whether the caller has just written a version.</param>
-    private async Task<Change> LevelAsync<T>(string stateName, GrainId grainId, bool isNew)
-    {
-        for (var attempt = 1; ; attempt++)
-            try
-            {
-                var there = here.Empty<T>();
-                await other.ReadStateAsync(stateName, grainId, there).ConfigureAwait(false);
-                var latest = await here.FindAsync<T>(stateName, grainId).ConfigureAwait(false);
-                if (latest is null && there.RecordExists)
-                {
-                    await here.BeginAsync(stateName, grainId, there.State).ConfigureAwait(false);
-                    return Change.MovedIn;
-                }
-                if (latest is null || !MustCopy(latest, there, isNew))
-                    return Change.None;
-                there.State = latest.State;
-                await (
-                    latest.RecordExists
-                        ? other.WriteStateAsync(stateName, grainId, there)
-                        : other.ClearStateAsync(stateName, grainId, there)
-                ).ConfigureAwait(false);
-                return Change.CopiedBack;
-            }
-            catch (InconsistentStateException) when (attempt < AttemptsMax)
-            {
-                // Another caller was first.
-            }
-    }
-
-    /// <summary>A new version is copied even if the other storage has an equal state: its new ETag stops a caller that still copies an
-    /// earlier version.</summary>
-    private bool MustCopy<T>(GrainState<T> latest, GrainState<T> there, bool isNew) =>
-        latest.RecordExists ? isNew || !there.RecordExists || !here.AreEqual(latest.State, there.State) : there.RecordExists;
 }

@@ -46,9 +46,13 @@ internal sealed class StateKinds
         for (var type = grain; type is not null && stateName == grain.FullName; type = type.BaseType)
             if ($"{type.Namespace}.{type.Name}" == JournaledGrain)
                 return StateKind.Journaled;
-        return grain.GetConstructors().SelectMany(each => each.GetParameters()).SelectMany(each => each.CustomAttributes).Any(Names)
-            ? StateKind.Transactional
-            : StateKind.Plain;
+        return TransactionalParameter(grain, stateName) is null ? StateKind.Plain : StateKind.Transactional;
+    }
+
+    /// <summary>The parameter by which a grain class declares a transactional state; null if it has none of that name.</summary>
+    public static ParameterInfo? TransactionalParameter(Type grain, string stateName)
+    {
+        return grain.GetConstructors().SelectMany(each => each.GetParameters()).FirstOrDefault(each => each.CustomAttributes.Any(Names));
 
         bool Names(CustomAttributeData attribute) =>
             attribute.AttributeType.FullName == TransactionalAttribute && stateName.Equals(attribute.ConstructorArguments[0].Value);

@@ -43,7 +43,8 @@ internal sealed class StateClasses(GrainClassMap grains)
         ClassOf(id.Grain.Type) is { } grain
         && _kinds.GetOrAdd((grain, id.State), static key => StateKinds.Declared(key.Grain, key.State)) is StateKind.Transactional;
 
-    private Type? ClassOf(GrainType type)
+    /// <summary>The class of a grain type; null if this silo lacks it.</summary>
+    public Type? ClassOf(GrainType type)
     {
         try
         {

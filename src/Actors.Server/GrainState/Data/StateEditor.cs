@@ -35,12 +35,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
                 $"It has {change.Bytes.Length} bytes, and the storage takes at most {storage.BytesMax}: see StateBytesMax."
             );
         var declared = classes.Of(id);
-        var wrapper = services.GetKeyedService<IGrainStorage>(id.Storage) is { } given && given != own ? given : null;
-        // A wrapper may store another class than the grain's, such as an encrypted envelope. A read through it shows which.
-        if (wrapper is not null && declared is not null && storage.ClassOf(id) is null)
-            await Task.Run(() => (Task)ReadAs.MakeGenericMethod(declared).Invoke(null, [wrapper, id])!)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-        var type = (wrapper is null ? declared : null) ?? storage.ClassOf(id);
+        var (type, wrapper) = await StoredClassAsync(id, declared, own, storage);
         if (change.IsRevert && (classes.IsTransactional(id) || (type is not null && TransactionRecords.Is(type))))
             return Refuse(change, RevertRefusals.Transactional);
         if (change is { IsRevert: true, Bytes: null } && move is not null)
@@ -66,6 +61,22 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         if (result.Outcome is StateChangeOutcome.Refused && wrapper is not null && type != declared)
             return result with { Refusal = $"{result.Refusal} This is the class that the application's {wrapper.GetType()} stores." };
         return await DeactivateAsync(change, result);
+    }
+
+    /// <summary>The class that the registers have for a state, if this silo can tell, and the application's wrapper, if any.</summary>
+    public async Task<(Type? Class, IGrainStorage? Wrapper)> StoredClassAsync(
+        GrainStateId id,
+        Type? declared,
+        IGrainStorage own,
+        WriteOnceGrainStorage storage
+    )
+    {
+        var wrapper = services.GetKeyedService<IGrainStorage>(id.Storage) is { } given && given != own ? given : null;
+        // A wrapper may store another class than the grain's, such as an encrypted envelope. A read through it shows which.
+        if (wrapper is not null && declared is not null && storage.ClassOf(id) is null)
+            await Task.Run(() => (Task)ReadAs.MakeGenericMethod(declared).Invoke(null, [wrapper, id])!)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        return ((wrapper is null ? declared : null) ?? storage.ClassOf(id), wrapper);
     }
 
     /// <summary>Clears a state in a storage that this silo lacks.</summary>
