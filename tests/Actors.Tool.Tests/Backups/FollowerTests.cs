@@ -1,0 +1,101 @@
+using Actors.Operations;
+using static Actors.Operations.BackupEventKind;
+
+namespace Actors.Tool.Tests;
+
+public sealed class FollowerTests : IDisposable
+{
+    private readonly TempDirectory _directory = new();
+    private readonly FakeChains _node = new(TimeSpan.FromSeconds(1));
+
+    public void Dispose() => _directory.Dispose();
+
+    [Fact]
+    public async Task Increments_go_on_during_a_long_base_which_the_next_run_finishes()
+    {
+        _node.Slow = new TaskCompletionSource().Task;
+        await _node.FollowAsync(_directory.Path, Increment, 3);
+        var unfinished = await ReadAsync();
+        Assert.Empty(unfinished.Problems);
+        Assert.Contains("not finished", Assert.Throws<BackupException>(() => unfinished.At(null)).Message);
+
+        _node.Slow = Task.CompletedTask;
+        await _node.FollowAsync(_directory.Path, Full, 1);
+        using var pages = await Assert.Single((await ReadAsync()).Chains).Moments[3].OpenAsync(TestContext.Current.CancellationToken);
+        Assert.Equal(5, (await pages.ReadAsync(TestContext.Current.CancellationToken)).Registers.Count);
+    }
+
+    [Fact]
+    public async Task A_base_that_the_cluster_has_dropped_is_deleted_and_begun_again()
+    {
+        _node.Slow = new TaskCompletionSource().Task;
+        await _node.FollowAsync(_directory.Path, Increment, 1);
+        var first = _node.Kept.First().Value.Chain;
+        _node.Slow = Task.CompletedTask;
+        _node.Kept.Clear();
+
+        Assert.Contains(await _node.FollowAsync(_directory.Path, Full, 1), each => each.Kind is Failed && each.Message.Contains("dropped"));
+        Assert.NotEqual(first, Assert.Single((await ReadAsync()).Chains).Moments[0].Link!.Chain);
+        Assert.Contains(_node.Kept.Values, request => request.Ended.Contains(first));
+    }
+
+    [Fact]
+    public async Task An_old_chain_goes_on_until_the_next_base_is_whole()
+    {
+        var old = await _node.WriteAsync(_directory.Path, 1);
+        _node.Pass(TimeSpan.FromDays(1));
+        _node.Slow = new TaskCompletionSource().Task;
+        Assert.Contains(await _node.FollowAsync(_directory.Path, Increment, 7), each => each.Message.EndsWith("a day old."));
+        Assert.Equal(old.PathOf(5), (await ReadAsync()).At(null).Path);
+    }
+
+    [Fact]
+    public async Task Retention_deletes_whole_chains_that_have_ended_and_no_foreign_file()
+    {
+        var old = await _node.WriteAsync(_directory.Path, 2);
+        File.WriteAllText(Path.Combine(old.Path, "notes.txt"), "mine");
+        _node.Pass(TimeSpan.FromDays(2));
+        var kept = await _node.WriteAsync(_directory.Path, 2);
+        _node.Pass(TimeSpan.FromDays(6));
+        await _node.WriteAsync(_directory.Path, 0);
+
+        await _node.FollowAsync(_directory.Path, Increment, 2, keep: TimeSpan.FromDays(7));
+
+        Assert.Equal("notes.txt", Path.GetFileName(Assert.Single(Directory.GetFiles(old.Path))));
+        Assert.Equal([0, 1, 2], kept.Numbers);
+    }
+
+    [Fact]
+    public async Task A_broken_chain_is_not_continued()
+    {
+        var broken = await _node.WriteAsync(_directory.Path, 2);
+        File.Delete(broken.PathOf(1));
+        Assert.Contains("increment-000001' is missing", (await _node.FollowAsync(_directory.Path, Full, 1))[0].Message);
+        Assert.Equal([0, 2], broken.Numbers);
+        Assert.DoesNotContain(broken.Path, (await ReadAsync()).At(null).Path);
+    }
+
+    [Fact]
+    public async Task A_second_follower_is_refused()
+    {
+        using var first = new FollowedDirectory(_directory.Path);
+        var (exitCode, json) = await new ToolLine().RunJsonAsync("backup", _directory.Path, "--follow");
+        Assert.Equal(1, exitCode);
+        Assert.StartsWith("Another follower", json.GetProperty("message").GetString());
+    }
+
+    [Theory]
+    [InlineData("--follow --keep 7", "write 7d")]
+    [InlineData("--keep 7d", "need --follow")]
+    [InlineData("--follow --every 1s", "at least 5s")]
+    [InlineData("--follow --keep 10s", "as long as --every")]
+    [InlineData("--rate fast", "or 'none'")]
+    public async Task Options_that_do_not_fit_say_what_does(string options, string advice)
+    {
+        var (exitCode, json) = await new ToolLine().RunJsonAsync(["backup", _directory.Path, .. options.Split(' ')]);
+        Assert.Equal(2, exitCode);
+        Assert.Contains(advice, json.GetProperty("message").GetString());
+    }
+
+    private Task<BackupCatalog> ReadAsync() => BackupCatalog.ReadAsync(_directory.Path, TestContext.Current.CancellationToken);
+}
