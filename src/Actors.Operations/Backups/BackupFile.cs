@@ -134,6 +134,8 @@ internal sealed class BackupFile : IBackupPages
     /// <inheritdoc cref="ReadEndAsync" path="/exception"/>
     public async Task<ChainPosition> SkipToEndAsync(CancellationToken cancellationToken)
     {
+        // Opens the file.
+        await ReadAsync(0, cancellationToken);
         var footer = Stream.Seek(-FrameBytes, SeekOrigin.End);
         var frame = await ReadAsync(FrameBytes, cancellationToken) ?? throw Cut();
         var begin = footer - FrameBytes - BinaryPrimitives.ReadUInt32BigEndian(frame.AsSpan(SHA256.HashSizeInBytes));

@@ -38,27 +38,43 @@ internal sealed class BackupChain(ChainFolder folder)
     {
         var (chain, numbers) = (new BackupChain(folder), folder.Numbers);
         var last = numbers is [] ? null : await TryReadAsync(folder.PathOf(numbers[^1]), cancellationToken);
-        var isUnfinished = numbers is [] || (numbers[0] > 0 && last?.Position.IsProvisional == true);
+        if (numbers is [] || (numbers[0] > 0 && last?.Position.IsProvisional == true))
+            return chain;
         try
         {
-            if (isUnfinished)
-                chain.Begin(await BackupFile.OpenAsync(folder.PathOf(0) + WholeFile.Ending, cancellationToken));
-            while (numbers is [.., var highest] && chain._files.Count <= highest)
+            while (chain._files.Count <= numbers[^1])
                 await chain.ReadNextAsync(verify, cancellationToken);
         }
-        catch (BackupException exception) when (!isUnfinished)
+        catch (BackupException) when (numbers.Except(folder.Numbers).Any())
+        {
+            // A follower is deleting it.
+            return await ReadAsync(folder, verify, cancellationToken);
+        }
+        catch (BackupException exception)
         {
             var good = chain.Moments.LastOrDefault();
             chain.Problem = $"{exception.Message} {BackupMoment.RestUpTo(good)}";
             var due = good is null ? chain.BeganAt : good.TakenAt + good.Link!.Every;
             chain.LastAt = last?.TakenAt > due && (good is null || last.Value.Chain == good.Link!.Chain) ? last.Value.TakenAt : due;
         }
+        return chain;
+    }
+
+    /// <summary>Reads an unfinished chain. Only its follower may: another reader would keep it from locking the base.</summary>
+    /// <returns>Whether it can be continued.</returns>
+    public async Task<bool> TryResumeAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            Begin(await OpenAsync(folder.PathOf(0) + WholeFile.Ending, cancellationToken));
+            for (var last = folder.Numbers.LastOrDefault(); _files.Count <= last; )
+                await ReadNextAsync(verify: null, cancellationToken);
+            return true;
+        }
         catch (BackupException)
         {
-            // The follower holds the unfinished base, or a copy has left it out.
-            chain.End = null;
+            return false;
         }
-        return chain;
     }
 
     /// <summary>Takes a base of which only the beginning is read or written.</summary>

@@ -68,12 +68,12 @@ internal sealed class BackupFollower(
         var chains = (await BackupCatalog.ReadAsync(directory, cancellationToken)).Chains;
         if (chains.Any(chain => chain.Folder.Path == Path.TrimEndingDirectorySeparator(directory)))
             throw new BackupException($"'{directory}' is the folder of one chain. Name the directory above it.");
-        _cluster = chains.LastOrDefault(chain => chain.Files.Count > 0)?.Files[0].Link!.Cluster;
         _current = chains.LastOrDefault(chain => chain.Moments.Count > 0);
         _needsBase = chains.LastOrDefault(chain => !chain.IsUnfinished) is { } last ? last.Problem : "It is the first one.";
         _isBroken = _needsBase is not null;
-        if (chains is [.., { IsUnfinished: true, End: not null } unfinished])
+        if (chains.LastOrDefault(chain => chain.IsUnfinished) is { } unfinished && await unfinished.TryResumeAsync(cancellationToken))
             _next = (unfinished, FinishAsync(unfinished, null, cancellationToken));
+        _cluster = chains.LastOrDefault(chain => chain.Files.Count > 0)?.Files[0].Link!.Cluster;
         foreach (var chain in chains)
             if (chain != _current && chain != _next?.Chain)
                 await TryAsync(() => Task.Run(() => _held.Retire(chain)), cancellationToken);

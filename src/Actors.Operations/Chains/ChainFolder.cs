@@ -28,8 +28,20 @@ internal sealed partial record ChainFolder(string Path)
     /// <summary>The paths in it that no follower has written.</summary>
     public IEnumerable<string> Strangers => Names.Where(name => !IsOwn(name)).Select(PathOf);
 
-    private IEnumerable<string> Names =>
-        Directory.Exists(Path) ? new DirectoryInfo(Path).GetFileSystemInfos().Select(file => file.Name) : [];
+    private IEnumerable<string> Names
+    {
+        get
+        {
+            try
+            {
+                return Directory.GetFileSystemEntries(Path).Select(path => System.IO.Path.GetFileName(path));
+            }
+            catch (DirectoryNotFoundException)
+            {
+                return [];
+            }
+        }
+    }
 
     /// <summary>The folders of chains in a directory.</summary>
     public static IEnumerable<ChainFolder> In(string directory) =>
