@@ -59,14 +59,17 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
         using var pages = await backup.OpenAsync(cancellationToken);
         var attempt = await node.BeginRestoreAsync(pages.Header.Id, pages.Header.Format, cancellationToken);
         var (registers, expiring) = (0L, 0L);
+        var sending = Task.CompletedTask;
         for (var isWhole = false; !isWhole; )
         {
             var page = await pages.ReadAsync(cancellationToken);
             expiring += page.Registers.Count(register => NoteIn(register) is not null);
             if (!KeepsAges)
                 page = page with { Registers = [.. page.Registers.Select(WithoutAge)] };
+            // The next page is read while the nodes store this one.
+            await sending;
             if (!attempt.IsWhole)
-                await node.RestoreAsync(attempt.Id, PageCodec.Encode(page), cancellationToken);
+                sending = node.RestoreAsync(attempt.Id, PageCodec.Encode(page), cancellationToken);
             (registers, isWhole) = (registers + page.Registers.Count, page.Upto is null);
             progress?.Report(
                 new()
@@ -77,6 +80,7 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
                 }
             );
         }
+        await sending;
         await node.EndRestoreAsync(attempt.Id, cancellationToken);
         return BackupSummary.Of(pages, registers) with { ExpiringStates = expiring };
     }
@@ -117,13 +121,15 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     /// <summary>Copies the remaining pages from the node.</summary>
     public async Task<Written> CopyAsync(Written written, CancellationToken cancellationToken)
     {
+        Task<byte[]>? ahead = null;
         while (!written.IsWhole)
         {
             var began = time.GetTimestamp();
-            var part = await ReadAsync(written, cancellationToken);
+            var part = await (ahead ?? ReadAsync(written, cancellationToken));
             var page = PageCodec.Decode(part);
-            await written.File.WriteAsync(part, cancellationToken);
             written = written.And(page);
+            ahead = written.IsWhole || BytesPerSecond <= GentleRate ? null : ReadAsync(written, cancellationToken);
+            await written.File.WriteAsync(part, cancellationToken);
             Tell(written, page.Total);
             var (took, due) = (time.GetElapsedTime(began), TimeSpan.FromSeconds((double)part.Length / BytesPerSecond ?? 0));
             var rest = BytesPerSecond <= GentleRate ? RestMin * took : TimeSpan.Zero;

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node;
@@ -22,7 +21,7 @@ internal static class PageCodec
     /// <summary>Writes a page.</summary>
     public static byte[] Encode(StorePage page)
     {
-        var output = new ArrayBufferWriter<byte>(page.Registers.Sum(SizeOf) + 1024);
+        var output = WireBuffer.Take(page.Registers.Sum(SizeOf) + 1024);
         output.WriteByte(page.Generation == 0 ? Version : VersionWithGeneration);
         if (page.Generation > 0)
         {
@@ -39,7 +38,7 @@ internal static class PageCodec
             PaxosCodec.Write(output, key);
             PaxosCodec.Write(output, state);
         }
-        return output.WrittenSpan.ToArray();
+        return WireBuffer.Finish(output);
     }
 
     /// <exception cref="InvalidDataException">Not a page of these versions.</exception>

@@ -57,7 +57,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
             case Wire.AdvanceChain:
                 return Encode(await AdvanceAsync(WireJson.Read(asked, WireJson.Default.AdvanceRequest)));
             case Wire.ChainNotes:
-                return await ReadNotesAsync(WireJson.Read(asked, WireJson.Default.NotesRequest));
+                return ReadNotes(WireJson.Read(asked, WireJson.Default.NotesRequest));
             case Wire.Release:
                 await ReleaseAsync(IdOf(asked));
                 return [];
@@ -124,27 +124,19 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
         });
     }
 
-    private async Task<byte[]> ReadNotesAsync(NotesRequest asked)
-    {
-        var store = registers();
-        // A reader that was dropped just before the cut has begun again there. The store may have taken no notes in between.
-        var isWhole = await store.AskAcceptorsAsync(acceptors =>
-            acceptors.OpenNotes().Readers.TryGetValue(ReaderOf(asked.Chain), out var place) && place.Number <= asked.After.Number
-        );
-        return isWhole && ChangeNote.ReadPage(store.Inspect, asked.After, asked.Upto, 2 * Wire.PageBytesMax) is { } page
+    private byte[] ReadNotes(NotesRequest asked) =>
+        ChangeNote.ReadPage(Read, asked.After, asked.Upto, 2 * Wire.PageBytesMax) is { } page
             ? JsonSerializer.SerializeToUtf8Bytes(page, WireJson.Default.NotePage)
             : throw Refused("It has just dropped its notes of changes.");
-    }
 
     private byte[] ReadPage(FrozenPageRequest asked)
     {
         var store = Require(asked.Backup).View;
         RegisterKey? after = asked.After is { } key ? new(key) : null;
-        return PageCodec.Encode(
-            asked.Spans is { } spans
-                ? KeySpan.Read(store, spans.Select(span => new KeySpan(new(span[0]), new(span[^1]))), after, Wire.PageBytesMax)
-                : store.ReadPage(after, Wire.PageBytesMax)
-        );
+        var page = asked.Spans is { } spans
+            ? KeySpan.Read(store, spans.Select(span => new KeySpan(new(span[0]), new(span[^1]))), after, Wire.PageBytesMax)
+            : store.ReadPage(after, Wire.PageBytesMax);
+        return PageCodec.Encode(asked.Whole is null || asked.Whole == registers().Name ? page : PageDigests.Of(page));
     }
 
     private StoreHold Require(Guid backup) => _frozen.Find(backup) ?? throw Refused("It does not have the state of that backup any more.");

@@ -84,7 +84,7 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
         nodes.Where(parent.Cursors.ContainsKey).ToArray() is [_, ..] dropped
             ? $"The notes of changes on {string.Join(", ", dropped)} do not reach back to the last backup: they have overflowed, "
                 + "a compaction has erased them, or later files of the chain are lost."
-            : $"The last full backup was taken without {string.Join(", ", nodes)}.";
+            : $"The chain does not cover the store of {string.Join(", ", nodes)}: a node was missing during its full backup, or since.";
 
     /// <summary>What any source has changed between its cursor and the cut; null if that is too much.</summary>
     private async Task<HashSet<string>?> ReadNotesAsync(Cut cut, ChainPosition parent, CancellationToken cancellationToken)
@@ -93,7 +93,7 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
         foreach (var (node, upto) in cut.CursorsOf(cut.Stores.Keys))
             for (var after = parent.Cursors[node]; after.Number < upto.Number; )
             {
-                var body = JsonSerializer.SerializeToUtf8Bytes(new(cut.Request!.Chain, after, upto.Number), WireJson.Default.NotesRequest);
+                var body = JsonSerializer.SerializeToUtf8Bytes(new(after, upto.Number), WireJson.Default.NotesRequest);
                 var (answers, problems) = await requests.AskAsync([node], Wire.ChainNotes, body, NodeRequests.AnswerMax, cancellationToken);
                 var page = WireJson.Read(answers.GetValueOrDefault(node) ?? throw BackupState.TooFew(problems), WireJson.Default.NotePage);
                 changed.UnionWith(page.Changed);

@@ -19,6 +19,9 @@ internal sealed class NodeRequests(
     /// <summary>The time that a node has for an answer, if it is in no hurry.</summary>
     public static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(10);
 
+    /// <summary>This node.</summary>
+    public string Node => node;
+
     /// <summary>Asks some nodes.</summary>
     /// <returns>The answers by node, and what the other nodes have said instead.</returns>
     public async Task<(IReadOnlyDictionary<string, byte[]> Answers, IReadOnlyList<string> Problems)> AskAsync(
@@ -29,7 +32,9 @@ internal sealed class NodeRequests(
         CancellationToken cancellationToken
     )
     {
-        var all = await Task.WhenAll(nodes.Select(AskOneAsync));
+        // This node works in the caller's thread, so the others are asked first.
+        var all = await Task.WhenAll(nodes.OrderBy(other => other == node).Select(AskOneAsync));
+        Array.Sort(all, (one, other) => string.CompareOrdinal(one.Node, other.Node));
         return (
             all.Where(one => one.Answer is not null).ToDictionary(one => one.Node, one => one.Answer!),
             [.. all.Select(one => one.Problem).OfType<string>()]

@@ -71,16 +71,18 @@ internal sealed record AdvanceRequest(Guid Chain, IReadOnlyDictionary<string, No
 internal sealed record StorePlace(NoteCursor? Cursor, long Generation, Guid? Id = null);
 
 /// <summary>Asks a node for a <see cref="NotePage"/> of the notes that a chain has yet to pass, up to a number.</summary>
-internal sealed record NotesRequest(Guid Chain, NoteCursor After, long Upto);
+internal sealed record NotesRequest(NoteCursor After, long Upto);
 
 /// <summary>Asks a node for a part of its frozen store.</summary>
 /// <param name="Backup">The id of the backup.</param>
 /// <param name="After">The key after which the page begins; null for the first.</param>
 /// <param name="Spans">What an increment needs, each one key or the first and the last; null for all keys.</param>
+/// <param name="Whole">The only node that sends values instead of their digests; null if all do.</param>
 internal sealed record FrozenPageRequest(
     Guid Backup,
     string? After,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[][]? Spans = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[][]? Spans = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Whole = null
 );
 
 /// <summary>Whether the cluster may leave a format, as a register of the clustering has it.</summary>

@@ -88,7 +88,8 @@ public sealed class ChainTests : IAsyncDisposable, IProgress<BackupEvent>
         await LimitAsync(long.MaxValue);
         Assert.Equal(["later"], await ReadAsync(await NextMomentAsync()));
 
-        Task LimitAsync(long bytes) => Task.WhenAll(stores.Select(store => store.DoAsync(acceptors => acceptors.OpenNotes().BytesMax = bytes)));
+        Task LimitAsync(long bytes) =>
+            Task.WhenAll(stores.Select(store => store.DoAsync(acceptors => acceptors.OpenNotes().BytesMax = bytes)));
     }
 
     public async ValueTask DisposeAsync()
@@ -105,7 +106,13 @@ public sealed class ChainTests : IAsyncDisposable, IProgress<BackupEvent>
     {
         var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
         var options = new ContinuousBackupOptions { Every = TimeSpan.FromMilliseconds(400) };
-        _following = new BackupFollower(_directory.Path, options, _ => Task.FromResult<IBackupNode>(node), this, TimeProvider.System).RunAsync(_stopping.Token);
+        _following = new BackupFollower(
+            _directory.Path,
+            options,
+            _ => Task.FromResult<IBackupNode>(node),
+            this,
+            TimeProvider.System
+        ).RunAsync(_stopping.Token);
         return node;
     }
 

@@ -47,14 +47,17 @@ public sealed class CatalogTests : IAsyncLifetime
         var (path, bytes) = (_chain.PathOf(number), File.ReadAllBytes(_chain.PathOf(number)));
         File.Delete(path);
         if (fault is not "missing")
-            File.WriteAllBytes(path, fault switch
-            {
-                "empty" => [],
-                "cut" => bytes[..^1],
-                "flipped" => [.. bytes[..1500], (byte)~bytes[1500], .. bytes[1501..]],
-                "foreign" => File.ReadAllBytes((await _node.WriteAsync(other.Path, 4)).PathOf(number)),
-                _ => "<html>Access denied</html>"u8.ToArray(),
-            });
+            File.WriteAllBytes(
+                path,
+                fault switch
+                {
+                    "empty" => [],
+                    "cut" => bytes[..^1],
+                    "flipped" => [.. bytes[..1500], (byte)~bytes[1500], .. bytes[1501..]],
+                    "foreign" => File.ReadAllBytes((await _node.WriteAsync(other.Path, 4)).PathOf(number)),
+                    _ => "<html>Access denied</html>"u8.ToArray(),
+                }
+            );
 
         var last = $"2020-01-31 14:0{number - 1}:00 UTC";
         string?[] messages =

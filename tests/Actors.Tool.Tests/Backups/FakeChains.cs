@@ -29,7 +29,12 @@ internal sealed class FakeChains(TimeSpan step) : IBackupNode
             if (seen.Count(each => each.Kind == until) == count)
                 end.Cancel();
         });
-        var options = new ContinuousBackupOptions { Every = TimeSpan.FromMilliseconds(10), Keep = keep, BytesPerSecond = null };
+        var options = new ContinuousBackupOptions
+        {
+            Every = TimeSpan.FromMilliseconds(10),
+            Keep = keep,
+            BytesPerSecond = null,
+        };
         var follower = new BackupFollower(directory, options, _ => Task.FromResult<IBackupNode>(this), events, TimeProvider.System);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => follower.RunAsync(end.Token));
         Assert.True(events.Count(each => each.Kind == until) >= count, string.Join('\n', events.TakeLast(10)));
@@ -61,14 +66,19 @@ internal sealed class FakeChains(TimeSpan step) : IBackupNode
     {
         if (!Kept.TryGetValue(backup, out var request))
             return null;
-        var key = new RegisterKey(request.Parent is not null ? $"c{backup}" : after is null ? "a" : "b");
+        var key = new RegisterKey(
+            request.Parent is not null ? $"c{backup}"
+            : after is null ? "a"
+            : "b"
+        );
         if (after is not null)
             await Slow.WaitAsync(cancellationToken);
         var decided = AcceptorState.Initial with { Chosen = new(ProposalId.New(), new RegisterValue(new byte[2000], "")) };
         return PageCodec.Encode(new([new(key, decided)], key.Value is "a" ? key : null));
     }
 
-    public Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken token) => Task.FromResult<ChainPosition?>(Kept[backup].Parent ?? Whole);
+    public Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken token) =>
+        Task.FromResult<ChainPosition?>(Kept[backup].Parent ?? Whole);
 
     public Task EndBackupAsync(Guid backup, CancellationToken token) => Task.CompletedTask;
 

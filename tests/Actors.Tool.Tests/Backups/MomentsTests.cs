@@ -58,8 +58,22 @@ public sealed class MomentsTests
         private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
         public override TimeZoneInfo LocalTimeZone { get; } =
-            TimeZoneInfo.CreateCustomTimeZone("east", Hour, null, null, null,
-                [TimeZoneInfo.AdjustmentRule.CreateAdjustmentRule(new(2000, 1, 1), new(2100, 12, 31), Hour, LastSunday(3, 2), LastSunday(10, 3))]);
+            TimeZoneInfo.CreateCustomTimeZone(
+                "east",
+                Hour,
+                null,
+                null,
+                null,
+                [
+                    TimeZoneInfo.AdjustmentRule.CreateAdjustmentRule(
+                        new(2000, 1, 1),
+                        new(2100, 12, 31),
+                        Hour,
+                        LastSunday(3, 2),
+                        LastSunday(10, 3)
+                    ),
+                ]
+            );
 
         public override DateTimeOffset GetUtcNow() => new(2027, 1, 31, 13, 30, 0, TimeSpan.Zero);
 

@@ -84,9 +84,6 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         {
             _recent.Set(key, state);
             _undecided.Remove(key);
-            // A backup brings floors among its registers.
-            if (SlotKey.IsFloor(key))
-                _floors.Clear();
             if (state is not { Chosen: null, ValueBytes: >= LargeBytesMin })
                 continue;
             if (_undecided.Count == UndecidedMax)

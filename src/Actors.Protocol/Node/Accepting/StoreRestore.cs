@@ -58,7 +58,6 @@ internal sealed class StoreRestore
     {
         RequireAttempt(attempt);
         _memory.Keep(_ => _memory.Write(registers, durable: false, []));
-        _memory.Adopt(registers);
     }
 
     /// <summary>The store has all of a backup. It goes on to answer nothing, because other stores may not have it.</summary>
@@ -66,6 +65,7 @@ internal sealed class StoreRestore
     public void End(Guid attempt)
     {
         RequireAttempt(attempt);
+        _memory.Clear();
         Note(RestoreRecord.Of(_memory.Store.Read)! with { Stage = RestoreStage.Whole });
         _attempt = null;
     }
