@@ -53,6 +53,6 @@ public static class StateFeedServiceCollectionExtensions
                 static (_, all) => all.IsService(typeof(IStateFeeds)),
                 $"Feed '{name}' needs a silo with UseWriteOnce. An Orleans client cannot run it."
             );
-        return services.AddClusterSingleton<FeedLeader>(FeedDefinition.Prefix + name, configure);
+        return services.AddLeadership<FeedLeader>(FeedDefinition.Prefix + name, configure);
     }
 }

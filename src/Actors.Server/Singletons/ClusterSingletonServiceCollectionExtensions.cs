@@ -32,11 +32,6 @@ public static class ClusterSingletonServiceCollectionExtensions
         where TJob : class, IClusterSingleton
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        services
-            .AddOptions<ClusterSingletonOptions>(name)
-            .Configure(configure ?? (static _ => { }))
-            .Validate(options => options.Problem() is null, $"The options of cluster singleton '{name}' are out of range.")
-            .ValidateOnStart();
         services.Declare(all =>
             [
                 Feature.Of(
@@ -46,6 +41,22 @@ public static class ClusterSingletonServiceCollectionExtensions
                 ),
             ]
         );
+        return services.AddLeadership<TJob>(name, configure);
+    }
+
+    /// <summary>The same for a feature that declares itself.</summary>
+    internal static IServiceCollection AddLeadership<TJob>(
+        this IServiceCollection services,
+        string name,
+        Action<ClusterSingletonOptions>? configure
+    )
+        where TJob : class, IClusterSingleton
+    {
+        services
+            .AddOptions<ClusterSingletonOptions>(name)
+            .Configure(configure ?? (static _ => { }))
+            .Validate(options => options.Problem() is null, $"The options of cluster singleton '{name}' are out of range.")
+            .ValidateOnStart();
         LeaderElection.Add(services);
         services.TryAddSingleton<JobHost>();
         return services.AddSingleton<IHostedService>(provider =>

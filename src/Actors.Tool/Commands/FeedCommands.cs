@@ -76,7 +76,7 @@ internal static class FeedCommands
             output.WriteLine(VisibleText.InLine(feed.Hindrance));
             foreach (var state in feed.SetAside.Take(NamedMax))
                 output.WriteLine(
-                    VisibleText.InLine($"  {state.Grain}, {(state.IsDeleted ? "deletion of " : "")}state {state.State}: {state.Reason}")
+                    VisibleText.InLine($"  {state.Grain}, {(state.IsDeleted ? "deletion of " : "")}state '{state.State}': {state.Reason}")
                 );
             if (feed.SetAside.Count > NamedMax)
                 output.WriteLine("  and more: --json names all");

@@ -13,7 +13,7 @@ internal sealed record FeedSabotage(string Name)
         new("forget-silent-vote") { Settle = (place, head, decided) => place.Settle(head with { IsOfAll = true }, decided) },
         new("pass-silent-store") { Pass = (place, notes, _) => place.Pass(notes, new HashSet<string>()) },
         new("store-no-open-logs") { Stored = place => place with { Open = [] } },
-        new("store-no-gaps") { Stored = place => place with { Gaps = [] } },
+        new("forget-gaps") { Pass = (place, notes, silent) => place.Pass(notes, silent) with { Gaps = [] } },
         new("no-list-after-loss")
         {
             Regain = (place, notes, version) => place.Regain(notes, version) is { } next ? next with { List = place.List } : null,

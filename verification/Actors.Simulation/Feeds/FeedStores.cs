@@ -95,7 +95,7 @@ internal sealed class FeedStores
     /// <summary>Removes the last node. Its heirs get their rows without notes.</summary>
     public void Shrink()
     {
-        (Layout, Down) = (new(Layout.Nodes.SkipLast(1), acceptors: 3), null);
+        Layout = new(Layout.Nodes.SkipLast(1), acceptors: 3);
         foreach (var (_, voters) in _writes.Values)
             voters.IntersectWith(Layout.Nodes);
         foreach (var node in Layout.Nodes)

@@ -9,8 +9,8 @@ namespace Actors.Simulation.Feeds;
 /// </summary>
 internal sealed class FeedWorld
 {
-    private const int FaultySteps = 400,
-        HealedSteps = 80;
+    private const int FaultySteps = 150,
+        HealedSteps = 60;
 
     private readonly FeedSabotage _rules;
     private readonly Dictionary<string, (long Value, long Version)> _rows = [];
@@ -55,8 +55,9 @@ internal sealed class FeedWorld
             if (_step >= FaultySteps)
                 Stores.Down = null;
             else
-                do Disturb(Random.Next(calm));
-                while (Random.Next(2) == 0);
+                // Now and then the feed stalls, and much happens between two of its steps.
+                for (var events = _step % 25 == 0 ? 30 : Random.Next(1, 4); events > 0; events--)
+                    Disturb(Random.Next(calm));
             _steps.MoveNext();
             Tell(_steps.Current, "");
         }
@@ -128,7 +129,7 @@ internal sealed class FeedWorld
             < 90 => Do("leaders", Elect),
             < 96 => _former?.MoveNext() == true ? "steps of former leaders" : null,
             96 => Do("overflows", () => Stores.DropNotes(node)),
-            97 when Stores.Layout.Nodes.Count > 3 => Do("nodes removed", Stores.Shrink),
+            97 when Stores.Layout.Nodes.Count > 3 => Do("nodes removed", () => Shrink(log, node)),
             98 => _backup is null ? Do("backups", () => _backup = (Stores.Latest(), Stored)) : Do("restores", Restore),
             _ => null,
         };
@@ -140,6 +141,15 @@ internal sealed class FeedWorld
             fault();
             return name;
         }
+    }
+
+    /// <summary>At the worst moment: the last decision may have its notes only on the removed node and on one that goes down.</summary>
+    private void Shrink(string log, string node)
+    {
+        Stores.Vote(log, Stores.Layout.Nodes[^1]);
+        Stores.Vote(log, node);
+        Stores.Shrink();
+        Stores.Down = node;
     }
 
     private void Restore()
