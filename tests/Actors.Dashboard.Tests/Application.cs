@@ -75,6 +75,7 @@ public sealed class Application : IAsyncLifetime
         _application.MapWriteOnceDashboard("/guarded").RequireAuthorization();
         _application.MapWriteOnceDashboard("/open").AllowAnonymous();
         _application.MapWriteOnceDashboard("/editable", o => o.AllowEditing = true);
+        _application.MapWriteOnceDashboard("/backed-up", o => o.BackupDirectory = "missing-backups");
         _application.MapWriteOnceDashboard("/named", o => (o.OperatorPolicy, o.AllowEditing) = ("operators", true)).AllowAnonymous();
         _application.MapWriteOnceDashboard("/misspelled", o => o.OperatorPolicy = "operator").AllowAnonymous();
         _application.MapGet("/login/{name}", (string name) =>

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using Actors.Dashboard.Values;
 using Actors.Operations;
@@ -25,6 +26,18 @@ public sealed class StatePageTests(Application application)
             "attachment; filename=shown-large-cart.json",
             $"{download.Content.Headers.ContentDisposition}".Split("; filename*")[0]
         );
+    }
+
+    [Fact]
+    public async Task A_history_is_for_operators_and_says_why_it_has_no_backups()
+    {
+        const string Query = "?grain=cart/ada&state=cart";
+        var page = await application.Http.GetStringAsync($"/backed-up/grains/state{Query}");
+        (await application.Http.GetStringAsync(page.Link("History"))).Says("missing-backups", "cannot be read");
+        (await application.Http.GetStringAsync($"/cluster/grains/state{Query}")).Lacks("History");
+        (await application.Http.GetStringAsync($"/cluster/grains/history{Query}")).Says("set BackupDirectory");
+        using var closed = await application.Http.GetAsync($"/open/grains/history{Query}");
+        Assert.Equal(HttpStatusCode.Forbidden, closed.StatusCode);
     }
 
     [Theory]

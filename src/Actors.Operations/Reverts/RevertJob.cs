@@ -113,9 +113,9 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
         return plan.Writes == 0 || options.Confirm is null || await options.Confirm(plan, cancellationToken);
     }
 
-    /// <summary>Why a plan is not carried out; null if it is.</summary>
+    /// <summary>Why a plan is not carried out; null if it is. For one that is resumed, the refusals were accepted.</summary>
     public static string? RefusalOf(RevertSummary plan, RevertOptions options) =>
-        plan.Counts[RevertOutcome.Refused] is > 0 and var refused && !options.SkipRefused
+        plan.Counts[RevertOutcome.Refused] is > 0 and var refused && !options.SkipRefused && plan.UndoFile is null
             ? $"{Amounts.Of(refused, "state")} cannot be reverted, so none was. {plan.Examples[RevertOutcome.Refused][0]}"
                 + (plan.Writes > 0 ? " To revert the others, give --skip-refused (in code, SkipRefused)." : "")
         : plan is { Warning: { } warning, Writes: > 0 } && !options.Force

@@ -8,7 +8,8 @@ internal sealed class RevertPlan(ILiveData data, Stream file, IProgress<string>?
 
     private const int BatchBytesMax = 2 * 1024 * 1024;
 
-    private readonly List<RevertStep> _batch = [];
+    private List<RevertStep> _batch = [];
+    private (List<RevertStep> Steps, Task<StateChangeResult[]> Results)? _sent;
     private int _bytes;
     private long _compared;
 
@@ -28,7 +29,7 @@ internal sealed class RevertPlan(ILiveData data, Stream file, IProgress<string>?
         else
         {
             if (_batch.Count == BatchMax || _bytes + step.Size > BatchBytesMax)
-                await FlushAsync();
+                await SendAsync();
             _batch.Add(step);
             _bytes += step.Size;
         }
@@ -36,17 +37,28 @@ internal sealed class RevertPlan(ILiveData data, Stream file, IProgress<string>?
 
     public async Task FlushAsync()
     {
-        if (_batch.Count == 0)
-            return;
-        var results = await data.RevertAsync(_batch.ConvertAll(step => step.ToChange()), isDryRun: true, cancellationToken);
-        foreach (var (step, result) in _batch.Zip(results))
+        while (_batch.Count > 0 || _sent is not null)
+            await SendAsync();
+    }
+
+    /// <summary>The cluster checks a batch while the one before is written, and the next one is compared.</summary>
+    private async Task SendAsync()
+    {
+        var (before, changes) = (_sent, _batch.ConvertAll(step => step.ToChange()));
+        _sent = changes.Count == 0 ? null : (_batch, data.RevertAsync(changes, isDryRun: true, cancellationToken));
+        (_batch, _bytes) = ([], 0);
+        if (before is var (steps, results))
+            Write(steps, await results);
+    }
+
+    private void Write(List<RevertStep> steps, StateChangeResult[] results)
+    {
+        foreach (var (step, result) in steps.Zip(results))
         {
             Tally.Add(result.Refusal is null ? step.Effect : RevertOutcome.Refused, step, result.Refusal);
             Tally.Unchecked += result is { Refusal: null, CheckedAs: null } ? 1 : 0;
         }
-        if (_batch.Where((_, at) => results[at].Refusal is null).ToList() is [_, ..] passed)
+        if (steps.Where((_, at) => results[at].Refusal is null).ToList() is [_, ..] passed)
             UndoFile.Add(file, passed);
-        _batch.Clear();
-        _bytes = 0;
     }
 }

@@ -63,8 +63,9 @@ internal static class ValueChanges
             .SelectMany(at => Between($"{path}[{at}]", old.ElementAtOrDefault(at), next.ElementAtOrDefault(at)));
     }
 
+    /// <summary>Without the number that the serializer gives each object.</summary>
     private static ILookup<string, JsonElement> MembersOf(JsonElement value) =>
-        value.EnumerateObject().ToLookup(member => member.Name, member => member.Value);
+        value.EnumerateObject().Where(member => !member.NameEquals("$id")).ToLookup(member => member.Name, member => member.Value);
 
     private static bool AreSame(JsonElement old, JsonElement next) =>
         old.ValueKind == next.ValueKind && BytesOf(old).SequenceEqual(BytesOf(next));
