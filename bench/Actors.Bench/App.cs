@@ -125,6 +125,13 @@ internal sealed class App(TextWriter output, TextWriter error)
                 json,
                 cancellationToken
             );
+        if (_options.Instead.Chains(parsed) is { } chains)
+            return await ReportAsync(
+                new ChainRun(chains.States, chains.Parts, settings, progress).RunAsync,
+                result => Tables.Write(Tables.Create([.. ChainResult.Columns, "target", "reached"], result.Rows()), output),
+                json,
+                cancellationToken
+            );
         if (_options.Instead.States(parsed) is { } states)
             return await ReportAsync(
                 new StatesRun(_options.Own(parsed), BenchOptions.Tool, states, settings, progress).RunAsync,

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Actors.Bench.Activations;
 using Actors.Bench.Against;
+using Actors.Bench.Backups;
 using Actors.Bench.Grains;
 using Actors.Bench.Maps;
 using Actors.Bench.Places;
@@ -48,6 +49,15 @@ internal sealed class InsteadOptions
         "no",
         GrowMax
     );
+
+    private readonly Option<int?> _chains = OptionKinds.Count(
+        "--chains",
+        "Instead: store so many states of 1 KiB, and a tenth of them, and measure continuous backups, restores and a revert.",
+        "no",
+        GrowMax
+    );
+
+    private readonly Option<string[]> _part = OptionKinds.Names("--part", "P", "What --chains measures.", NamesOf<ChainPart>());
 
     private readonly Option<int?> _states = OptionKinds.Count(
         "--states",
@@ -101,7 +111,7 @@ internal sealed class InsteadOptions
         "--layout",
         "L",
         "Where the application of --storage and --restart runs.",
-        [.. Enum.GetNames<Layout>().Select(name => name.ToLowerInvariant())]
+        NamesOf<Layout>()
     );
 
     private readonly Option<bool> _activations = new("--activations")
@@ -146,6 +156,8 @@ internal sealed class InsteadOptions
             _recover,
             _inherit,
             _backup,
+            _chains,
+            _part,
             _states,
             _soak,
             _scale,
@@ -175,6 +187,10 @@ internal sealed class InsteadOptions
 
     /// <summary>How many registers to back up; null to compare systems.</summary>
     public int? Backup(ParseResult parsed) => parsed.GetValue(_backup);
+
+    /// <summary>How many states to back up continuously, and what to measure of that; null to compare systems.</summary>
+    public (int States, ChainPart[] Parts)? Chains(ParseResult parsed) =>
+        parsed.GetValue(_chains) is { } states ? (states, Chosen<ChainPart>(parsed.GetValue(_part))) : null;
 
     /// <summary>How many states to list; null to compare systems.</summary>
     public int? States(ParseResult parsed) => parsed.GetValue(_states);
@@ -210,8 +226,12 @@ internal sealed class InsteadOptions
     public static IReadOnlyList<IPlacedSystem> Placed(string silo) =>
         [new ActorsSystem(silo, hosts: DelayedNetwork.Addresses), new EtcdSystem(DelayedNetwork.Addresses)];
 
-    private Layout[] Layouts(ParseResult parsed) =>
-        parsed.GetValue(_layout) is [_, ..] names
-            ? [.. names.Select(name => Enum.Parse<Layout>(name, ignoreCase: true)).Distinct()]
-            : Enum.GetValues<Layout>();
+    private Layout[] Layouts(ParseResult parsed) => Chosen<Layout>(parsed.GetValue(_layout));
+
+    private static string[] NamesOf<T>()
+        where T : struct, Enum => [.. Enum.GetNames<T>().Select(name => name.ToLowerInvariant())];
+
+    private static T[] Chosen<T>(string[]? names)
+        where T : struct, Enum =>
+        names is [_, ..] ? [.. names.Select(name => Enum.Parse<T>(name, ignoreCase: true)).Distinct()] : Enum.GetValues<T>();
 }

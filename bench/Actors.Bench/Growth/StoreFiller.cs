@@ -36,6 +36,12 @@ internal class StoreFiller(int count)
     {
         await using (var empty = await RunningSystem.StartAsync(system, directory, cancellationToken))
             await (await empty.ConnectAsync<IRegisterClient>()).DisposeAsync();
+        await FillAsync(directory, stores, cancellationToken);
+    }
+
+    /// <summary>The same for nodes that have made their stores, and have stopped.</summary>
+    public async Task FillAsync(string directory, int stores, CancellationToken cancellationToken)
+    {
         var (files, links) = (Path.Combine(directory, "files"), Path.Combine(directory, "links"));
         Directory.CreateDirectory(files);
         await Parallel.ForAsync(0, (count + RegistersPerFile - 1) / RegistersPerFile, cancellationToken, (file, _) =>

@@ -44,6 +44,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Sized<RecoveryResult>("recover", 1_000_000, result => Table(RecoveryTable.Figures, RecoveryTable.Rows(result))),
         Sized<InheritanceResult>("inherit", 1_000_000, result => $"{result}"),
         Sized<BackupResult>("backup", 1_000_000, result => $"{result}"),
+        Sized<ChainResult>("chains", 1_000_000, result => Table(ChainResult.Columns, result.Rows())),
         States(1_000_000),
         States(10_000_000) with
         {

@@ -7,7 +7,7 @@ namespace Actors.Bench.States;
 /// <summary>Fills stores with states of 200 bytes. Each has one version, and only its fast votes are stored, as 0.4 leaves it: that is the
 /// most work for a list.</summary>
 /// <param name="count">How many.</param>
-internal sealed class StateFiller(int count) : StoreFiller(count)
+internal class StateFiller(int count) : StoreFiller(count)
 {
     public const string GrainType = "cart";
 
@@ -18,9 +18,8 @@ internal sealed class StateFiller(int count) : StoreFiller(count)
 
     public override string Key(int index) => new SlotKey($"grains/Default/state/{Uri.EscapeDataString(GrainOf(index))}", 0).Key.Value;
 
-    protected override AcceptorState Register(ProposalId id, Random random)
-    {
-        var state = Encoding.UTF8.GetBytes($$"""{"Note":"{{Text(random, NoteLength)}}"}""");
-        return new(Ballot.Fast, new(Ballot.Fast, new(id, new RegisterValue(state, "application/vnd.actors.grain-state"))), null);
-    }
+    public virtual byte[] NewState(Random random) => Encoding.UTF8.GetBytes($$"""{"Note":"{{Text(random, NoteLength)}}"}""");
+
+    protected override AcceptorState Register(ProposalId id, Random random) =>
+        new(Ballot.Fast, new(Ballot.Fast, new(id, new RegisterValue(NewState(random), "application/vnd.actors.grain-state"))), null);
 }

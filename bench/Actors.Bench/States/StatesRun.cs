@@ -122,25 +122,10 @@ internal sealed class StatesRun(ActorsSystem system, string tool, int states, Be
             cancellationToken
         );
 
-    private async Task<(double Seconds, double MiB)> ExportAsync(string file, CancellationToken cancellationToken)
+    private Task<(double Seconds, double MiB)> ExportAsync(string file, CancellationToken cancellationToken)
     {
         File.Delete(file);
-        var (started, memory) = (Stopwatch.GetTimestamp(), 0.0);
-        using var export = Process.Start(
-            new ProcessStartInfo("dotnet", [tool, "state", "export", "--output", file, "--node", system.AddressOf(0)])
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            }
-        )!;
-        await using var end = cancellationToken.Register(export.Kill);
-        var errors = export.StandardError.ReadToEndAsync(cancellationToken);
-        while (await Task.WhenAny(errors, Task.Delay(200, cancellationToken)) != errors && !cancellationToken.IsCancellationRequested)
-            memory = Memory.PeakMiBIfRunning(export.Id) ?? memory;
-        await export.WaitForExitAsync(cancellationToken);
-        return export.ExitCode == 0
-            ? (Stopwatch.GetElapsedTime(started).TotalSeconds, memory)
-            : throw new BenchException($"The export has failed with exit code {export.ExitCode}: {await errors}");
+        return Tool.MeasureAsync([tool, "state", "export", "--output", file, "--node", system.AddressOf(0)], cancellationToken);
     }
 
     /// <summary>Measures while one export follows the other.</summary>

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Actors.Bench.Systems;
 using Npgsql;
 
@@ -54,6 +55,27 @@ internal sealed class PostgresServers : IAsyncDisposable
     /// <summary>Does now what PostgreSQL would do after a fill, during some measurement.</summary>
     public static Task SettleAsync(CancellationToken cancellationToken) => ExecuteAsync(AlonePort, "vacuum analyze", cancellationToken);
 
+    /// <summary>Stores <see cref="LargeStates"/> in the server that is alone, and measures the seconds of a dump and its restore. Like our
+    /// backups, the dump is not compressed.</summary>
+    public async Task<(double Dump, double Restore)> MeasureDumpAsync(int states, CancellationToken cancellationToken)
+    {
+        await FillAsync(states, cancellationToken);
+        foreach (var command in (string[])["vacuum analyze", "create database restored", "checkpoint"])
+            await ExecuteAsync(AlonePort, command, cancellationToken);
+        var file = Path.Combine(_directory, $"postgres-{AlonePort}", "dump");
+        return (
+            await TimeAsync("pg_dump", "--format=custom", "--compress=0", "--file", file),
+            await TimeAsync("pg_restore", "--dbname=restored", file)
+        );
+
+        async Task<double> TimeAsync(string program, params string[] arguments)
+        {
+            var started = Stopwatch.GetTimestamp();
+            await RunAsync(program, ["--host", Host, "--port", $"{AlonePort}", "--username", User, .. arguments], cancellationToken);
+            return Stopwatch.GetElapsedTime(started).TotalSeconds;
+        }
+    }
+
     /// <summary>Stops them gracefully, because a killed PostgreSQL leaves shared memory behind.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -62,6 +84,29 @@ internal sealed class PostgresServers : IAsyncDisposable
             await server.StopAsync();
             server.Dispose();
         }
+    }
+
+    private static async Task FillAsync(int count, CancellationToken cancellationToken)
+    {
+        await using var connection = new NpgsqlConnection($"{ConnectionTo(AlonePort)};Pooling=false");
+        await connection.OpenAsync(cancellationToken);
+        await using var rows = await connection.BeginBinaryImportAsync("copy states from stdin (format binary)", cancellationToken);
+        var (states, random, now) = (new LargeStates(count), new Random(0), DateTime.Now);
+        for (var key = LargeStates.FirstKey; key < LargeStates.FirstKey + count; key++)
+            await rows.WriteRowAsync(
+                cancellationToken,
+                random.Next(),
+                0,
+                0L,
+                key,
+                DBNull.Value,
+                "value",
+                "actors",
+                1,
+                now,
+                states.NewState(random)
+            );
+        await rows.CompleteAsync(cancellationToken);
     }
 
     private static string ConnectionTo(int port) =>
@@ -125,7 +170,7 @@ internal sealed class PostgresServers : IAsyncDisposable
 
     private static async Task<object?> ExecuteAsync(int port, string sql, CancellationToken cancellationToken)
     {
-        await using var connection = new NpgsqlConnection($"Host={Host};Port={port};Username={User};Pooling=false");
+        await using var connection = new NpgsqlConnection($"Host={Host};Port={port};Username={User};Pooling=false;Command Timeout=0");
         await connection.OpenAsync(cancellationToken);
         await using var command = new NpgsqlCommand(sql, connection);
         return await command.ExecuteScalarAsync(cancellationToken);

@@ -27,6 +27,9 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         {
             SiloOrder.AwaitSilos silos => AwaitSilosAsync(silos.Count, cancellationToken),
             SiloOrder.Write write => WriteAsync(write, cancellationToken),
+            SiloOrder.Change change => EachAsync(change, StoringGrains.WriteOnce, change.Count, TimeSpan.MaxValue, index =>
+                ChangeAsync(change, index)
+            ),
             SiloOrder.Fill fill => EachAsync(fill, fill.Way, fill.Grains, TimeSpan.MaxValue, index =>
                 RetryAsync(() => FillAsync(fill, index), cancellationToken)
             ),
@@ -46,17 +49,22 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
 
     private async Task<Measurement> WriteAsync(SiloOrder.Write order, CancellationToken cancellationToken)
     {
-        var grains = Enumerable.Range(node, order.Grains).Select(key => _grains.Get<IStoringGrain>(order.Way, key)).ToArray();
-        await Task.WhenAll(grains.Select(grain => RetryAsync(() => grain.StoreAsync(Keys.Value(0, 0)), cancellationToken)));
+        var grains = Enumerable
+            .Range(node, order.Callers * order.GrainsPerCaller)
+            .Select(key => _grains.Get<IStoringGrain>(order.Way, key))
+            .ToArray();
+        foreach (var some in grains.Chunk(order.Callers))
+            await Task.WhenAll(some.Select(grain => RetryAsync(() => grain.StoreAsync(Keys.Value(0, 0)), cancellationToken)));
         var result = await ClosedLoop.RunAsync(
-            grains.Length,
-            (caller, index) => grains[caller].StoreAsync(Keys.Value(caller, index)),
+            order.Callers,
+            (caller, index) =>
+                grains[(caller * order.GrainsPerCaller) + (index % order.GrainsPerCaller)].StoreAsync(Keys.Value(caller, index)),
             order.Times,
             order.Processes ?? [],
             null,
             cancellationToken
         );
-        return Measurement.Of(0, order.Way, "", grains.Length, result) with
+        return Measurement.Of(0, order.Way, "", order.Callers, result) with
         {
             CpuSPer1000 = Per1000(order, result.Cpu, result.Latencies.TotalCount),
         };
@@ -83,6 +91,12 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
     /// <summary>The versions count down, so the last one is the same for any number of them.</summary>
     private Task FillAsync(SiloOrder.Fill order, int index) =>
         Stored(order.Way, index).FillAsync([.. Enumerable.Range(0, order.Versions).Reverse().Select(left => Keys.Value(index, left))]);
+
+    private Task ChangeAsync(SiloOrder.Change order, long index)
+    {
+        var key = LargeStates.FirstKey + ((order.First + (index * order.All / order.Count)) % order.All);
+        return _grains.Get<IStateGrain>(StoringGrains.WriteOnce, key).FillAsync([LargeStates.NewValue(Random.Shared)]);
+    }
 
     private async Task ReactivateAsync(SiloOrder.Reactivate order, int index)
     {

@@ -6,6 +6,7 @@ namespace Actors.Bench.Storage;
 /// <summary>What the bench asks of the callers in a silo: a line of JSON.</summary>
 [JsonDerivedType(typeof(AwaitSilos), nameof(AwaitSilos))]
 [JsonDerivedType(typeof(Write), nameof(Write))]
+[JsonDerivedType(typeof(Change), nameof(Change))]
 [JsonDerivedType(typeof(Fill), nameof(Fill))]
 [JsonDerivedType(typeof(Reactivate), nameof(Reactivate))]
 [JsonDerivedType(typeof(Activate), nameof(Activate))]
@@ -17,8 +18,11 @@ internal abstract record SiloOrder
     /// <summary>Waits until the silo places grains on exactly so many silos.</summary>
     public sealed record AwaitSilos(int Count) : SiloOrder;
 
-    /// <summary>Each grain has a caller, and writes again and again. The first grain is on the callers' silo.</summary>
-    public sealed record Write(string Way, int Grains, LoadTimes Times) : SiloOrder;
+    /// <summary>Each caller has its grains write in turn, again and again. The first grain is on the callers' silo.</summary>
+    public sealed record Write(string Way, int Callers, LoadTimes Times, int GrainsPerCaller = 1) : SiloOrder;
+
+    /// <summary>Activates and changes some of all <see cref="LargeStates"/>, evenly spread.</summary>
+    public sealed record Change(int First, int Count, int All) : SiloOrder;
 
     /// <summary>Gives the stored grains so many versions each.</summary>
     public sealed record Fill(string Way, int Grains, int Versions) : SiloOrder;

@@ -1,0 +1,130 @@
+using System.Diagnostics;
+using Actors.Bench.Load;
+using Actors.Bench.Results;
+using Actors.Bench.Storage;
+using Actors.Bench.Systems;
+
+namespace Actors.Bench.Backups;
+
+/// <summary>Measures increments and a revert in running silos whose stores have <see cref="LargeStates"/>.</summary>
+/// <param name="running">The silos.</param>
+/// <param name="states">How many states they have.</param>
+/// <param name="settings">How often, for how long, and where the data goes.</param>
+/// <param name="progress">Where to say what is being done.</param>
+internal sealed class FollowedCluster(RunningSystem running, int states, BenchSettings settings, Progress progress)
+{
+    public const int Changes = 1000;
+
+    private const int Callers = 64,
+        GrainsPerCaller = 100,
+        Turns = 3,
+        Cuts = 7;
+
+    private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
+
+    /// <summary>Runs the command <c>actors</c> against the silos that run.</summary>
+    public static Task<(double Seconds, double MiB)> ToolAsync(string[] arguments, CancellationToken cancellationToken) =>
+        Tool.MeasureAsync(
+            [BenchOptions.Tool, .. arguments, "--node", $"127.0.0.1:{SiloSettings.PortOf(0)}", "--connect-timeout", "30"],
+            cancellationToken
+        );
+
+    /// <summary>The median of some increments. As many before them are left out: the nodes compile their code for them.</summary>
+    public async Task<(double Ms, double KiB)> MeasureIncrementAsync(SteppedFollower follower)
+    {
+        var cuts = new List<(double Ms, double KiB)>();
+        for (var cut = 0; cut < 2 * Cuts; cut++)
+        {
+            await ChangeAsync(cut, Math.Min(Changes, states));
+            var started = Stopwatch.GetTimestamp();
+            var file = await follower.CutAsync();
+            cuts.Add((Stopwatch.GetElapsedTime(started).TotalMilliseconds, file.Bytes!.Value / 1024.0));
+        }
+        progress.Say($"increments, ms: {string.Join(' ', cuts.Select(cut => $"{cut.Ms:0}"))}");
+        return (Rounds.Median(cuts[Cuts..].Select(cut => cut.Ms)), Rounds.Median(cuts[Cuts..].Select(cut => cut.KiB)));
+    }
+
+    /// <summary>Adds increments that change a twentieth of the states.</summary>
+    public async Task ExtendAsync(SteppedFollower follower, int increments)
+    {
+        for (var cut = 1; cut <= increments; cut++)
+        {
+            await Task.WhenAll(ChangeAsync(cut, 1 + (states / 20 / increments)), follower.CutAsync());
+            if (cut % 360 == 0)
+                progress.Say($"{cut:N0} increments");
+        }
+    }
+
+    /// <summary>Windows without and with a follower take turns, because the machine changes.</summary>
+    public async Task<ChainFigure[]> MeasureWritesAsync(CancellationToken cancellationToken)
+    {
+        var window = Every * Math.Max(2, Math.Ceiling(settings.Times.Window / Every));
+        var (quiet, followed) = (new List<Measurement>(), new List<Measurement>());
+        await WriteAsync("warm-up", settings.FirstWarmUp / 2);
+        for (var turn = 0; turn < Math.Max(Turns, settings.Rounds); turn++)
+        {
+            quiet.Add(await WriteAsync("without a follower", window));
+            await using var follower = new SteppedFollower(settings.EmptyPlace("chain"), cancellationToken);
+            await follower.BeginAsync();
+            var writing = WriteAsync("with a follower", window);
+            using (var timer = new PeriodicTimer(Every))
+                while (await Task.WhenAny(writing, timer.WaitForNextTickAsync(cancellationToken).AsTask()) != writing)
+                    await follower.CutAsync();
+            followed.Add(await writing);
+            await follower.EndAsync();
+        }
+        return
+        [
+            Compare("state writes/s, a cut every 5 s", one => one.OpsS!.Value, 0.95),
+            Compare("their p99, ms", one => one.P99Ms!.Value, 1.2),
+        ];
+
+        ChainFigure Compare(string what, Func<Measurement, double> of, double bound) =>
+            new(what, Rounds.Median(followed.Select(of)), "no follower", Rounds.Median(quiet.Select(of)), bound);
+    }
+
+    /// <summary>The grains change all states, and the tool reverts them.</summary>
+    public async Task<ChainFigure[]> MeasureRevertAsync(CancellationToken cancellationToken)
+    {
+        var chain = settings.EmptyPlace("chain");
+        await using var follower = new SteppedFollower(chain, cancellationToken);
+        await follower.BeginAsync();
+        var (before, undo) = ($"{(await follower.CutAsync()).TakenAt:O}", Path.Combine(chain, "undo"));
+        var spoiling = await ChangeAsync(0, states);
+        progress.Say($"{states:N0} states changed");
+        var (seconds, _) = await ToolAsync(
+            ["state", "revert", StoringGrains.WriteOnce, "--to", before, "--backup", chain, "--undo-file", undo, "--yes"],
+            cancellationToken
+        );
+        if (new FileInfo(undo).Length < (long)states * LargeStates.ValueLength)
+            throw new BenchException($"The revert has not changed all {states} states: see {undo}.");
+        var writing = await WriteAsync("state writes", settings.Times.Window);
+        return
+        [
+            new(
+                FormattableString.Invariant($"revert of {states:N0} states, states/s"),
+                states / seconds,
+                "state writes",
+                writing.OpsS!.Value,
+                0.5
+            ),
+            new("the same", states / seconds, "the calls that changed them", spoiling.OpsS!.Value, 0.5),
+        ];
+    }
+
+    private Task<Measurement> ChangeAsync(int first, int count) =>
+        SiloCluster.OrderAsync(running, new SiloOrder.Change(first, count, states));
+
+    private async Task<Measurement> WriteAsync(string what, TimeSpan window)
+    {
+        var order = new SiloOrder.Write(
+            StoringGrains.WriteOnce,
+            Callers,
+            new LoadTimes(settings.Times.WarmUp / 2, window),
+            GrainsPerCaller
+        );
+        var result = await SiloCluster.OrderAsync(running, order);
+        progress.Say($"{what}: {result.OpsS:N0}/s, p99 {result.P99Ms:0.0} ms");
+        return result;
+    }
+}
