@@ -113,6 +113,8 @@ internal sealed class BackupFollower(
     {
         if (chain.Moments.Count > 0 && !chain.Folder.Numbers.SequenceEqual(Enumerable.Range(0, chain.Files.Count)))
             return (false, $"Another program has added or removed files in {chain.Folder.Path}.");
+        if (chain.Moments.FirstOrDefault(file => new FileInfo(file.Path).Length != file.Bytes) is { } changed)
+            return (false, $"Another program has changed '{changed.Path}'.");
         var (node, link) = (await connect(cancellationToken), chain.Files[0].Link!);
         var cut = await node.BeginCutAsync(
             new(link.Chain, options.Every, _held.Ended, link.Cluster, chain.End!.Value.Position),
