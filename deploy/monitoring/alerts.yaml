@@ -47,11 +47,11 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of all decisions take more than one round trip, although no node is skipped."
           runbook: docs/recovery.md#alerts
-      # A node forgets its latest backup when it restarts, and Prometheus does not. Without any backup, the time is 0.
+      # The cluster knows how often to expect a backup: 'actors backup expect'. A late one raises WriteOnceProblem first.
       - alert: WriteOnceNoBackup
-        expr: time() - max(max_over_time(write_once_backup_time_seconds[1d])) > 24 * 3600
+        expr: max(write_once_problems{write_once_problem=~"backup-old|backup-missing"}) > 0
         for: 2h
         labels: { severity: warning }
         annotations:
-          summary: No backup has been completed for more than a day, or none at all.
+          summary: A backup is hours late, or the cluster has data and no backup at all.
           runbook: docs/recovery.md#alerts

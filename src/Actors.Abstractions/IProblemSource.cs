@@ -36,6 +36,8 @@ internal static class ProblemNames
         CertificateExpiring = "certificate-expiring",
         QuotaNearlyFull = "quota-nearly-full",
         DiskNearlyFull = "disk-nearly-full",
+        BackupOld = "backup-old",
+        BackupMissing = "backup-missing",
         CleanupBehind = "cleanup-behind",
         CompactionFailed = "compaction-failed",
         CompactionOverdue = "compaction-overdue",
@@ -68,5 +70,5 @@ internal static class ProblemNames
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
     public static bool IsNotice(string name) =>
-        name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or EarlierRelease or ClassMissing;
+        name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or EarlierRelease or ClassMissing or BackupMissing;
 }

@@ -51,6 +51,8 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             }
         );
         register.Add(RegisterListCommand.Create(data));
+        var operations = OperatorCommands(runner, program).ToList();
+        operations.Single(command => command.Name == "backup").Add(BackupExpectCommand.Create(runner, program));
         return new ToolCommand(
             Name,
             "Operates the cluster of any application with UseWriteOnce.",
@@ -60,7 +62,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             "state get cart/ada"
         )
         {
-            OperatorCommands(runner, program),
+            operations,
             FormatCommands.Create(runner, program),
             StateCommand(data),
             UsageCommands.Usage(data),

@@ -1,4 +1,5 @@
 using Actors.Dashboard.Cluster;
+using Actors.Operations;
 using Actors.Server.Diagnostics;
 
 namespace Actors.Dashboard.Tests;
@@ -54,7 +55,7 @@ public sealed class NodeHistoryTests
     [InlineData(75, "1 min 15 s")]
     [InlineData(3_700, "1 h 1 min")]
     [InlineData(100_000, "1 d 3 h")]
-    public void Spans_have_two_units(int seconds, string text) => Assert.Equal(text, FigureText.Duration(TimeSpan.FromSeconds(seconds)));
+    public void Spans_have_two_units(int seconds, string text) => Assert.Equal(text, Amounts.OfTime(TimeSpan.FromSeconds(seconds)));
 
     [Fact]
     public void Rates_and_shares_are_written_short() =>

@@ -81,5 +81,32 @@ public sealed class ProblemsTests : IAsyncLifetime
         Assert.Equal("layout-fragile: 4 nodes. It waits. Look.\n", _tool.Error);
     }
 
+    [Fact]
+    public async Task The_status_has_the_last_backup()
+    {
+        _node.Status = With() with
+        {
+            LastBackup = new() { TakenAt = Delayed.Since.AddYears(-5), Every = TimeSpan.FromSeconds(90) },
+        };
+        Assert.Equal(0, await _tool.RunAsync("status", "--check"));
+        Assert.Matches(@"last backup: \d+ d.* ago, as of 2022-03-04 05:06:07 UTC, expected every 1 min 30 s", _tool.Output);
+    }
+
+    [Theory]
+    [InlineData("7d", 0, "?every=7.00:00:00")]
+    [InlineData("none", 0, "")]
+    [InlineData("weekly", 2, null)]
+    public async Task The_cluster_learns_how_often_to_expect_a_backup(string interval, int exitCode, string? query)
+    {
+        string? asked = null;
+        _node.Status = With();
+        _node.Answers["POST cluster/backups/expect"] = context =>
+        {
+            asked = $"{context.Request.QueryString}";
+            return ClusterNodesTests.Accepted(context);
+        };
+        Assert.Equal((exitCode, query), (await _tool.RunAsync("backup", "expect", interval), asked));
+    }
+
     private ClusterStatus With(params ClusterProblem[] problems) => ClusterNodesTests.StatusOf(_node) with { Problems = problems };
 }

@@ -31,11 +31,4 @@ internal static class FigureText
             bytes /= 1024;
         return $"{(bytes < 10 ? Number(bytes) : bytes.ToString("0", CultureInfo.InvariantCulture))} {Units[unit]}";
     }
-
-    /// <summary>The duration in its two greatest units.</summary>
-    public static string Duration(TimeSpan duration) =>
-        duration.TotalDays >= 1 ? $"{duration.Days} d {duration.Hours} h"
-        : duration.TotalHours >= 1 ? $"{duration.Hours} h {duration.Minutes} min"
-        : duration.TotalMinutes >= 1 ? $"{duration.Minutes} min {duration.Seconds} s"
-        : $"{duration.Seconds} s";
 }

@@ -16,7 +16,7 @@ public abstract class UsagePage : DashboardPage
         Usage!.Basis switch
         {
             UsageBasis.Estimate => "An estimate from samples.",
-            UsageBasis.EarlierCount => $"An earlier count, of {TimeOf(Usage.At)} UTC, {FigureText.Duration(Age)} ago.",
+            UsageBasis.EarlierCount => $"An earlier count, of {TimeOf(Usage.At)} UTC, {Amounts.OfTime(Age)} ago.",
             _ => $"A count of {TimeOf(Usage.At)} UTC.",
         };
 

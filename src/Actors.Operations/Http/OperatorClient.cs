@@ -217,6 +217,15 @@ internal sealed partial class OperatorClient(HttpClient http) : IDisposable
     public Task<string?> BeginFormatAsync(bool despiteClients, CancellationToken cancellationToken) =>
         OrderFormatAsync($"begin?despiteClients={(despiteClients ? "true" : "false")}", cancellationToken);
 
+    /// <summary>Tells the cluster the interval of its backups; null for none.</summary>
+    /// <inheritdoc cref="ReplaceAsync"/>
+    public Task<string?> ExpectBackupsAsync(TimeSpan? every, CancellationToken cancellationToken) =>
+        PostAsync(
+            $"cluster/backups/expect{(every is null ? "" : $"?every={every:c}")}",
+            cancellationToken,
+            "The node runs an earlier release, which does not watch backups."
+        );
+
     public void Dispose() => http.Dispose();
 
     private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken cancellationToken, Action<string>? onGap = null)

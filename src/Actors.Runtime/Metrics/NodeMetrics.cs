@@ -26,7 +26,6 @@ internal sealed class NodeMetrics : IDisposable
         _peerBatches,
         _peerMessages,
         _decided,
-        _backupUnixSeconds,
         _storeWrites,
         _storeWriteUs;
 
@@ -60,6 +59,9 @@ internal sealed class NodeMetrics : IDisposable
 
     public CallMetrics Calls { get; }
 
+    /// <summary>Tells the moment of the cluster's latest backup.</summary>
+    public Func<DateTimeOffset?> FindLastBackup { get; set; } = () => null;
+
     /// <summary>The nodes of the cluster are others now.</summary>
     public void Move(ClusterLayout layout) =>
         _peers = [.. layout.Nodes.Where(peer => !peer.Equals(_name.Value)).Select(peer => (peer, new[] { _name, new Tag(PeerTag, peer) }))];
@@ -86,8 +88,6 @@ internal sealed class NodeMetrics : IDisposable
         if (AcceptorBatchSize.Enabled)
             AcceptorBatchSize.Record(messages, _name);
     }
-
-    public void OnBackup() => Volatile.Write(ref _backupUnixSeconds, _time.GetUtcNow().ToUnixTimeSeconds());
 
     public void OnPeerBatch(int messages)
     {
@@ -116,5 +116,5 @@ internal sealed class NodeMetrics : IDisposable
 
     public IEnumerable<Measurement<long>> ObserveDecided() => [new(Volatile.Read(ref _decided), _name)];
 
-    public IEnumerable<Measurement<long>> ObserveBackupTime() => [new(Volatile.Read(ref _backupUnixSeconds), _name)];
+    public IEnumerable<Measurement<long>> ObserveBackupTime() => [new(FindLastBackup()?.ToUnixTimeSeconds() ?? 0, _name)];
 }

@@ -101,7 +101,7 @@ public static class WriteOnceMeter
             "write_once.backup.time",
             () => All(node => node.ObserveBackupTime()),
             "s",
-            "Unix time at which the latest backup through a node was whole and stored; 0 if none was since it started."
+            "Unix time of the cluster's latest stored backup, as a node knows it; 0 if it knows of none."
         );
     }
 

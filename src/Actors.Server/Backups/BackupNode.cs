@@ -6,7 +6,6 @@ using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
-using Actors.Runtime.Metrics;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
@@ -29,9 +28,6 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
 
     /// <summary>The nodes and acceptors of the registers.</summary>
     public ClusterLayout Layout => registers().Layout;
-
-    /// <summary>Those of the registers; null if they are not measured.</summary>
-    public NodeMetrics? Metrics => registers().Metrics;
 
     /// <summary>What this node's acceptor of a register has stored.</summary>
     public AcceptorState Read(RegisterKey key) => registers().Inspect(key);

@@ -20,6 +20,9 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
 
     private readonly KeptBackups<BackupState> _backups = new(time);
 
+    /// <summary>Is told of each cut that can be restored from now on.</summary>
+    public Func<Cut, Task> OnStored { get; init; } = _ => Task.CompletedTask;
+
     /// <summary>Begins a single backup.</summary>
     /// <inheritdoc cref="CutAsync" path="/exception"/>
     public async Task<BackupState> BeginAsync(CancellationToken cancellationToken) =>
@@ -90,9 +93,8 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         if (_backups.Remove(id) is not { } backup)
             return false;
         // An increment counts only once its base is whole.
-        if (backup.Position?.IsProvisional != true)
-            own.Metrics?.OnBackup();
-        await ThawAsync(backup.Cut, cancellationToken);
+        var counted = backup.Position?.IsProvisional == true ? Task.CompletedTask : OnStored(backup.Cut);
+        await Task.WhenAll(counted, ThawAsync(backup.Cut, cancellationToken));
         if (backup is { Cut.Request: { Parent: not null } request, Position: { } position })
             await AdvanceAsync(backup.Sources, new(request.Chain, position.Cursors, []), cancellationToken);
         return true;

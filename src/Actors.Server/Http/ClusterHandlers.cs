@@ -77,6 +77,13 @@ internal sealed class ClusterHandlers(Func<HttpContext, IClusterOperator> find)
         );
     }
 
+    /// <summary>Sets the interval of backups. A request without one means that there are none.</summary>
+    public Task ExpectBackupsAsync(HttpContext context, Func<TimeSpan?, Task<string?>> expect)
+    {
+        var every = context.Request.ReadQuery<TimeSpan>("every", "a time such as 7.00:00:00");
+        return ChangeAsync(context, "The interval of backups does not change", ProblemTypes.NotChangeable, (_, _) => expect(every));
+    }
+
     /// <param name="context">The request.</param>
     /// <param name="title">What is not done if the cluster refuses.</param>
     /// <param name="type">The type of that problem.</param>

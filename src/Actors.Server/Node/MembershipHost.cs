@@ -34,13 +34,17 @@ internal sealed class MembershipHost : ISiloMembership
         Heartbeats = new Heartbeats(time);
         Clients = new ClientWatch(Cluster.Reconfiguration, time);
         Hold = new FormatHold(Cluster.Reconfiguration, () => Paxos.Identity);
-        Reporter = new NodeReporter(settings, Cluster, Store, Voting, Paxos, Barrier, Heartbeats, Clients);
+        LastBackup = new LastBackup(settings, Cluster, Store, Paxos);
+        Reporter = new NodeReporter(settings, Cluster, Store, Voting, Paxos, Barrier, Heartbeats, Clients, LastBackup);
         Changes = new MemberChanges(options, Cluster, Store, Paxos, Reporter);
 
         var (peers, reconfiguration) = (Cluster.Peers, Cluster.Reconfiguration);
         OwnBackups = new BackupNode(() => reconfiguration.Stores.Require(StoreIds.Registers), time);
         var requests = new NodeRequests(node, peers.PostAsync, OwnBackups, time);
-        Backups = new ClusterBackups(requests, OwnBackups, time);
+        Backups = new ClusterBackups(requests, OwnBackups, time)
+        {
+            OnStored = cut => LastBackup.NoteAsync(cut.TakenAt, cut.Request?.Every),
+        };
         Chains = new ChainCuts(Backups, requests, OwnBackups, IdentifyAsync);
         Restores = new ClusterRestores(requests, OwnBackups, () => reconfiguration.Earlier, settings.Applicant, time);
         _exchange = new HeartbeatExchange(
@@ -71,6 +75,8 @@ internal sealed class MembershipHost : ISiloMembership
     public ClientWatch Clients { get; }
 
     public FormatHold Hold { get; }
+
+    public LastBackup LastBackup { get; }
 
     public NodeReporter Reporter { get; }
 

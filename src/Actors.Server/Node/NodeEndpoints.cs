@@ -67,6 +67,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
             ("POST", Wire.Acceptors) => IfOfOneClusterOrGuestAsync(context, AnswerAcceptorsAsync),
             ("POST", Wire.Alive) => IfOfOneClusterOrGuestAsync(context, AnswerAliveAsync),
             ("POST", Wire.Configuration) => IfOfOneClusterAsync(context, AnswerConfigurationAsync),
+            ("POST", Wire.LastBackup) => IfOfOneClusterAsync(context, AnswerLastBackupAsync),
             ("POST", Wire.Page) => IfOfOneClusterAsync(context, AnswerPageAsync),
             ("POST", Wire.Compact) => IfOfOneClusterAsync(context, AnswerCompactAsync),
             ("POST", { } path) when BackupNode.Answers(path) => IfOfOneClusterAsync(context, request => AnswerBackupAsync(request, path)),
@@ -147,6 +148,13 @@ internal sealed class NodeEndpoints(MembershipHost node)
         using var share = _bodies.Open();
         var told = await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share);
         node.Cluster.Reconfiguration.OnConfiguration(JsonSerializer.Deserialize(told, WireJson.Default.ClusterConfiguration));
+    }
+
+    private async Task AnswerLastBackupAsync(HttpContext context)
+    {
+        using var share = _bodies.Open();
+        var told = await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share);
+        await node.LastBackup.TakeAsync(WireJson.Read(told, WireJson.Default.BackupRecord));
     }
 
     private async Task AnswerPageAsync(HttpContext context)

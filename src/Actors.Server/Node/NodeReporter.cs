@@ -15,7 +15,8 @@ internal sealed class NodeReporter(
     MembershipPaxos paxos,
     ShutdownBarrier barrier,
     Heartbeats heartbeats,
-    ClientWatch clients
+    ClientWatch clients,
+    LastBackup backup
 )
 {
     private readonly ConcurrentDictionary<string, DateTimeOffset> _lastAlive = new();
@@ -61,7 +62,9 @@ internal sealed class NodeReporter(
         var answers = await DescribeAllAsync(cancellationToken);
         // A removed node is shown as long as it runs.
         var nodes = cluster.Nodes.Union(answers.Select(answer => answer.Node)).Order(StringComparer.Ordinal);
-        return [.. nodes.Select(node => StatusOf(node, answers.FirstOrDefault(answer => answer.Node == node)))];
+        var statuses = nodes.Select(node => StatusOf(node, answers.FirstOrDefault(answer => answer.Node == node))).ToList();
+        backup.Repair(statuses);
+        return statuses;
     }
 
     private MembershipNodeStatus StatusOf(string node, NodeDescription? answer)
@@ -87,7 +90,9 @@ internal sealed class NodeReporter(
             // Without registers, a client has nothing to lose.
             store.Others.Count > 0
                 ? clients.Report(voting.VotesSince)
-                : null
+                : null,
+            backup.Shared,
+            backup.IsMissing
         );
     }
 

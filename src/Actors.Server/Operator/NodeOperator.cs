@@ -94,6 +94,9 @@ internal sealed class NodeOperator(MembershipHost node, ClusterProblems problems
         CancellationToken cancellationToken = default
     ) => RevertAsync(job => job.UndoAsync(undoFile), options, cancellationToken);
 
+    /// <inheritdoc cref="LastBackup.ExpectAsync"/>
+    public Task<string?> ExpectBackupsAsync(TimeSpan? every) => node.LastBackup.ExpectAsync(every);
+
     public async Task<CompactionSummary> CompactAsync(IProgress<string>? progress = null, CancellationToken cancellationToken = default)
     {
         var compaction = Compaction ?? throw new InvalidOperationException(CompactionEndpoint.NoRegisters);

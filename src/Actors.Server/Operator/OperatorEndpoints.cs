@@ -82,6 +82,7 @@ internal sealed partial class OperatorEndpoints(
                 force
             ),
             ("POST", ["cluster", "zones"]) => _cluster.SetZonesAsync(context),
+            ("POST", ["cluster", "backups", "expect"]) => _cluster.ExpectBackupsAsync(context, node.ExpectBackupsAsync),
             ("POST", ["cluster", "format", "hold"]) => _cluster.HoldFormatAsync(context),
             ("POST", ["cluster", "format", "begin"]) => _cluster.BeginFormatAsync(context),
             ("POST", ["cluster", "compact"]) => CompactionEndpoint.AnswerAsync(node.Compaction, context),

@@ -70,6 +70,7 @@ internal static class StatusView
                 Zones = survival.Zones,
                 AnyZone = survival.AnyZone,
             },
+            LastBackup = survey.Backups.ToStatus(),
             Nodes = nodes,
             Guests = guests,
             EarlierGuests = earlierGuests,

@@ -52,6 +52,9 @@ internal sealed class ClusterSurvey
             .Values.Where(node => node.Zone is not null && Layout.IndexOf(node.Node) >= 0)
             .ToDictionary(node => node.Node, node => node.Zone!);
 
+    /// <summary>What the nodes know of backups.</summary>
+    public BackupRecord Backups => BackupRecord.Merge([.. BackupRecord.AllOf(Statuses.Values)], DateTimeOffset.UtcNow);
+
     /// <summary>Since when the nodes are in this configuration; null if none tells.</summary>
     public DateTimeOffset? Since => Statuses.Values.Min(node => node.Details?.EpochSince);
 

@@ -14,13 +14,13 @@ internal static class NodeProblems
     public static IReadOnlyList<ClusterProblem> Of(IEnumerable<NodeStatus> nodes, IReadOnlyCollection<string> down, ClusterSurvey survey)
     {
         var now = DateTimeOffset.UtcNow;
+        Finding?[] ofCluster = [.. new ZoneProblems(survey, down).Find(), Fragile(survey), BackupProblems.Find(survey, now)];
         return
         [
             .. from node in nodes
             where !node.Votes
             select ProblemReport.ProblemOf(NotVoting(node, survey.Statuses.GetValueOrDefault(node.Name)), now, node.Name),
-            .. from finding in new ZoneProblems(survey, down).Find().Append(Fragile(survey)).OfType<Finding>()
-            select ProblemReport.ProblemOf(finding, now),
+            .. from finding in ofCluster.OfType<Finding>() select ProblemReport.ProblemOf(finding, now),
         ];
     }
 

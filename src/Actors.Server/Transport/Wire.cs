@@ -26,6 +26,9 @@ internal static class Wire
         ChainNotes = "v1/backup/notes",
         EndBackup = "v1/backup/end";
 
+    /// <summary>POST, a <see cref="BackupRecord"/> for this node to keep.</summary>
+    public const string LastBackup = "v1/backup/last";
+
     /// <summary>POST, this node's part in restoring a backup: see <see cref="BackupNode"/>.</summary>
     public const string FindRestore = "v1/restore/find",
         BeginRestore = "v1/restore/begin",

@@ -21,6 +21,7 @@ namespace Actors.Server.Transport;
 [JsonSerializable(typeof(NotePage))]
 [JsonSerializable(typeof(RestoreRecord))]
 [JsonSerializable(typeof(FormatOrder))]
+[JsonSerializable(typeof(BackupRecord))]
 [JsonSerializable(typeof(Guid))]
 [JsonSerializable(typeof(string[]))]
 [JsonSerializable(typeof(GuestGreeting))]

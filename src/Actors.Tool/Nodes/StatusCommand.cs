@@ -42,18 +42,18 @@ internal static class StatusCommand
             using var cluster = program.Open(parsed);
             return parsed.GetValue(watch)
                 ? await WatchAsync(runner, cluster, runner.AsJson(parsed), cancellationToken)
-                : Of(await AskAsync(cluster, cancellationToken), parsed.GetValue(check));
+                : Of(await AskAsync(cluster, cancellationToken), parsed.GetValue(check), runner.Time.GetUtcNow());
         });
         return command;
     }
 
-    private static Answer Of(ClusterStatus status, bool checks)
+    private static Answer Of(ClusterStatus status, bool checks, DateTimeOffset now)
     {
         var exitCode =
             !status.Decides ? ExitCode.Unknown
             : checks && status.ProblemList.NeedsAttention ? ExitCode.Lost
             : ExitCode.Done;
-        return new(exitCode, status, terminal => terminal.Console.Write(StatusTable.Of(status, decisions: null)));
+        return new(exitCode, status, terminal => terminal.Console.Write(StatusTable.Of(status, decisions: null, now)));
     }
 
     private static async Task<Answer> WatchAsync(Runner runner, IClusterAccess cluster, bool asJson, CancellationToken cancellationToken)
@@ -81,7 +81,7 @@ internal static class StatusCommand
             try
             {
                 var status = await AskAsync(cluster, cancellationToken);
-                return StatusTable.Of(status, rates.Next(status));
+                return StatusTable.Of(status, rates.Next(status), runner.Time.GetUtcNow());
             }
             catch (Exception exception) when (exception is UnreachableException or RefusedException)
             {

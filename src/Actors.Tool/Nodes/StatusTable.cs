@@ -9,7 +9,8 @@ internal static class StatusTable
 {
     /// <param name="status">The cluster.</param>
     /// <param name="decisions">The decisions in a second, by the names of the nodes; null if they are not known.</param>
-    public static IRenderable Of(ClusterStatus status, IReadOnlyDictionary<string, double>? decisions)
+    /// <param name="now">For the age of the last backup.</param>
+    public static IRenderable Of(ClusterStatus status, IReadOnlyDictionary<string, double>? decisions, DateTimeOffset now)
     {
         var lines = new List<IRenderable>
         {
@@ -41,6 +42,8 @@ internal static class StatusTable
         );
         if (status.Guests.Count is > 0 and var guests)
             lines.Add(Line($"guests: {guests} ({string.Join(", ", status.Guests.Take(10))}{(guests > 10 ? ", …" : "")})"));
+        if (status.LastBackup is { } backup)
+            lines.Add(Line($"last backup: {backup.Describe(now)}"));
         if (status.WayBack.Length > 0)
             lines.Add(Line(status.WayBack));
         if (status.Next is { } next)

@@ -40,7 +40,9 @@ public sealed class LayoutChangeTests : IAsyncDisposable
 
         foreach (var node in First)
             await RestartAsync(node, _layout.Server(node));
-        await Eventually.IsAsync("the status lists nothing", async () => (await _layout.StatusAsync("n1")).Problems is []);
+        await Eventually.IsAsync("only a backup is missing", async () =>
+            (await _layout.StatusAsync("n1")).Problems is [{ Name: "backup-missing" }]
+        );
         foreach (var node in First)
             await RestartAsync(node, _layout.ApplicationNode(node));
 
@@ -60,7 +62,9 @@ public sealed class LayoutChangeTests : IAsyncDisposable
         await StartAsync();
 
         await ExchangeAsync(First, Second, node => _layout.Server(node, "Join=true"));
-        await Eventually.IsAsync("the status lists nothing", async () => (await _layout.StatusAsync("n4")).Problems is []);
+        await Eventually.IsAsync("only a backup is missing", async () =>
+            (await _layout.StatusAsync("n4")).Problems is [{ Name: "backup-missing" }]
+        );
         await ExchangeAsync(Second, First, node => _layout.ApplicationNode(node, "Join=true"));
 
         await EndAsync("n1");

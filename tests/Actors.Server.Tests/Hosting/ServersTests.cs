@@ -32,7 +32,7 @@ public sealed class ServersTests
         Assert.Contains(await grains.GetGrain<ILedgerGrain>(Path.Combine(files.Path, "ledger")).AppendAsync(), guests);
         foreach (var echo in Enumerable.Range(0, 30))
             Assert.Contains(await grains.GetGrain<IEchoGrain>(echo).WhereAsync(), guests);
-        Assert.Empty((await layout.StatusAsync("n1")).Problems);
+        Assert.Equal("backup-missing", Assert.Single((await layout.StatusAsync("n1")).Problems).Name);
 
         await grains.GetGrain<IVisitGrain>("ada").SetAsync("once");
         await Task.WhenAll(layout.Nodes.StopAsync("a"), layout.Nodes.StopAsync("b"));
@@ -50,7 +50,7 @@ public sealed class ServersTests
         Assert.DoesNotContain(layout.Get<RegisterHost>("n1").Node.ReadPage(null, int.MaxValue).Registers, row =>
             row.Key.Value.Contains("shopper", StringComparison.Ordinal)
         );
-        Assert.Empty((await layout.StatusAsync("n1")).Problems);
+        Assert.Equal("backup-missing", Assert.Single((await layout.StatusAsync("n1")).Problems).Name);
         Assert.Equal(HealthStatus.Healthy, (await layout.ReadinessAsync("n1")).Status);
     }
 
@@ -104,7 +104,7 @@ public sealed class ServersTests
         Assert.Equal(StateChangeOutcome.Cleared, (await data.ChangeStateAsync(new(archived.Id, null, archived.ETag), Token)).Outcome);
         Assert.Null((await three.Get<IClusterOperator>("n3").CompactAsync(null, Token)).Problem);
         await FindAsync(three);
-        Assert.Empty((await three.StatusAsync("n1")).Problems);
+        Assert.Equal("backup-missing", Assert.Single((await three.StatusAsync("n1")).Problems).Name);
 
         static async Task FindAsync(Layout layout)
         {

@@ -203,8 +203,8 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
         Assert.Equal("n3 votes: its stores are not lost.", await guest.ReplaceAsync("n3", cancellationToken: Token));
         using var backup = new MemoryStream();
         var written = await guest.BackUpAsync(backup, cancellationToken: Token);
-        var nodes = cluster.Nodes.Nodes.Keys.Select(name => cluster.Nodes.Services(name).GetRequiredService<MembershipHost>());
-        var measured = nodes.Max(node => node.OwnBackups.Metrics!.ObserveBackupTime().Single().Value);
+        var nodes = cluster.Nodes.Nodes.Keys.Select(name => cluster.Nodes.Services(name).GetRequiredService<RegisterHost>());
+        var measured = nodes.Max(host => host.Node.Metrics!.ObserveBackupTime().Single().Value);
         Assert.InRange(measured, written.TakenAt.ToUnixTimeSeconds(), long.MaxValue);
         backup.Position = 0;
         Assert.Equal(written, await BackupFiles.VerifyAsync(backup, cancellationToken: Token));

@@ -78,6 +78,9 @@ internal static class NodeKeys
     /// <summary>A local record of each store: the readers of its notes of changes, whose keys begin with this one.</summary>
     public static RegisterKey OwnChanges { get; } = new($"{Node}/changes");
 
+    /// <summary>A local record of the clustering's store: the time of the cluster's last backup.</summary>
+    public static RegisterKey OwnBackup { get; } = new($"{Node}/backup");
+
     /// <summary>A local record: the store took part in the setup of the cluster, so its vote on its own binding counts.</summary>
     public static RegisterKey Founder(string node) => new($"{Node}{node}/founder");
 

@@ -78,7 +78,11 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
         }
     }
 
-    public override Task AttachAsync(PaxosNode registers) => node.Cluster.Reconfiguration.AttachAsync(StoreIds.Registers, registers);
+    public override Task AttachAsync(PaxosNode registers)
+    {
+        registers.Metrics?.FindLastBackup = () => node.LastBackup.TakenAt;
+        return node.Cluster.Reconfiguration.AttachAsync(StoreIds.Registers, registers);
+    }
 
     public override Task AwaitZonesAsync(CancellationToken cancellationToken) => new ZoneWait(node).WaitAsync(cancellationToken);
 

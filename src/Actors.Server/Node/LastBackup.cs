@@ -1,0 +1,108 @@
+using System.Text.Json;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
+using Actors.Server.Clustering;
+using Actors.Server.Transport;
+
+namespace Actors.Server.Node;
+
+/// <summary>Keeps the <see cref="BackupRecord"/> on every node, as a local record in the store of the membership. So no backup contains it,
+/// and its sync delays no register of the application. A node that has missed it gets it with the next backup or status.</summary>
+internal sealed class LastBackup(MembershipSettings settings, KnownCluster cluster, MembershipStore store, MembershipPaxos paxos)
+{
+    private static readonly TimeSpan EveryMax = TimeSpan.FromDays(366);
+
+    private volatile BackupRecord? _known;
+    private volatile bool _hasData;
+
+    /// <summary>The moment of the latest backup that this node knows of.</summary>
+    public DateTimeOffset? TakenAt => Known?.TakenAt;
+
+    /// <summary>What this node tells the others; null before <see cref="FormatRange.Changes"/>.</summary>
+    public BackupRecord? Shared => IsShared ? Known : null;
+
+    /// <summary>Whether this node has data of the application in files, and knows of no backup.</summary>
+    public bool IsMissing =>
+        Shared is { TakenAt: null }
+        && (_hasData = _hasData || TryRead(() => store.Others.Any(other => other is { Directory: not null, TakesBackup: false })));
+
+    private bool IsShared => cluster.Configuration.Format >= FormatRange.Changes;
+
+    private DateTimeOffset Now => settings.Time.GetUtcNow();
+
+    private BackupRecord? Known => _known ?? TryRead(ReadStored);
+
+    /// <summary>A caller has stored a backup. That has succeeded even if no node can record it.</summary>
+    /// <param name="takenAt">Its moment.</param>
+    /// <param name="every">The interval of its follower; null for a single backup.</param>
+    public Task NoteAsync(DateTimeOffset takenAt, TimeSpan? every)
+    {
+        if (IsShared)
+            return SpreadAsync(new(takenAt, every > TimeSpan.Zero && every <= EveryMax ? new(every, Now) : null));
+        _known = new(takenAt);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Sets the interval of backups; null for none. Returns why that is refused, or null.</summary>
+    /// <exception cref="ClusteringException">Too few nodes have stored it.</exception>
+    public async Task<string?> ExpectAsync(TimeSpan? every) =>
+        every <= TimeSpan.Zero || every > EveryMax ? $"The interval is above 0 and at most {EveryMax.Days} days."
+        : !IsShared ? $"The cluster watches its backups from format {FormatRange.Changes} on. 'actors status' shows what that waits for."
+        : await SpreadAsync(new(Expected: new(every, Now))) > cluster.Nodes.Count / 2 ? null
+        : throw new ClusteringException("Too few nodes have stored the interval.");
+
+    /// <summary>If the nodes of a status differ, gives them the latest record, in the background.</summary>
+    public void Repair(IEnumerable<MembershipNodeStatus> nodes)
+    {
+        if (IsShared && paxos.NotVotingReason is null && BackupRecord.AllOf(nodes).ToHashSet() is { Count: > 1 } records)
+            _ = SpreadAsync(BackupRecord.Merge(records, Now));
+    }
+
+    /// <summary>Merges a record into the stored one.</summary>
+    /// <exception cref="StoreException">It is unknown whether it is stored.</exception>
+    /// <exception cref="InvalidOperationException">The node does not vote, so the sender may be of another cluster.</exception>
+    public Task TakeAsync(BackupRecord told) =>
+        paxos.NotVotingReason is { } refusal
+            ? throw new InvalidOperationException(refusal)
+            : paxos.Node.DoAsync(acceptors =>
+            {
+                var (key, stored) = (NodeKeys.OwnBackup, ReadStored());
+                var merged = BackupRecord.Merge([stored, told], Now);
+                if (merged != stored)
+                    acceptors.Note(key, OwnRecord.ToProposal(key, merged, WireJson.Default.BackupRecord, "application/json"));
+                _known = merged;
+            });
+
+    /// <returns>How many nodes have stored it in time.</returns>
+    private async Task<int> SpreadAsync(BackupRecord record)
+    {
+        var body = JsonSerializer.SerializeToUtf8Bytes(record, WireJson.Default.BackupRecord);
+        using var late = new CancellationTokenSource(settings.Options.MessageTimeout, settings.Time);
+        Task[] told = [.. cluster.Nodes.Select(TellAsync)];
+        await Task.WhenAll(told).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return told.Count(node => node.IsCompletedSuccessfully);
+
+        async Task TellAsync(string node) =>
+            await (
+                node == settings.Node
+                    ? TakeAsync(record).WaitAsync(late.Token)
+                    : cluster.Peers.PostAsync(node, Wire.LastBackup, body, late.Token)
+            );
+    }
+
+    private BackupRecord ReadStored() =>
+        OwnRecord.In(store.Opened.Read(NodeKeys.OwnBackup), WireJson.Default.BackupRecord) ?? BackupRecord.None;
+
+    /// <summary>A node whose store has failed or is closed still answers a status and a scrape.</summary>
+    private static T? TryRead<T>(Func<T> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception exception) when (exception is StoreException or InvalidOperationException)
+        {
+            return default;
+        }
+    }
+}
