@@ -17,6 +17,20 @@ settings() {
     printf 'Orleans:%s\n' Clustering:Votes=false "Name=$1" Endpoints:{AdvertisedIPAddress=127.0.0.1,SiloPort=$((7200 + $(number "$1"))),GatewayPort=0}
   fi
 }
+# Starts a silo: its name, further settings, and its command.
+launch() {
+  local own
+  mapfile -t own < <(settings "$1")
+  env "${own[@]}" "${@:2}" >> "$1.log" 2>> events &
+  process[$1]=$!
+}
+server() { launch "$1" Logging:LogLevel:Orleans=Warning dotnet "$bin/actors-node/Actors.Node.dll"; }
+servers() {
+  local node
+  for node in n1 n2 n3; do server $node; done
+  for node in n1 n2 n3; do await "$node is ready" is_up $node; done
+}
+is_up() { alive "$1" || fail "$1 has ended"; ready "$1"; }
 alive() { kill -0 "${process[$1]}" 2> /dev/null; }
 end() { kill "-$2" "${process[$1]}" 2> /dev/null || true; wait "${process[$1]}" 2> /dev/null || true; }
 actors() { dotnet "$bin/actors-tool/Actors.Tool.dll" "$@" 2>> tool.log; }
