@@ -38,6 +38,7 @@ lines() { cat "$1" 2>/dev/null | wc -l; }
 rents() { ask accounts/dan | jq '[.payments | keys[] | select(startswith("rent"))] | length'; }
 audits() { cat ./*.log | grep -c 'Term [0-9]*: the customers have' || true; }
 more() { [ "$("${@:2}")" -ge "$1" ]; }
+is_led() { leader=$(ask auditor); [ "$leader" != null ]; }
 # Waits until everything has happened again.
 goes_on() {
   local paid printed rents audits leader
@@ -47,7 +48,7 @@ goes_on() {
   await "the standing order goes on" more $((rents + 1)) rents
   await "the auditor goes on" more $((audits + 1)) audits
   [ "$(ask sum)" = 400 ] || fail "the sum is no longer 400"
-  leader=$(ask auditor)
+  await "the auditor has a leader" is_led
   [ "$(jq .token <<< "$leader")" -ge "$token" ] || fail "the token of the leader was $token, and now $leader leads"
   token=$(jq .token <<< "$leader")
   note "$1: $(($(lines paid) / 2)) payments, $(lines printed) receipts, $(rents) rents, the leader is $leader"

@@ -39,6 +39,10 @@ public sealed class Branch : IHostingStartup, IStartupFilter
         app.MapPut("/bills/{id}", (string id, IGrainFactory grains) => grains.GetGrain<IBill>(id).SendAsync());
         app.MapGet("/bills/{id}", (string id, IGrainFactory grains) => grains.GetGrain<IBill>(id).WhereAsync());
         app.MapPut("/tickers/{id}", (string id, IGrainFactory grains) => grains.GetGrain<ITicker>(id).StartAsync());
+        app.MapPut("/carts/{id}/{total}", (string id, int total, IGrainFactory grains) => grains.GetGrain<ICart>(id).SetAsync(total));
+        app.MapGet("/carts", async (string[] id, IGrainFactory grains) =>
+            string.Concat(await Task.WhenAll(id.Select(async cart => $"{cart} {await grains.GetGrain<ICart>(cart).ReadAsync()}\n")))
+        );
         app.MapGet("/silos", (IClusterMembershipService silos) =>
             string.Concat(silos.CurrentSnapshot.Members.Values.Select(silo => $"{silo.Name} {silo.SiloAddress} {silo.Status}\n"))
         );
