@@ -66,7 +66,7 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
             var notes = await run.FollowAsync(isThorough: retries || _taken is not null, cancellationToken);
             var (took, isCurrent) = (time.GetElapsedTime(began), notes.IsComplete && !run.IsListing);
             // A list shares the time with the changes, so that it ends, and the notes do not overflow meanwhile.
-            while (run.IsListing && time.GetElapsedTime(began) <= (2 * took) + PauseMin)
+            while (run.IsListing && time.GetElapsedTime(began) <= (2 * took) + PauseMax)
                 await run.ListAsync(cancellationToken);
             var hasGap = await run.FillGapAsync(notes, cancellationToken);
             await run.StoreIfDueAsync(isCurrent && _taken is not null).WaitAsync(cancellationToken);
