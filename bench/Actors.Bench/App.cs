@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using Actors.Bench.Backups;
+using Actors.Bench.Feeds;
 using Actors.Bench.Growth;
 using Actors.Bench.Inheritance;
 using Actors.Bench.Places;
@@ -149,6 +150,13 @@ internal sealed class App(TextWriter output, TextWriter error)
         if (_options.Instead.Scale(parsed) is { } grains)
             return await ReportAsync(
                 new ScaleRun(grains, settings, progress).RunAsync,
+                result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
+                json,
+                cancellationToken
+            );
+        if (_options.Instead.Feed(parsed) is { } fed)
+            return await ReportAsync(
+                new FeedRun(BenchOptions.Tool, fed, settings, progress).RunAsync,
                 result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
                 json,
                 cancellationToken

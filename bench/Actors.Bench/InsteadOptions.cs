@@ -80,6 +80,13 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
+    private readonly Option<int?> _feed = OptionKinds.Count(
+        "--feed",
+        "Instead: measure what a feed costs, how soon PostgreSQL has a write, and the first list of so many states.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<bool> _grains = new("--grains")
     {
         Description = "Instead: compare a write-once grain with the registers of its own silo, at 64 callers.",
@@ -161,6 +168,7 @@ internal sealed class InsteadOptions
             _states,
             _soak,
             _scale,
+            _feed,
             _grains,
             _tls,
             _storage,
@@ -200,6 +208,9 @@ internal sealed class InsteadOptions
 
     /// <summary>How many grains write on clusters of several sizes; null to compare systems.</summary>
     public int? Scale(ParseResult parsed) => parsed.GetValue(_scale);
+
+    /// <summary>How many states a feed lists; null to compare systems.</summary>
+    public int? Feed(ParseResult parsed) => parsed.GetValue(_feed);
 
     /// <summary>The run that compares something else than systems; null if none was asked for.</summary>
     /// <param name="parsed">The command line.</param>

@@ -40,7 +40,12 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
             );
         if (parts.Contains(ChainPart.Full))
         {
-            await using var postgres = await PostgresServers.StartAsync(settings.EmptyPlace("postgres"), progress, cancellationToken);
+            await using var postgres = await PostgresServers.StartAsync(
+                settings.EmptyPlace("postgres"),
+                replicates: false,
+                progress,
+                cancellationToken
+            );
             var (dump, restore) = await postgres.MeasureDumpAsync(states, cancellationToken);
             _figures.AddRange(
                 new($"backup of {all}, s", large.Backup.Seconds, "pg_dump", dump, 1),

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Actors.Bench.Activations;
 using Actors.Bench.Backups;
+using Actors.Bench.Feeds;
 using Actors.Bench.Grains;
 using Actors.Bench.Growth;
 using Actors.Bench.Inheritance;
@@ -52,6 +53,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         },
         Sized<SoakResult>("soak", 1_000_000, result => Table(result.Figures(), result.Rows())),
         Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
+        Sized<FeedResult>("feed", 1_000_000, result => Table(result.Figures(), result.Rows())),
     ];
 
     public string FileName => $"{Name}.jsonl";

@@ -24,6 +24,9 @@ internal sealed class PostgresServers : IAsyncDisposable
 
     private PostgresServers(string directory, string programs) => (_directory, _programs) = (directory, programs);
 
+    /// <summary>The connection string of the server without standbys.</summary>
+    public static string Alone => ConnectionTo(AlonePort);
+
     public static void AddStorages(ISiloBuilder silo)
     {
         foreach (var (name, port) in ((string, int)[])[(StoringGrains.Replicated, PrimaryPort), (StoringGrains.Postgres, AlonePort)])
@@ -31,10 +34,16 @@ internal sealed class PostgresServers : IAsyncDisposable
     }
 
     /// <param name="directory">Where their data goes; empty.</param>
+    /// <param name="replicates">Whether the server with standbys starts too.</param>
     /// <param name="progress">Where to name the version.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="BenchException">A server is not installed, or does not start.</exception>
-    public static async Task<PostgresServers> StartAsync(string directory, Progress progress, CancellationToken cancellationToken)
+    public static async Task<PostgresServers> StartAsync(
+        string directory,
+        bool replicates,
+        Progress progress,
+        CancellationToken cancellationToken
+    )
     {
         if ((Directory.Exists(Versions) ? Directory.GetDirectories(Versions).Max(StringComparer.Ordinal) : null) is not { } latest)
             throw new BenchException($"PostgreSQL is missing in {Versions}. Install it: apt-get install postgresql; bench/run does so.");
@@ -42,7 +51,9 @@ internal sealed class PostgresServers : IAsyncDisposable
         try
         {
             progress.Say((await servers.RunAsync("postgres", ["--version"], cancellationToken)).Trim());
-            await servers.StartPostgresAsync(cancellationToken);
+            await servers.StartNewAsync(AlonePort, cancellationToken);
+            if (replicates)
+                await servers.StartReplicatedAsync(cancellationToken);
             return servers;
         }
         catch
@@ -53,7 +64,11 @@ internal sealed class PostgresServers : IAsyncDisposable
     }
 
     /// <summary>Does now what PostgreSQL would do after a fill, during some measurement.</summary>
-    public static Task SettleAsync(CancellationToken cancellationToken) => ExecuteAsync(AlonePort, "vacuum analyze", cancellationToken);
+    public static Task SettleAsync(CancellationToken cancellationToken) => AskAsync("vacuum analyze", cancellationToken);
+
+    /// <summary>Runs a statement on the server without standbys.</summary>
+    public static Task<object?> AskAsync(string sql, CancellationToken cancellationToken) =>
+        ExecuteAsync(AlonePort, sql, cancellationToken);
 
     /// <summary>Stores <see cref="LargeStates"/> in the server that is alone, and measures the seconds of a dump and its restore. Like our
     /// backups, the dump is not compressed.</summary>
@@ -112,16 +127,18 @@ internal sealed class PostgresServers : IAsyncDisposable
     private static string ConnectionTo(int port) =>
         $"Host={Host};Port={port};Username={User};Maximum Pool Size={ConnectionsPerSilo};Max Auto Prepare=10;No Reset On Close=true";
 
-    private async Task StartPostgresAsync(CancellationToken cancellationToken)
+    private async Task StartNewAsync(int port, CancellationToken cancellationToken)
     {
         var schema = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Storage", "postgres.sql"), cancellationToken);
-        foreach (var port in (int[])[AlonePort, PrimaryPort])
-        {
-            var data = await NewDirectoryAsync(port, cancellationToken);
-            await RunAsync("initdb", ["--pgdata", data, "--username", User, "--auth", "trust", "--no-locale"], cancellationToken);
-            await StartAsync(data, port, cancellationToken);
-            await ExecuteAsync(port, schema, cancellationToken);
-        }
+        var data = await NewDirectoryAsync(port, cancellationToken);
+        await RunAsync("initdb", ["--pgdata", data, "--username", User, "--auth", "trust", "--no-locale", "-EUTF8"], cancellationToken);
+        await StartAsync(data, port, cancellationToken);
+        await ExecuteAsync(port, schema, cancellationToken);
+    }
+
+    private async Task StartReplicatedAsync(CancellationToken cancellationToken)
+    {
+        await StartNewAsync(PrimaryPort, cancellationToken);
         foreach (var port in Enumerable.Range(PrimaryPort + 1, Standbys))
         {
             var data = await NewDirectoryAsync(port, cancellationToken);

@@ -37,6 +37,8 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.Activate once => EachAsync(once, once.Way, once.Grains, once.Time, index =>
                 ReadAsync(once.Way, once.First + index, deactivates: false)
             ),
+            SiloOrder.Spread spread => new SiloFeeds(services).WriteAsync(spread, cancellationToken),
+            SiloOrder.List list => new SiloFeeds(services).ListAsync(list.Feed, cancellationToken),
             _ => throw new UnreachableException(),
         };
 

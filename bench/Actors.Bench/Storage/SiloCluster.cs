@@ -30,6 +30,9 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.Sweeps"/>
     public bool Sweeps { get; init; } = true;
 
+    /// <inheritdoc cref="SiloSettings.Feeds"/>
+    public IReadOnlyList<string> Feeds { get; init; } = [];
+
     /// <summary>The disk of <see cref="Faulty"/>; null for an ordinary one.</summary>
     public SlowDisk? Disk { get; init; }
 
@@ -115,7 +118,10 @@ internal sealed record SiloCluster(string Program) : IServers
     private ServerSpec Application(string directory, int node)
     {
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
-        var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, HasPostgres, Network is not null, Sweeps);
+        var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, HasPostgres, Network is not null, Sweeps)
+        {
+            Feeds = Feeds,
+        };
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);
         if (node == Faulty && Disk is not null)

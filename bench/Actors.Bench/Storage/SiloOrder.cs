@@ -10,6 +10,8 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(Fill), nameof(Fill))]
 [JsonDerivedType(typeof(Reactivate), nameof(Reactivate))]
 [JsonDerivedType(typeof(Activate), nameof(Activate))]
+[JsonDerivedType(typeof(Spread), nameof(Spread))]
+[JsonDerivedType(typeof(List), nameof(List))]
 internal abstract record SiloOrder
 {
     /// <summary>The processes whose CPU time counts, that of the callers included; null to measure none.</summary>
@@ -32,4 +34,10 @@ internal abstract record SiloOrder
 
     /// <summary>Activates stored grains once each, until they or the time run out.</summary>
     public sealed record Activate(string Way, int First, int Grains, TimeSpan Time) : SiloOrder;
+
+    /// <summary>Writes many grains in turn. With a rate, the latencies are those from a write to its row in PostgreSQL.</summary>
+    public sealed record Spread(LoadTimes Times, double? PerSecond) : SiloOrder;
+
+    /// <summary>Has a paused feed list all states.</summary>
+    public sealed record List(string Feed) : SiloOrder;
 }

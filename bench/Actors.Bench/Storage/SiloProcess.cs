@@ -36,6 +36,7 @@ internal static class SiloProcess
                 );
                 silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
                 silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
+                SiloFeeds.Add(silo.Services, settings.Feeds);
                 if (settings.IsGuest)
                     silo.UseWriteOnce(options => (options.Votes, options.DataDirectory) = (false, ""))
                         .ConfigureEndpoints(IPAddress.Loopback, port, port + 1);

@@ -16,6 +16,9 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, b
     private const int BasePort = 7600,
         PortsPerSilo = 10;
 
+    /// <summary>Those of <see cref="SiloFeeds"/> that it has.</summary>
+    public IReadOnlyList<string> Feeds { get; init; } = [];
+
     public bool IsGuest => Node >= Count;
 
     public static int PortOf(int node) => BasePort + (node * PortsPerSilo);

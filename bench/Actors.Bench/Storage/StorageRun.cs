@@ -44,7 +44,7 @@ internal sealed class StorageRun(StoredGrains stored, Layout[] layouts, BenchSet
         if (network is null)
             progress.Say("Only root may make networks, so the three places are not measured.");
         await using (await RedisServer.StartAsync(settings.EmptyPlace("redis"), cancellationToken))
-        await using (await PostgresServers.StartAsync(settings.EmptyPlace("postgres"), progress, cancellationToken))
+        await using (await PostgresServers.StartAsync(settings.EmptyPlace("postgres"), replicates: true, progress, cancellationToken))
             for (_round = 1; _round <= settings.Rounds; _round++)
             {
                 await using (var running = await stored.StartAsync(earlier, filledEarlier, cancellationToken))

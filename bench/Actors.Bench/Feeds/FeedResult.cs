@@ -1,0 +1,63 @@
+using System.Globalization;
+using System.Text.Json.Serialization;
+using static Actors.Bench.Results.TargetRows;
+
+namespace Actors.Bench.Feeds;
+
+/// <summary>What a feed of state costs, and how soon it delivers.</summary>
+/// <param name="Without">A cluster without a feed.</param>
+/// <param name="With">One with a feed whose handler does nothing.</param>
+/// <param name="PacedPerSecond">The writes a second while the delays were measured.</param>
+/// <param name="P50Ms">The median delay from a confirmed write to its row in PostgreSQL.</param>
+/// <param name="P99Ms">Its 99th percentile.</param>
+/// <param name="Lists">The first lists of many states.</param>
+internal sealed record FeedResult(
+    [property: JsonPropertyName("without")] FeedLoad Without,
+    [property: JsonPropertyName("with")] FeedLoad With,
+    [property: JsonPropertyName("paced_per_s")] double PacedPerSecond,
+    [property: JsonPropertyName("p50_ms")] double P50Ms,
+    [property: JsonPropertyName("p99_ms")] double P99Ms,
+    [property: JsonPropertyName("lists")] FeedLists Lists
+)
+{
+    private const double P50MsMax = 100,
+        P99MsMax = 1000,
+        SpeedMin = 0.9,
+        IdlePercentMax = 1,
+        MiBMax = 200e6 / (1024 * 1024);
+
+    /// <summary>The headings of the columns before the target.</summary>
+    public string[] Figures() => [string.Create(CultureInfo.InvariantCulture, $"lists of {Lists.States:N0} states"), "measured"];
+
+    /// <summary>Name, number, target, and whether it is reached.</summary>
+    public IReadOnlyList<string[]> Rows() =>
+        [
+            ["writes/s without a feed", Number(Without.PerSecond, 0), "", ""],
+            Row("with a handler that does nothing", With.PerSecond, 0, SpeedMin * Without.PerSecond, atLeast: true),
+            ["paced writes/s with PostgreSQL", Number(PacedPerSecond, 0), "", ""],
+            Row("from a write to its row, p50 ms", P50Ms, 0, P50MsMax, atLeast: false),
+            Row("from a write to its row, p99 ms", P99Ms, 0, P99MsMax, atLeast: false),
+            ["export, states/s", Number(Lists.ExportPerSecond, 0), "", ""],
+            Row("first list, states/s", Lists.PerSecond, 0, Lists.ExportPerSecond, atLeast: true),
+            ["first list into PostgreSQL, states/s", Number(Lists.RowsPerSecond, 0), "", ""],
+            Row("memory that the lists add to a node, MiB", Lists.AddedMiB, 0, MiBMax, atLeast: false),
+            ["three idle nodes, % of a core", Number(Without.IdlePercent, 1), "", ""],
+            Row("with an idle feed", With.IdlePercent, 1, Without.IdlePercent + IdlePercentMax, atLeast: false),
+        ];
+}
+
+/// <summary>The greatest rate of writes, and the CPU time of all nodes after it, in percent of a core.</summary>
+internal sealed record FeedLoad(
+    [property: JsonPropertyName("per_s")] double PerSecond,
+    [property: JsonPropertyName("idle_percent")] double IdlePercent
+);
+
+/// <summary>The rates of an export, of a list for a handler that does nothing, and of one into PostgreSQL; and by how much the lists raise
+/// the peak memory of any node.</summary>
+internal sealed record FeedLists(
+    [property: JsonPropertyName("states")] int States,
+    [property: JsonPropertyName("export_per_s")] double ExportPerSecond,
+    [property: JsonPropertyName("per_s")] double PerSecond,
+    [property: JsonPropertyName("rows_per_s")] double RowsPerSecond,
+    [property: JsonPropertyName("added_mib")] double AddedMiB
+);

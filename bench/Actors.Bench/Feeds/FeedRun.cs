@@ -1,0 +1,113 @@
+using System.Diagnostics;
+using Actors.Bench.Load;
+using Actors.Bench.States;
+using Actors.Bench.Storage;
+using Actors.Bench.Systems;
+
+namespace Actors.Bench.Feeds;
+
+/// <summary>Measures feeds of state. Each part has a new cluster, because the stores note changes for a paused feed too.</summary>
+/// <param name="tool">The path of the command <c>actors</c>.</param>
+/// <param name="states">How many states the lists have.</param>
+/// <param name="settings">For how long, and where the data goes.</param>
+/// <param name="progress">Where to say what is being done.</param>
+internal sealed class FeedRun(string tool, int states, BenchSettings settings, Progress progress)
+{
+    private readonly SiloCluster _silos = new(typeof(FeedRun).Assembly.Location) { Sweeps = false };
+    private readonly LoadTimes _times = new(settings.FirstWarmUp / 2, 2 * settings.Times.Window);
+
+    public async Task<FeedResult> RunAsync(CancellationToken cancellationToken)
+    {
+        var directory = settings.EmptyPlace("feed");
+        FeedResult result;
+        await using (await PostgresServers.StartAsync(directory, replicates: false, progress, cancellationToken))
+        {
+            var lists = await ListAsync(Path.Combine(directory, "lists"), cancellationToken);
+            var without = await LoadAsync(Path.Combine(directory, "without"), [], cancellationToken);
+            var with = await LoadAsync(Path.Combine(directory, "with"), [SiloFeeds.Nothing], cancellationToken);
+            await using var running = await StartAsync(Path.Combine(directory, "paced"), [SiloFeeds.Table], cancellationToken);
+            // The pace begins anew after the warm-up: callers that it has held up would catch up during the window.
+            await SiloCluster.OrderAsync(running, new SiloOrder.Spread(new(TimeSpan.Zero, _times.WarmUp), null));
+            await EachAsync("wait", [SiloFeeds.Table], cancellationToken);
+            var paced = await SiloCluster.OrderAsync(
+                running,
+                new SiloOrder.Spread(_times with { WarmUp = settings.Times.WarmUp }, without.PerSecond / 2)
+            );
+            result = new(without, with, paced.OpsS!.Value, paced.P50Ms!.Value, paced.P99Ms!.Value, lists);
+        }
+        Directory.Delete(directory, recursive: true);
+        return result;
+    }
+
+    private async Task<FeedLoad> LoadAsync(string directory, string[] feeds, CancellationToken cancellationToken)
+    {
+        await using var running = await StartAsync(directory, feeds, cancellationToken);
+        var writes = (await SiloCluster.OrderAsync(running, new SiloOrder.Spread(_times, null))).OpsS!.Value;
+        progress.Say($"{(feeds is [] ? "without" : "with")} a feed: {writes:#,0} writes/s");
+        await EachAsync("wait", feeds, cancellationToken);
+        // The median leaves out what the load has left to do.
+        var (slices, slice) = (new double[5], _times.Window / 5);
+        for (var index = 0; index < slices.Length; index++)
+        {
+            var cpu = new CpuMeter(running.ProcessIds);
+            await Task.Delay(slice, cancellationToken);
+            slices[index] = 100 * cpu.Read().Servers / slice;
+        }
+        return new(writes, Results.Rounds.Median(slices));
+    }
+
+    private async Task<FeedLists> ListAsync(string directory, CancellationToken cancellationToken)
+    {
+        string[] feeds = [SiloFeeds.Nothing, SiloFeeds.Table];
+        await using (await StartAsync(directory, feeds, cancellationToken))
+            await EachAsync("pause", feeds, cancellationToken);
+        await new StateFiller(states).FillAsync(directory, SiloSettings.Count, cancellationToken);
+        await using var running = await (_silos with { Feeds = feeds }).StartAsync(directory, cancellationToken);
+        var started = Stopwatch.GetTimestamp();
+        await ActorsAsync(["state", "export", "--output", Path.Combine(directory, "export")], cancellationToken);
+        var (exported, before) = (
+            states / Stopwatch.GetElapsedTime(started).TotalSeconds,
+            running.ProcessIds.Select(Memory.PeakMiB).ToList()
+        );
+        var (listed, written) = (await PerSecondAsync(SiloFeeds.Nothing), await PerSecondAsync(SiloFeeds.Table));
+        if (await PostgresServers.AskAsync($"select count(*) from {SiloFeeds.Table}", cancellationToken) is long rows && rows != states)
+            throw new BenchException($"The table has {rows} rows for {states} states.");
+        var added = running.ProcessIds.Zip(before, (node, peak) => Memory.PeakMiB(node) - peak).Max();
+        // Otherwise PostgreSQL would vacuum it during the next measurements.
+        await EachAsync("pause", [SiloFeeds.Table], cancellationToken);
+        await PostgresServers.AskAsync($"drop table {SiloFeeds.Table}", cancellationToken);
+        progress.Say($"states/s: {exported:#,0} exported, {listed:#,0} listed, {written:#,0} into PostgreSQL");
+        return new(states, exported, listed, written, added);
+
+        async Task<double> PerSecondAsync(string feed) =>
+            states / (await SiloCluster.OrderAsync(running, new SiloOrder.List(feed))).ReadyS!.Value;
+    }
+
+    /// <summary>Starts silos, and waits until their feeds follow.</summary>
+    private async Task<RunningSystem> StartAsync(string directory, string[] feeds, CancellationToken cancellationToken)
+    {
+        var running = await (_silos with { Feeds = feeds }).StartAsync(directory, cancellationToken);
+        try
+        {
+            await EachAsync("wait", feeds, cancellationToken);
+            return running;
+        }
+        catch
+        {
+            await running.DisposeAsync();
+            throw;
+        }
+    }
+
+    private Task EachAsync(string command, string[] feeds, CancellationToken cancellationToken) =>
+        Task.WhenAll(feeds.Select(feed => ActorsAsync(["feed", command, feed], cancellationToken)));
+
+    private Task<string> ActorsAsync(string[] arguments, CancellationToken cancellationToken) =>
+        Tool.RunAsync(
+            "dotnet",
+            [tool, .. arguments, "--connect-timeout", "60", "--node", $"127.0.0.1:{SiloSettings.PortOf(0)}"],
+            "actors",
+            "see global.json",
+            cancellationToken
+        );
+}
