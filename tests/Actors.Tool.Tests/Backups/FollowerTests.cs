@@ -76,6 +76,16 @@ public sealed class FollowerTests : IDisposable
     }
 
     [Fact]
+    public async Task A_file_that_is_cut_under_the_follower_ends_its_chain()
+    {
+        var chain = await _node.WriteAsync(_directory.Path, 1);
+        var following = _node.FollowAsync(_directory.Path, Full, 1);
+        await Eventually.IsAsync("the chain is continued", () => Task.FromResult(File.Exists(chain.PathOf(2))));
+        File.WriteAllBytes(chain.PathOf(1), [0]);
+        Assert.Contains(await following, each => each.Message.EndsWith($"has changed '{chain.PathOf(1)}'."));
+    }
+
+    [Fact]
     public async Task A_second_follower_is_refused()
     {
         using var first = new FollowedDirectory(_directory.Path);
