@@ -29,6 +29,8 @@ internal sealed partial record BackupCatalog(
         {
             if (File.Exists(path))
                 return new(path, [], [await ReadSingleAsync(path)], []);
+            if (!Directory.Exists(path))
+                throw new BackupException($"There is no directory or file '{path}'.");
             var (chains, singles, problems) = (new List<BackupChain>(), new List<BackupMoment>(), new List<string>());
             foreach (var folder in FoldersOf(path))
                 chains.Add(await BackupChain.ReadAsync(folder, verify, cancellationToken));
@@ -98,7 +100,10 @@ internal sealed partial record BackupCatalog(
         return found
             ?? throw (
                 Moments is [var first, ..]
-                    ? new($"'{Path}' has no backup as early as {Operations.Moments.Show(limit)}. Its first is of {Show(first)}.")
+                    ? new(
+                        $"'{Path}' has no backup as early as {Operations.Moments.Show(limit, TimeProvider.System)}. "
+                            + $"Its first is of {Show(first)}."
+                    )
                     : NoBackups()
             );
     }

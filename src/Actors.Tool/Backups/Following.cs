@@ -29,7 +29,7 @@ internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<B
         {
             // That is how it ends.
         }
-        return Answer.Printed;
+        return Answer.Printed.Noting("Stopped. The same command continues the backups.");
 
         Task<IBackupNode> ConnectAsync(CancellationToken _) => Task.FromResult<IBackupNode>(new BackupRoute(cluster));
     }

@@ -35,7 +35,7 @@ internal static class RestoreCommand
             using var cluster = program.Open(parsed);
             var path = parsed.GetRequiredValue(file);
             var (keeps, expiring) = (parsed.GetValue(keepAges), 0L);
-            var answer = await choice.UseAsync(parsed, path, RestoreAsync, cancellationToken);
+            var answer = (await choice.UseAsync(parsed, path, RestoreAsync, cancellationToken)).Noting("Restored: the cluster answers.");
             return expiring == 0 ? answer : BackupAnswer.With(answer, new RestoredExpiry(expiring, keeps));
 
             Task<Answer> RestoreAsync(IBackup backup) =>

@@ -45,7 +45,7 @@ internal static class Parsers
         if (at is null)
             result.AddError($"'{text}' is not a time: write {Moments.Examples}.");
         else if (at > now + ClockSkewMax)
-            result.AddError($"'{text}' is in the future: it is now {Moments.Show(now, time)}. Add the date or the offset that you mean.");
+            result.AddError($"'{text}' is in the future: it is now {Moments.Show(now, time)}. Add 'yesterday', a date or an offset.");
         return at;
     }
 
