@@ -96,7 +96,7 @@ internal sealed partial record BackupCatalog(
             && (chain.Moments is [.., var good] ? good.TakenAt < limit : chain.BeganAt <= end)
         );
         if (broken is not null)
-            throw new BackupException(broken.Problem + (found is null ? "" : $" To go on without that file, ask for {Show(found)}."));
+            throw new BackupException(broken.Problem + (found is null ? "" : $" To go on without that file, give the time {Show(found)}."));
         return found
             ?? throw (
                 Moments is [var first, ..]

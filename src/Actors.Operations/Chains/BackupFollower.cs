@@ -130,7 +130,7 @@ internal sealed class BackupFollower(
         : age >= options.Keep ? "The last one is as old as backups are kept."
         : chain.Files.Count > IncrementsMax ? $"The last one has {IncrementsMax:N0} increments."
         : chain.Files.Skip(1).Sum(file => file.Bytes) > Math.Max(RenewedBytesMin, chain.Files[0].Bytes)
-            ? "The increments have outgrown the last one."
+            ? "The increments have outgrown their full backup."
         : null;
 
     private async Task BeginAsync(string reason, CancellationToken cancellationToken)

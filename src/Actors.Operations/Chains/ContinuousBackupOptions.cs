@@ -7,7 +7,7 @@ public sealed record ContinuousBackupOptions
 {
     internal static readonly TimeSpan EveryMin = TimeSpan.FromSeconds(5);
 
-    /// <summary>The time between two increments, 5 seconds to a day. Default: a minute.</summary>
+    /// <summary>The time between two increments, 5 seconds to a day. Default: 1 minute.</summary>
     public TimeSpan Every { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>How far back moments can be restored, at least <see cref="Every"/>. Older files are deleted, but never the latest chain.

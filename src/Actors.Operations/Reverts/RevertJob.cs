@@ -98,7 +98,7 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
                         + "--resume FILE', take it back with 'actors state undo FILE', or name a new undo file."
             );
         if (file.IsFinished)
-            throw new RefusedException($"The run that has left '{file.Path}' has ended. For a new one, move that file away.");
+            throw new RefusedException($"'{file.Path}' belongs to a run that has ended. For a new one, move that file away.");
         var plan = new RevertTally(file.Plan) { Warning = WarningOf(file) };
         return await ConfirmAsync(plan.ToSummary(file.Header, file.Path)) ? await WriteAsync(file, isResumed: true) : file.Plan;
     }

@@ -2,7 +2,6 @@ namespace Actors.Server.Backups;
 
 /// <summary>What a node keeps of the backups that are being read. A backup supersedes the earlier ones of its <i>lane</i>, and no others:
 /// single backups share one lane, and each chain has one for its base and one for its increments.</summary>
-/// <param name="time">The clock.</param>
 internal sealed class KeptBackups<T>(TimeProvider time)
     where T : class
 {

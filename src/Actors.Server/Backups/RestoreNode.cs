@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Actors.Protocol.Node;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Server.Transport;

@@ -42,7 +42,7 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
             yield return new(
                 ProblemNames.FeedRefused,
                 feed.Name,
-                $"Its handler has not taken {Amounts.Of(feed.SetAside.Count, "state")}: {first.Reason}.",
+                $"It has set aside {Amounts.Of(feed.SetAside.Count, "state")}: {first.Reason}.",
                 "'actors feed list' names them, and the silo's log has the errors. Fix the handler or the states; the feed retries them."
             );
     }

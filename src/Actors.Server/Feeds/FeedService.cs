@@ -92,7 +92,9 @@ internal sealed class FeedService(GrainId id, Silo silo, ILoggerFactory loggers,
             var written = await node.AskAcceptorsAsync(acceptors =>
                 acceptors.OpenNotes().Durable.Number > after ? Task.CompletedTask : node.NextWrite()
             );
-            await written.WaitAsync(LongPollMax, services.OwnClock()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await written
+                .WaitAsync(LongPollMax, services.OwnClock())
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
             return true;
         });
 

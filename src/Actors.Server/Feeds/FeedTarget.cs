@@ -69,7 +69,7 @@ internal sealed partial class FeedTarget(string name, IStateFeedHandler handler,
             {
                 SetAside(state, refusal.GetType().Name, refusal);
                 if (++refusals >= RefusalsMax && !hasTaken)
-                    throw new InvalidOperationException($"The handler takes no state: it throws {refusal.GetType().Name}.", refusal);
+                    throw new InvalidOperationException($"The handler throws {refusal.GetType().Name} for every state tried.", refusal);
             }
             else
                 foreach (var half in some.Shuffle().Chunk((some.Length + 1) / 2))

@@ -70,7 +70,7 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
     public async Task RemoveAsync(string feed, CancellationToken cancellationToken = default)
     {
         if ((await SilosAsync(cancellationToken))[feed].FirstOrDefault() is { } running)
-            throw new InvalidOperationException($"Silo '{running.Name}' has feed '{feed}'. Remove it from the code first, or pause it.");
+            throw new InvalidOperationException($"Silo '{running.Name}' has feed '{feed}'. Remove it from the code first.");
         await ChangeAsync(feed, static _ => null, cancellationToken);
         await nodes.DropAsync(
             (await silo.Inspector.GetNodesAsync(cancellationToken)).Where(node => node.Answers).Select(node => node.Node),

@@ -46,7 +46,7 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
     /// <summary>Sets the interval of backups; null for none. Returns why that is refused, or null.</summary>
     /// <exception cref="ClusteringException">Too few nodes have stored it.</exception>
     public async Task<string?> ExpectAsync(TimeSpan? every) =>
-        every <= TimeSpan.Zero || every > EveryMax ? $"The interval is above 0 and at most {EveryMax.Days} days."
+        every <= TimeSpan.Zero || every > EveryMax ? $"The interval must be above 0 and at most {EveryMax.Days} days."
         : !IsShared ? $"The cluster watches its backups from format {FormatRange.Changes} on. 'actors status' shows what that waits for."
         : await SpreadAsync(new(Expected: new(every, Now))) > cluster.Nodes.Count / 2 ? null
         : throw new ClusteringException("Too few nodes have stored the interval.");

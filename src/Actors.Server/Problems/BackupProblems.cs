@@ -16,7 +16,7 @@ internal static class BackupProblems
                 Subject,
                 FormattableString.Invariant($"Its last backup is as of {last.TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, ")
                     + $"and it expects one every {Amounts.OfTime(every)}. A restore would lose all later writes.",
-                "Read the log of 'actors backup', and start it again. If you now back up less often, say so: 'actors backup expect 1d'.",
+                "Read the log of 'actors backup', and start it again. If you now back up less often, run 'actors backup expect TIME'.",
                 last.OverdueAt
             ),
             null when IsMissing(survey) => new(

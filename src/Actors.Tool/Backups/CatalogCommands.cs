@@ -12,7 +12,7 @@ internal static class CatalogCommands
         var all = new Option<bool>("--all") { Description = "Show a row for each moment, instead of one for each chain." };
         var command = new ToolCommand(
             "list",
-            "Show the moments that a directory can restore, their sizes and the gaps. Exit code 1 if a file is missing, cut or foreign.",
+            "Show the moments that a directory can restore, their sizes and the gaps. Exit code 1 if a file is missing or bad.",
             $"{program.Prefix}backup list /backups"
         )
         {

@@ -17,9 +17,9 @@ internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<B
         if (directory == FileArguments.Standard || File.Exists(directory))
             throw new UsageException($"'{directory}' is not a directory. With --follow, name one: the command names the files.");
         if (options.Every < ContinuousBackupOptions.EveryMin)
-            throw new UsageException("--every is at least 5s, because each increment pauses the nodes for some milliseconds.");
+            throw new UsageException("--every must be at least 5s, because each increment pauses the nodes for some milliseconds.");
         if (options.Keep < options.Every)
-            throw new UsageException("--keep is at least as long as --every.");
+            throw new UsageException("--keep must be at least as long as --every.");
         using var cluster = program.Open(parsed);
         try
         {

@@ -13,7 +13,6 @@ namespace Actors.Protocol.Node.Accepting;
 /// needs no sync of its own, and no crash leaves a change without it. A store without readers notes nothing.
 /// </summary>
 /// <remarks>For the thread of the acceptors. A reader that lags too far is dropped, and learns that from <see cref="Advance"/>.</remarks>
-/// <param name="memory">The store.</param>
 internal sealed class ChangeNotes(AcceptorMemory memory)
 {
     /// <summary>A further reader takes the place of the one that lags most.</summary>

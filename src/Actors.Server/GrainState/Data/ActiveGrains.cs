@@ -51,7 +51,7 @@ internal sealed partial class ActiveGrains(
         }
         catch (Exception exception)
         {
-            LogNotDeactivated(GrainId.Parse(alike[0]), $"{exception.Message} So may {alike.Length - 1} more, up to {alike[^1]}.");
+            LogNotDeactivated(GrainId.Parse(alike[0]), $"{exception.Message} That concerns the changed grains up to {alike[^1]}.");
         }
     }
 
