@@ -63,7 +63,7 @@ internal static class SiloDifferences
         ("WriteOnceApiOptions", "ReaderPolicy WriterPolicy OperatorPolicy RefuseWrite", MayDiffer("each guards only its own port")),
         ("WriteOnceApiOptions", "GetStatus", MayDiffer()),
         ("ContinuousBackupOptions", "Every Keep BytesPerSecond", MayDiffer("each call has its own")),
-        ("RevertOptions", "DryRun SkipRefused Force Progress", MayDiffer("each call has its own")),
+        ("RevertOptions", "DryRun SkipRefused Force Confirm Progress", MayDiffer("each call has its own")),
         ("WriteOnceDashboardOptions", "BackupDirectory", MayDiffer("each reads its own files")),
         ("WriteOnceDashboardOptions", "OperatorPolicy AllowEditing", MayDiffer("each guards only its own port")),
         ("WriteOnceOptions", "Nodes", Refused(NodesTest)),
