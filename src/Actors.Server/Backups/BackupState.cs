@@ -85,19 +85,6 @@ internal abstract class BackupState(Cut cut, NodeRequests requests)
     /// <inheritdoc cref="ReadAsync" path="/exception"/>
     protected async Task<Dictionary<string, StorePage>> AskAsync(FrozenPageRequest request, CancellationToken cancellationToken)
     {
-        if (cut.Layout is not { Format: >= FormatRange.Changes, AcceptorsOfAll: not null } || !Sources.Contains(requests.Node))
-            return await AskSourcesAsync(request, cancellationToken);
-        var pages = await AskSourcesAsync(request with { Whole = requests.Node }, cancellationToken);
-        foreach (var node in Sources.Where(node => node != requests.Node))
-            if (pages.TryGetValue(requests.Node, out var own) && PageDigests.Resolve(pages[node], own) is { } resolved)
-                pages[node] = resolved;
-            else
-                return await AskSourcesAsync(request, cancellationToken);
-        return pages;
-    }
-
-    private async Task<Dictionary<string, StorePage>> AskSourcesAsync(FrozenPageRequest request, CancellationToken cancellationToken)
-    {
         var body = JsonSerializer.SerializeToUtf8Bytes(request, WireJson.Default.FrozenPageRequest);
         var (answers, problems) = await requests.AskAsync(Sources, Wire.FrozenPage, body, NodeRequests.AnswerMax, cancellationToken);
         if (!cut.Layout.Covers(answers.Keys))

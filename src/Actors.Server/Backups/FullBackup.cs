@@ -1,12 +1,15 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Server.Transport;
 
 namespace Actors.Server.Backups;
 
 /// <summary>All registers of a cut: see <see cref="BackupPages.Merge"/> and <see cref="FloorFilter"/>. Its caller may go back.</summary>
 internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(cut, requests)
 {
+    private readonly string _node = requests.Node;
     private readonly OpenRegisters? _open = cut.Request is null ? null : new(cut.Layout, []);
 
     // The floors that were last read. They mostly serve the next page too, unless a source has dropped out: a caller that goes back may
@@ -15,7 +18,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
 
     protected override async Task<StorePage?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken)
     {
-        var sources = await AskAsync(new(Id, after?.Value), cancellationToken);
+        var sources = await AskForDigestsAsync(new(Id, after?.Value), cancellationToken);
         var filter = new FloorFilter(after, BackupPages.Merge(Cut.Layout, sources));
         if (_floors is { } last && last.Sources == Sources.Count)
             filter.Take(last.After, last.Page);
@@ -30,5 +33,20 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
         if (_open is not null && page.Upto is null)
             Position = new(Cut.Layout.Epoch, Cut.Generation, Cut.CursorsOf(Sources), _open.Keys, IsProvisional: false);
         return page;
+    }
+
+    /// <summary>Has the other nodes send <see cref="PageDigests"/>, and asks again if this node lacks a value. Most pages of an increment
+    /// would be read twice, because they have the writes that are under way.</summary>
+    private async Task<Dictionary<string, StorePage>> AskForDigestsAsync(FrozenPageRequest request, CancellationToken cancellationToken)
+    {
+        if (Cut.Layout is not { Format: >= FormatRange.Changes, AcceptorsOfAll: not null } || !Sources.Contains(_node))
+            return await AskAsync(request, cancellationToken);
+        var pages = await AskAsync(request with { Whole = _node }, cancellationToken);
+        foreach (var node in Sources.Where(node => node != _node))
+            if (pages.TryGetValue(_node, out var own) && PageDigests.Resolve(pages[node], own) is { } resolved)
+                pages[node] = resolved;
+            else
+                return await AskAsync(request, cancellationToken);
+        return pages;
     }
 }

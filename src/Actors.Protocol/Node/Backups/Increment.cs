@@ -85,7 +85,8 @@ internal sealed class Increment
         Open.Forget(IsTrimmed);
         _keys = new(_keys.Where(key => IsOfState(key) || !IsTrimmed(key)));
         var spans = new List<KeySpan>();
-        foreach (var span in _keys.Select(key => new KeySpan(key, key)).Concat(_states.Select(SlotsOf)).OrderBy(span => span.First))
+        var singles = _keys.Where(key => !IsOfState(key)).Select(key => new KeySpan(key, key));
+        foreach (var span in singles.Concat(_states.Select(SlotsOf)).OrderBy(span => span.First))
             if (spans is not [.., var last] || last.Last.CompareTo(span.First) < 0)
                 spans.Add(span);
             else if (last.Last.CompareTo(span.Last) < 0)
