@@ -30,7 +30,7 @@ internal sealed partial record BackupCatalog(
             if (File.Exists(path))
                 return new(path, [], [await ReadSingleAsync(path)], []);
             if (!Directory.Exists(path))
-                throw new BackupException($"There is no directory or file '{path}'.");
+                throw new BackupException($"'{path}' cannot be read: there is no such directory or file.");
             var (chains, singles, problems) = (new List<BackupChain>(), new List<BackupMoment>(), new List<string>());
             foreach (var folder in FoldersOf(path))
                 chains.Add(await BackupChain.ReadAsync(folder, verify, cancellationToken));

@@ -1,11 +1,13 @@
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Compaction;
 
 /// <summary>Deletes the notes of changes that name purged states, so that a compaction removes these ids from the files too.</summary>
-internal sealed class NoteErasure(RegisterHost registers, [OwnClock] TimeProvider time)
+/// <remarks>It looks the node up only when it runs: a guest has this service too, and must make no node.</remarks>
+internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -19,7 +21,7 @@ internal sealed class NoteErasure(RegisterHost registers, [OwnClock] TimeProvide
     /// <exception cref="Protocol.Node.StoreException">Some of them may be left.</exception>
     public async Task RunAsync(TimeSpan patience, CancellationToken cancellationToken)
     {
-        var (node, began) = (registers.Node, time.GetTimestamp());
+        var (node, began) = (services.GetRequiredService<RegisterHost>().Node, time.GetTimestamp());
         // A store that does not vote can still be compacted.
         if (node.Inspect(NodeKeys.OwnChanges).Chosen is null)
             return;

@@ -110,7 +110,8 @@ internal sealed class FeedLog(GrainLogs logs, string name)
 }
 
 /// <summary>The record of a feed is no longer the one that was read. Unlike a conflict that a handler throws, this is no failure.</summary>
-internal sealed class FeedChangedException : Exception;
+[GenerateSerializer, Alias("actors.feed-changed-exception")]
+internal sealed class FeedChangedException() : Exception("An operator or another silo has changed the feed.");
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(FeedRecord))]

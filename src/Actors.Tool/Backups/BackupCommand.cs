@@ -117,10 +117,10 @@ internal static class BackupCommand
     private static double ParseRate(ArgumentResult result)
     {
         var text = result.Tokens[0].Value;
-        if (double.TryParse(text, CultureInfo.InvariantCulture, out var rate) && rate is >= 0 and <= 10_000)
+        if (double.TryParse(text, CultureInfo.InvariantCulture, out var rate) && rate is > 0 and <= 10_000)
             return rate;
         if (text.ToLowerInvariant() is not ("none" or "unlimited"))
-            result.AddError("--rate is a number of megabytes per second up to 10000, or 'none'.");
+            result.AddError("--rate is a number of megabytes per second above 0 and up to 10000, or 'none'.");
         return 0;
     }
 }

@@ -62,6 +62,8 @@ internal static class CatalogCommands
                 BackupFiles.VerifyAsync(file, new Told<BackupProgress>(line => tell($"{file}: {line}")), token)
             )
         );
+        if (catalog is { Chains: [], Moments: [], Problems: [] })
+            throw new UsageException($"'{path}' is a directory without backups.");
         var answer = AnswerOf(catalog, eachMoment: false, runner.Time);
         return answer.ExitCode == ExitCode.Done
             ? answer with

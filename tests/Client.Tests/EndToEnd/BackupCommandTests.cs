@@ -123,7 +123,8 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
             {
                 (whole[..^1], "ends in the middle"),
                 (With(whole.Length - 1, (byte)(whole[^1] ^ 1)), "is damaged"),
-                (With(17, 2), "has format 2; this program reads format 1"),
+                (With(17, 2), "is damaged"),
+                (With(17, 3), "has format 3; this program reads formats 1 and 2"),
                 ([1, 2, 3], "is no backup"),
             }
         )
