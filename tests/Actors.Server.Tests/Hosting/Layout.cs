@@ -34,7 +34,7 @@ internal sealed class Layout(int nodes = 3) : IAsyncDisposable
     public IHost ApplicationNode(string node, params string[] settings) => Build(Application, [.. OfNode(node), .. settings]);
 
     public Task StartGuestAsync(string guest, Action<ISiloBuilder>? configure = null) =>
-        Nodes.StartAsync(guest, Build(Application + configure, ["Votes=false"]));
+        Nodes.StartAsync(guest, Build(OwnPorts + (Application + configure), ["Votes=false"]));
 
     public T Get<T>(string silo)
         where T : notnull => Nodes.Services(silo).GetRequiredService<T>();
@@ -43,6 +43,13 @@ internal sealed class Layout(int nodes = 3) : IAsyncDisposable
 
     public async Task<HealthReportEntry> ReadinessAsync(string silo) =>
         (await Get<HealthCheckService>(silo).CheckHealthAsync(check => check.Name == "node", Token)).Entries["node"];
+
+    /// <summary>The default ones belong to <see cref="GuestTests"/>, which may run at the same time.</summary>
+    private static void OwnPorts(ISiloBuilder silo)
+    {
+        var ports = (FreePorts.One(), FreePorts.One());
+        silo.Configure<EndpointOptions>(o => (o.SiloPort, o.GatewayPort) = ports);
+    }
 
     private static void Application(ISiloBuilder silo)
     {
