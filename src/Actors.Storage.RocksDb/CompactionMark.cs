@@ -13,9 +13,7 @@ internal static class CompactionMark
     {
         try
         {
-            return
-                database.Get(Key, database.Meta) is { } record
-                && new WireReader(SealedRecord.Unseal(Key, record)).ReadNumber() is > 0 and var ticks
+            return database.GetMeta(Key) is { } record && new WireReader(SealedRecord.Unseal(Key, record)).ReadNumber() is > 0 and var ticks
                 ? new DateTimeOffset(ticks, TimeSpan.Zero)
                 : null;
         }

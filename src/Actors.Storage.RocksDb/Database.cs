@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using static Actors.Storage.RocksDb.Native;
 
 namespace Actors.Storage.RocksDb;
@@ -72,20 +71,14 @@ internal sealed partial class Database : IDisposable
         return number;
     }
 
-    /// <summary>A record; null if there is none.</summary>
+    /// <summary>A record, which may not exist.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>
-    public byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
+    public PinnedRecord Get(ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
     {
         nint error = 0;
         var found = rocksdb_get_pinned_cf(_handle, frozen?.Reading ?? _reading, family.Handle, key, key.Length, ref error);
         Require(error);
-        if (found == 0)
-            return null;
-        var value = rocksdb_pinnableslice_value(found, out var length);
-        var record = new byte[length];
-        Marshal.Copy(value, record, 0, record.Length);
-        rocksdb_pinnableslice_destroy(found);
-        return record;
+        return new(found);
     }
 
     /// <summary>False if there is surely no such register. It asks only buffers, filters and the cache, never the disk.</summary>

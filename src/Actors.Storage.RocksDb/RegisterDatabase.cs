@@ -64,14 +64,15 @@ internal sealed class RegisterDatabase : IDisposable
     internal string Statistics => _database.Statistics;
 
     /// <exception cref="StoreException">The record is damaged.</exception>
-    internal long ReadSequence() => Get(StoreSequence.Key, Meta) is { } record ? StoreSequence.FromRecord(record, _directory) : 0;
+    internal long ReadSequence() => GetMeta(StoreSequence.Key) is { } record ? StoreSequence.FromRecord(record, _directory) : 0;
 
     /// <inheritdoc cref="IRegisterStore.Read"/>
     internal AcceptorState Read(RegisterKey key, Snapshot? frozen = null)
     {
         Span<byte> buffer = stackalloc byte[RegisterKey.MaxBytes];
         var name = RegisterRecord.Key(key, buffer);
-        return Get(name, _database.Registers, frozen) is { } record ? RegisterRecord.Read(name, record, _directory) : AcceptorState.Initial;
+        using var record = Get(name, _database.Registers, frozen);
+        return record.Exists ? RegisterRecord.Read(name, record.Bytes, _directory) : AcceptorState.Initial;
     }
 
     /// <summary>The last slot of a log that has a proposal, from one on; -1 if there is none. Other registers may have names between the
@@ -91,7 +92,7 @@ internal sealed class RegisterDatabase : IDisposable
         return -1;
     }
 
-    internal StoreMeta? ReadMeta() => Get(StoreMeta.Key, Meta) is { } record ? StoreMeta.FromRecord(record, _directory) : null;
+    internal StoreMeta? ReadMeta() => GetMeta(StoreMeta.Key) is { } record ? StoreMeta.FromRecord(record, _directory) : null;
 
     internal void WriteMeta(StoreMeta meta)
     {
@@ -300,7 +301,13 @@ internal sealed class RegisterDatabase : IDisposable
 
     internal static byte[] Utf8(SlotKey slot) => Encoding.UTF8.GetBytes(slot.Key.Value);
 
-    internal byte[]? Get(ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
+    internal byte[]? GetMeta(ReadOnlySpan<byte> key)
+    {
+        using var record = Get(key, Meta);
+        return record.Exists ? record.Bytes.ToArray() : null;
+    }
+
+    private PinnedRecord Get(ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
     {
         try
         {
