@@ -48,6 +48,7 @@ internal sealed class NodeCommand : SettingsCommand
                 + "[default: localhost, IP addresses and the hosts of --cluster]"
         );
         Add("--api", null, NodeSettings.ApiKey, "Serve the HTTP API for registers, the map, locks and the cluster.");
+        Add("--backups", "DIR", NodeSettings.BackupsKey, "Backups from which the dashboard shows a state's history. [default: none]");
         Add("--http-connections", "NUMBER", NodeSettings.ConnectionsKey, "Number of HTTP connections that may be open. [default: 1000]");
 
         static string Of(string key) => $"{NodeSettings.Clustering}:{key}";

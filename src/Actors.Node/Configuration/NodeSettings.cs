@@ -8,13 +8,15 @@ namespace Actors.Node.Configuration;
 /// <param name="Insecure">Whether other machines may reach it without TLS.</param>
 /// <param name="Api">Whether it serves the HTTP API.</param>
 /// <param name="Connections">How many HTTP connections may be open.</param>
-internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecure, bool Api, int Connections)
+/// <param name="Backups">The directory from which the dashboard shows the history of states; null for none.</param>
+internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecure, bool Api, int Connections, string? Backups)
 {
     public const string Clustering = "Orleans:Clustering",
         NodesKey = $"{Clustering}:Nodes",
         DataKey = $"{Clustering}:DataDirectory",
         InsecureKey = $"{Clustering}:Insecure",
         ApiKey = "Actors:Api",
+        BackupsKey = "Actors:BackupDirectory",
         ConnectionsKey = "Actors:HttpConnections";
 
     /// <summary>What Orleans reads in its section, besides providers.</summary>
@@ -67,7 +69,8 @@ internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecur
             configuration.Flag(ApiKey),
             configuration[ConnectionsKey] is not { } text ? 1_000
                 : int.TryParse(text, out var most) && most > 0 ? most
-                : throw new SettingsException($"--http-connections must be a number above 0; it is '{text}'.")
+                : throw new SettingsException($"--http-connections must be a number above 0; it is '{text}'."),
+            configuration[BackupsKey]
         );
     }
 
@@ -78,7 +81,10 @@ internal sealed record NodeSettings(HttpSettings Http, bool HasTls, bool Insecur
             .GetChildren()
             .Concat(configuration.GetSection("Actors").GetChildren())
             .Select(section => section.Path)
-            .Except([Clustering, ApiKey, ConnectionsKey, .. OfOrleans.Select(key => $"Orleans:{key}")], StringComparer.OrdinalIgnoreCase);
+            .Except(
+                [Clustering, ApiKey, BackupsKey, ConnectionsKey, .. OfOrleans.Select(key => $"Orleans:{key}")],
+                StringComparer.OrdinalIgnoreCase
+            );
 
     /// <summary>The keys that stand for a list in one value. Configuration would merge them with the nodes of a file.</summary>
     private static Dictionary<string, string?> NodesOf(string list, IConfigurationSection configured)

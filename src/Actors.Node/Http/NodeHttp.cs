@@ -34,7 +34,9 @@ internal static class NodeHttp
         application.MapGet("/", () => TypedResults.LocalRedirect(Dashboard)).AllowAnonymous();
         // Without a policy, the packages admit as operators only callers on this machine.
         var operators = settings.HasTls ? nameof(CallerRole.Operator) : null;
-        var dashboard = application.MapWriteOnceDashboard(Dashboard, page => page.OperatorPolicy = operators);
+        var dashboard = application.MapWriteOnceDashboard(Dashboard, page =>
+            (page.OperatorPolicy, page.BackupDirectory) = (operators, settings.Backups)
+        );
         if (operators is not null)
             dashboard.RequireAuthorization(operators);
         if (settings.Api)

@@ -11,6 +11,7 @@ public sealed class NodeSettingsTests
     {
         var (read, settings) = await ReadAsync(
             "--Orleans:Clustering:Node=n2 --node n1 --cluster n1=a.example:7100,n2=[::1]:7100 --Orleans:ClusterId shop --tls-ca ca.pem"
+                + " --backups /backups"
         );
         Assert.Equal(("n1", "shop"), (read["Orleans:Clustering:Node"], read["Orleans:ClusterId"]));
         Assert.Equal("[::1]:7100", read["Orleans:Clustering:Nodes:n2"]);
@@ -18,6 +19,7 @@ public sealed class NodeSettingsTests
         Assert.Equal(["https://127.0.0.1:5080"], settings.Http.Urls);
         Assert.Contains("a.example", settings.Http.AllowedHosts);
         Assert.False(settings.Api);
+        Assert.Equal("/backups", settings.Backups);
         Assert.Empty(NodeSettings.UnknownKeys(read));
     }
 
