@@ -3,8 +3,8 @@ namespace Actors.Server.Feeds;
 /// <summary>Paces the steps of a leader's runs, measures its lag, and answers the callers that wait for it.</summary>
 internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
 {
-    /// <summary>A feed that keeps up pauses so many times as long as it has read. Under load it then skips more versions, and leaves the
-    /// cores to the writers.</summary>
+    /// <summary>A feed pauses so many times as long as it has spent on states that had changed in the round before, too. It then skips
+    /// more of their versions, and leaves the cores to the writers. For other states, a pause would only add delay.</summary>
     private const int PauseFactor = 6;
 
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(30),
@@ -20,6 +20,7 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
 
     // That of the callers that came before the present round.
     private TaskCompletionSource? _taken;
+    private HashSet<string> _changed = [];
     private long _currentAt = time.GetTimestamp();
     private long? _passedAt;
     private volatile bool _isIdle;
@@ -76,8 +77,7 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
             if (!isCurrent)
                 continue;
             AnswerWaiting(began);
-            var pause = TimeSpan.FromTicks(Math.Clamp(PauseFactor * run.ReadTime.Ticks, PauseMin.Ticks, PauseMax.Ticks));
-            await Task.WhenAny(_wanted.Task, Task.Delay(pause, time, cancellationToken));
+            await Task.WhenAny(_wanted.Task, Task.Delay(PauseAfter(notes.Logs, run.ReadTime), time, cancellationToken));
             if (notes.Logs.Count == 0 && !hasGap && !_wanted.Task.IsCompleted)
                 await RestAsync(noted = noted.IsCompleted ? nodes.AwaitNoteAsync(notes) : noted, run.HasWork, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
@@ -85,6 +85,13 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
     }
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private TimeSpan PauseAfter(IReadOnlyCollection<string> logs, TimeSpan read)
+    {
+        var repeated = read.Ticks * logs.Count(_changed.Contains) / Math.Max(1, logs.Count);
+        _changed = [.. logs];
+        return TimeSpan.FromTicks(Math.Clamp(PauseFactor * repeated, PauseMin.Ticks, PauseMax.Ticks));
+    }
 
     private async Task RestAsync(Task noted, bool hasWork, CancellationToken cancellationToken)
     {
