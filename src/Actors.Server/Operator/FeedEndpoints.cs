@@ -28,7 +28,11 @@ internal static class FeedEndpoints
             await (answer ?? Task.CompletedTask);
             return answer is not null;
         }
-        catch (Exception exception) when (exception is ArgumentException or InvalidOperationException)
+        catch (InvalidOperationException exception)
+        {
+            throw ProblemException.Malformed(exception.Message, StatusCodes.Status409Conflict);
+        }
+        catch (ArgumentException exception)
         {
             throw ProblemException.NotFound(exception.Message);
         }
