@@ -62,6 +62,9 @@ internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration?
     public Task<Proposal?[]> ReadAsync(IEnumerable<long> slots, CancellationToken cancellationToken) =>
         Task.WhenAll(slots.Select(slot => ReadAsync(slot, cancellationToken)));
 
+    /// <inheritdoc cref="ILogRegisters.PeekAsync"/>
+    public Task<Proposal[]?> PeekAsync(long[] slots) => _registers.PeekAsync(Array.ConvertAll(slots, Key));
+
     /// <summary>The mark with which an empty log begins; null if the cluster was never restored. See
     /// <see cref="RestoreMark.Key"/>.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>

@@ -94,6 +94,20 @@ internal sealed partial class PaxosNode
             ).Replies[0]
         )!;
 
+    /// <summary>The accepted or chosen values of some registers; null if the store lacks one, or cannot be read at present.</summary>
+    public Proposal[]? Peek(RegisterKey[] keys)
+    {
+        try
+        {
+            Proposal[] held = [.. keys.Select(key => _store.Read(key).Held).TakeWhile(value => value is not null).OfType<Proposal>()];
+            return held.Length == keys.Length ? held : null;
+        }
+        catch (Exception exception) when (exception is StoreException or ObjectDisposedException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>The slot below which this node has forgotten a log; 0 if its store cannot be read at present.</summary>
     public long FloorOf(SlotKey log)
     {

@@ -72,6 +72,10 @@ public interface ILogRegisters : IRegisters
     /// <param name="cancellationToken">Ends the wait.</param>
     internal Task<Outcome> ReadLastAsync(SlotKey log, CancellationToken cancellationToken) => Task.FromResult(Outcome.NoLastSlot);
 
+    /// <summary>What this node's own store holds for some registers; null if it lacks one, or if there is no store. A value may have lost,
+    /// so the caller needs a proof of its own, such as a decided hash.</summary>
+    internal Task<Proposal[]?> PeekAsync(RegisterKey[] keys) => Task.FromResult<Proposal[]?>(null);
+
     /// <summary>Like <see cref="TrimSoon"/>, but may skip nodes that keep neither of the two slots below the given one.</summary>
     internal void TrimRecent(SlotKey below) => TrimSoon(below);
 

@@ -1,5 +1,4 @@
 using Actors.GrainState.Versions;
-using Actors.Log;
 using Actors.Protocol.Register;
 
 namespace Actors.GrainState.Listing;
@@ -40,15 +39,10 @@ internal sealed class StateFold(string log)
         Size is { } size ? new(id, StateETag.Of(_slot, _version!.Id), size, withBytes ? Load() : null) : null;
 
     /// <summary>Null if parts are lost or changed.</summary>
-    private ReadOnlyMemory<byte>? Load()
-    {
-        if (_list is null)
-            return _version!.Value.Bytes;
-        using var state = new MemoryStream();
-        foreach (var place in _list.Places)
-            state.Write(PartAt(place).Span);
-        return state.ToArray() is var bytes && Blocks.Sha256Of(new(bytes)) == _list.Sha256 ? bytes : default(ReadOnlyMemory<byte>?);
-    }
+    private ReadOnlyMemory<byte>? Load() =>
+        _list is null ? _version!.Value.Bytes
+        : _list.Join(Array.ConvertAll(_list.Places, PartAt)) is { } bytes ? bytes
+        : default(ReadOnlyMemory<byte>?);
 
     private ReadOnlyMemory<byte> PartAt(long place) => _parts?.GetValueOrDefault(place) ?? default;
 }

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Actors.Log;
 using Actors.Protocol.Register;
 
@@ -85,11 +84,20 @@ internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider tim
     public Task<(long End, Proposal? Last)> FindLastAsync(long known) =>
         AskAsync(token => slots.FindLastAsync(known, GrainLogTrims.Every, token));
 
-    /// <inheritdoc cref="LogSlots.ReadChunksAsync"/>
-    /// <remarks>They may be of any life, or a large state could never be read while others are purged. So check their hash.</remarks>
+    /// <summary>The bytes of a large state; null if parts are gone or changed. Their hash proves them, so this node's own copies suffice.
+    /// And they may be of any life: otherwise a large state could never be read while others are purged.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>
-    public Task<ReadOnlySequence<byte>?> ReadChunksAsync(long[] chunks, long bytesMax, Func<Proposal, ReadOnlyMemory<byte>?> bytesOf) =>
-        AskAsync(token => slots.Of(Name).ReadChunksAsync(chunks, bytesMax, bytesOf, token));
+    public async Task<byte[]?> ReadPartsAsync(StateParts parts, int bytesMax)
+    {
+        if (
+            parts.Places.Length <= (bytesMax / StateRecord.PartBytesMax) + 1
+            && await AskAsync(_ => slots.PeekAsync(parts.Places)).ConfigureAwait(false) is { } held
+            && parts.Join(Array.ConvertAll(held, part => StateRecord.BytesOf(part) ?? default)) is { } own
+        )
+            return own;
+        var read = AskAsync(token => slots.Of(Name).ReadChunksAsync(parts.Places, bytesMax, StateRecord.BytesOf, token));
+        return await read.ConfigureAwait(false) is { } blocks ? parts.Join([.. blocks]) : null;
+    }
 
     /// <inheritdoc cref="LogSlots.TrimAsync"/>
     public Task<int> TrimAsync(long below, CancellationToken cancellationToken) => slots.TrimAsync(below, cancellationToken);

@@ -1,4 +1,3 @@
-using System.Buffers;
 using Actors.Log;
 using Actors.Protocol.Register;
 using Orleans.Storage;
@@ -106,9 +105,8 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
                 return (latest, null);
             if (StateRecord.PartsOf(latest.Record.Value) is not { } parts)
                 return (latest, latest.Record.Value.Bytes);
-            var bytes = await _life.ReadChunksAsync(parts.Places, StateBytesMax, StateRecord.BytesOf).ConfigureAwait(false);
-            if (bytes is { } state && Blocks.Sha256Of(state) == parts.Sha256)
-                return (latest, state.ToArray());
+            if (await _life.ReadPartsAsync(parts, StateBytesMax).ConfigureAwait(false) is { } state)
+                return (latest, state);
             var later = await FindAsync(latest.Slot).ConfigureAwait(false);
             if (later.ETag == latest.ETag)
                 throw new InvalidDataException(
@@ -123,8 +121,11 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
     /// <param name="state">Its bytes.</param>
     /// <param name="hasOpenTransaction">See <see cref="OpenTransactions"/>.</param>
     /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
-    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state, bool hasOpenTransaction = false) =>
-        new StateWrite(this, position, OpenTransactions.NewId(hasOpenTransaction), state).RunAsync();
+    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state, bool hasOpenTransaction = false)
+    {
+        var version = OpenTransactions.NewId(hasOpenTransaction);
+        return new StateWrite(this, position, version, state).RunAsync();
+    }
 
     /// <summary>Notes that the state was cleared.</summary>
     /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>

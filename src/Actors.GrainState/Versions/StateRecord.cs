@@ -122,4 +122,17 @@ internal static class StateRecord
 /// <summary>Where a state is that does not fit into a register.</summary>
 /// <param name="Places">The slots of its parts, in order.</param>
 /// <param name="Sha256">The hash of all parts together.</param>
-internal sealed record StateParts(long[] Places, string Sha256);
+internal sealed record StateParts(long[] Places, string Sha256)
+{
+    /// <summary>The state in some blocks; null if they have another hash.</summary>
+    public byte[]? Join(ReadOnlyMemory<byte>[] blocks)
+    {
+        var (state, at) = (GC.AllocateUninitializedArray<byte>(blocks.Sum(block => block.Length)), 0);
+        foreach (var block in blocks)
+        {
+            block.CopyTo(state.AsMemory(at));
+            at += block.Length;
+        }
+        return Blocks.Sha256Of(new(state)) == Sha256 ? state : null;
+    }
+}

@@ -186,6 +186,9 @@ internal sealed class RegisterHost(
     /// <summary>The floor in this node's own store, which suffices because trims reach every node.</summary>
     public long FloorOf(SlotKey log) => Node.FloorOf(log);
 
+    /// <remarks>The caller may be on the thread of the sockets, which must not wait for the disk.</remarks>
+    Task<Proposal[]?> ILogRegisters.PeekAsync(RegisterKey[] keys) => Task.Run(() => Node.Peek(keys));
+
     IDisposable ILogPeers.Serve(string log, AppendForPeer append) => _served.Add(log, append);
 
     Task<DecidedSlots?> ILogPeers.AppendAsync(string node, string log, long next, SlotBatch entries)
