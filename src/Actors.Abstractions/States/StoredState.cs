@@ -5,7 +5,18 @@ namespace Actors;
 /// <param name="ETag">Names the version. The grain sees the same ETag.</param>
 /// <param name="Size">The length of the serialized state in bytes.</param>
 /// <param name="Bytes">The serialized state: JSON, unless the storage has another serializer. Null if the state is damaged.</param>
-public record StoredState(GrainStateId Id, string ETag, int Size, ReadOnlyMemory<byte>? Bytes);
+public record StoredState(GrainStateId Id, string ETag, int Size, ReadOnlyMemory<byte>? Bytes)
+{
+    /// <summary>The same in all versions from the creation of the state until it is cleared; null if it is unknown.</summary>
+    internal uint? Lineage { get; init; }
+
+    /// <summary>Whether both have the same class, id, ETag and size, and the same memory as their bytes.</summary>
+    public virtual bool Equals(StoredState? other) =>
+        EqualityContract == other?.EqualityContract && (Id, ETag, Size, Bytes).Equals((other.Id, other.ETag, other.Size, other.Bytes));
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Id, ETag);
+}
 
 /// <summary>One version of a grain's state, as an object.</summary>
 /// <typeparam name="T">The class of the state.</typeparam>

@@ -36,7 +36,7 @@ internal sealed class StateFold(string log)
 
     /// <summary>The state; null if there is none.</summary>
     public StoredState? ToState(GrainStateId id, bool withBytes) =>
-        Size is { } size ? new(id, StateETag.Of(_slot, _version!.Id), size, withBytes ? Load() : null) : null;
+        Size is { } size ? StateListing.Describe(id, _slot, _version!, size, withBytes ? Load() : null) : null;
 
     /// <summary>Null if parts are lost or changed.</summary>
     private ReadOnlyMemory<byte>? Load() =>

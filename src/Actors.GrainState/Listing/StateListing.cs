@@ -75,6 +75,10 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
     public async Task<StoredState?> FindAsync(GrainStateId id, bool withBytes) =>
         await LoadAsync(id, await logs.StateOf(id).FindAsync(0).ConfigureAwait(false), withBytes).ConfigureAwait(false);
 
+    /// <summary>The version in a slot, as lists show it.</summary>
+    public static StoredState Describe(GrainStateId id, long slot, Proposal version, int size, ReadOnlyMemory<byte>? bytes) =>
+        new(id, StateETag.Of(slot, version.Id), size, bytes) { Lineage = StateLineage.Of(version.Id) };
+
     /// <summary>The latest version in the log of a row; null if that has no state of the query.</summary>
     private async Task<Head?> ConfirmAsync(StateQuery query, RegisterKey key, Proposal? winner)
     {
@@ -98,13 +102,12 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
             return null;
         if (StateRecord.PartsOf(record.Value) is not { Places: [.., var lastPlace] places })
             return Describe(id, version, record.Value.Bytes, withBytes);
-        var etag = StateETag.Of(version.Slot, record.Id);
         if (
             !withBytes
             && await logs.Of(version.Life.Name).ReadAsync(lastPlace).ConfigureAwait(false) is { } part
             && StateRecord.BytesOf(part) is { } lastBytes
         )
-            return new(id, etag, ((places.Length - 1) * StateRecord.PartBytesMax) + lastBytes.Length, null);
+            return Describe(id, version.Slot, record, ((places.Length - 1) * StateRecord.PartBytesMax) + lastBytes.Length, null);
         try
         {
             var (loaded, state) = await logs.StateOf(id).LoadAsync(version).ConfigureAwait(false);
@@ -112,12 +115,12 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
         }
         catch (InvalidDataException)
         {
-            return new(id, etag, places.Length * StateRecord.PartBytesMax, null);
+            return Describe(id, version.Slot, record, places.Length * StateRecord.PartBytesMax, null);
         }
     }
 
     private static StoredState Describe(GrainStateId id, StateVersion version, ReadOnlyMemory<byte> bytes, bool withBytes) =>
-        new(id, StateETag.Of(version.Slot, version.Record!.Id), bytes.Length, withBytes ? bytes : default(ReadOnlyMemory<byte>?));
+        Describe(id, version.Slot, version.Record!, bytes.Length, withBytes ? bytes : default(ReadOnlyMemory<byte>?));
 
     /// <summary>The latest version of a state, which has no id if its name is hashed and not stored.</summary>
     private sealed record Head(string Log, GrainStateId? Id, StateVersion Version);

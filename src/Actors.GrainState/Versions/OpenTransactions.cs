@@ -12,11 +12,7 @@ namespace Actors.GrainState.Versions;
 internal static class OpenTransactions
 {
     /// <summary>The second half of an id, which is no part of the ETag. No random id has it, because of its variant bits.</summary>
-    private static ReadOnlySpan<byte> Mark => "open txn"u8;
-
-    /// <summary>The id for a new version.</summary>
-    public static ProposalId NewId(bool isOpen) =>
-        isOpen ? new(new Guid([.. Guid.NewGuid().ToByteArray().AsSpan(..^Mark.Length), .. Mark])) : ProposalId.New();
+    public static ReadOnlySpan<byte> Mark => "open txn"u8;
 
     public static bool IsMarked(Proposal? version) => version?.Id.Value.ToByteArray().AsSpan().EndsWith(Mark) == true;
 

@@ -123,7 +123,7 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
     /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
     public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state, bool hasOpenTransaction = false)
     {
-        var version = OpenTransactions.NewId(hasOpenTransaction);
+        var version = StateLineage.NewId(position.IsAbsent ? null : position.VersionId, hasOpenTransaction);
         return new StateWrite(this, position, version, state).RunAsync();
     }
 
@@ -208,5 +208,5 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
         new($"{Name}: no state here has the ETag '{etag}'. Read the state before it is written.", "", etag);
 
     private Proposal CopyOf(Proposal? version) =>
-        new(OpenTransactions.NewId(OpenTransactions.IsMarked(version)), StateRecord.IsState(version) ? version.Value : Tombstone);
+        new(StateLineage.NewId(version?.Id, OpenTransactions.IsMarked(version)), StateRecord.IsState(version) ? version.Value : Tombstone);
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Actors.Protocol.Register;
 
 namespace Actors.Operations;
@@ -7,15 +8,18 @@ internal sealed record StateRows(IReadOnlyList<StateRow> States, string? Next, i
 {
     public static StateRows Of(StatePage page) => new([.. page.States.Select(StateRow.Of)], page.Next, page.Nameless);
 
-    public StatePage ToPage() =>
-        new([.. States.Select(row => new StoredState(row.ToId(), row.ETag!, row.Size, row.Bytes))], Next, Nameless);
+    public StatePage ToPage() => new([.. States.Select(row => row.ToState())], Next, Nameless);
 }
 
 /// <summary>A <see cref="StoredState"/> or a <see cref="StateChange"/> as JSON.</summary>
 internal sealed record StateRow(string Grain, string State, string Storage, string? ETag, int Size, ReadOnlyMemory<byte>? Bytes)
 {
+    /// <inheritdoc cref="StoredState.Lineage"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public uint? Lineage { get; init; }
+
     public static StateRow Of(StoredState state) =>
-        new(state.Id.Grain.ToString(), state.Id.State, state.Id.Storage, state.ETag, state.Size, state.Bytes);
+        new(state.Id.Grain.ToString(), state.Id.State, state.Id.Storage, state.ETag, state.Size, state.Bytes) { Lineage = state.Lineage };
 
     public static StateRow Of(StateChange change) =>
         new(
@@ -26,6 +30,8 @@ internal sealed record StateRow(string Grain, string State, string Storage, stri
             change.Bytes?.Length ?? 0,
             change.Bytes is { } bytes ? bytes : default(ReadOnlyMemory<byte>?)
         );
+
+    public StoredState ToState() => new(ToId(), ETag!, Size, Bytes) { Lineage = Lineage };
 
     /// <exception cref="ArgumentException">The row names no state.</exception>
     public GrainStateId ToId() =>

@@ -1,35 +1,14 @@
-using System.Security.Cryptography;
-using System.Text;
 using Actors.GrainState.Versions;
+using Actors.Protocol.Node.Identity;
 
 namespace Actors.Operations;
 
 /// <summary>Decides what a revert or its undo does with each state.</summary>
 internal sealed class RevertComparison(ILiveData data, RevertHeader header, RevertPlan plan, CancellationToken cancellationToken)
 {
-    // Hashes keep it small. A collision leaves one more state alone.
-    private readonly HashSet<long> _cleared = [];
-
     /// <summary>As in a list, <c>box</c> selects the states of <c>BoxGrain&lt;T&gt;</c> if no state has the plain name.</summary>
     private StateQuery Generic =>
         header is { OneGrain: false, States.Prefix: [.. var type, '/'] } ? header.Query with { Prefix = $"{type}`" } : header.Query;
-
-    /// <summary>Notes the states that an increment shows as cleared. One that was created anew must not get its erased value.</summary>
-    public async Task NoteClearedAsync(BackupMoment increment)
-    {
-        try
-        {
-            using var pages = await increment.OpenOwnAsync(cancellationToken);
-            var (logs, plain, generic) = (new BackupData(pages), header.Query, Generic);
-            while (await logs.NextLogAsync(cancellationToken) is { } log)
-                if (log.Size is null && (logs.IdOf(log) is not { } id || plain.Selects(id) || generic.Selects(id)))
-                    _cleared.Add(HashOf($"{log.Log}/"));
-        }
-        catch (BackupException exception)
-        {
-            plan.Tally.Warning ??= $"{exception.Message} Without it, a state that was erased and created anew may get its erased value.";
-        }
-    }
 
     /// <summary>Compares the cluster with a backup.</summary>
     public async Task WithAsync(BackupMoment to, BackupMoment? until)
@@ -39,10 +18,14 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
             using var pages = await to.OpenAsync(cancellationToken);
             using var later = until is null ? null : await until.OpenAsync(cancellationToken);
             var (then, now) = (Walk(new BackupData(pages), query), Walk(data, query));
-            await MergeAsync(then, later is null ? null : Walk(new BackupData(later), query), now);
+            var hasLineages = pages.Header.Format >= FormatRange.Changes;
+            await MergeAsync(then, later is null ? null : Walk(new BackupData(later), query), now, hasLineages);
             plan.Tally.Nameless = now.Nameless;
             if (then.Count == 0 && now.Count > 0 && !header.OneGrain)
                 plan.Tally.Warning ??= "The backup has none of these states, so all would be cleared. Was their type renamed since?";
+            if (!hasLineages && !header.BringBack)
+                plan.Tally.Warning ??=
+                    $"The backup predates format {FormatRange.Changes}, so a state that was erased and created anew gets its erased value.";
             if (then.Count + now.Count > 0)
                 return;
         }
@@ -65,7 +48,7 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
         }
     }
 
-    private async Task MergeAsync(OrderedStates then, OrderedStates? until, OrderedStates now)
+    private async Task MergeAsync(OrderedStates then, OrderedStates? until, OrderedStates now, bool hasLineages)
     {
         while (First(await then.PeekAsync(), await now.PeekAsync()) is { } key)
         {
@@ -79,18 +62,18 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
             RevertOutcome? left =
                 refusal is null && step.Finds(step.After) ? RevertOutcome.Unchanged
                 : until is not null && !step.Finds((await until.TakeAsync(key))?.Bytes?.ToArray()) ? RevertOutcome.Spared
-                : old is not null && !header.BringBack && (present is null || WasCleared(key)) ? RevertOutcome.NotBroughtBack
+                : old is not null && !header.BringBack && (present is null || (hasLineages && IsCreatedAnew(old, present)))
+                    ? RevertOutcome.NotBroughtBack
                 : null;
             await plan.AddAsync(step, left, refusal);
         }
     }
 
-    private bool WasCleared(string key) => _cleared.Count > 0 && _cleared.Contains(HashOf(key));
+    private static bool IsCreatedAnew(StoredState old, StoredState present) =>
+        (old.Lineage, present.Lineage) is ({ } then, { } now) && then != now;
 
     private OrderedStates Walk(IStoredData states, StateQuery query) => new(states, query, cancellationToken);
 
     private static string? First(string? one, string? other) =>
         one is null || (other is not null && string.CompareOrdinal(other, one) < 0) ? other : one;
-
-    private static long HashOf(string key) => BitConverter.ToInt64(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 }

@@ -20,17 +20,9 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
             throw new RefusedException("No backup was taken between the two times, so every state would be spared. Choose a later end.");
         var states = revert.States with { IsExact = false };
         var header = new RevertHeader(_stores, states, revert.OneGrain, to.TakenAt, until?.TakenAt, revert.BringBack);
-        return await WithFilesAsync(() => RunAsync(header, undoFile, WarningOf(to.Path, to.Stores), CompareAsync));
-
-        async Task CompareAsync(RevertComparison comparison)
-        {
-            foreach (var later in catalog.Moments.Where(moment => !revert.BringBack && moment.Number > 0 && moment.TakenAt > to.TakenAt))
-            {
-                options.Progress?.Report($"Reading '{later.Path}'.");
-                await comparison.NoteClearedAsync(later);
-            }
-            await comparison.WithAsync(to, until);
-        }
+        return await WithFilesAsync(() =>
+            RunAsync(header, undoFile, WarningOf(to.Path, to.Stores), comparison => comparison.WithAsync(to, until))
+        );
     }
 
     /// <summary>The file that an undo leaves in its turn.</summary>

@@ -1,4 +1,5 @@
 using Actors.Operations;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -94,6 +95,20 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         await HasAsync($"{key}=3 b=1");
     }
 
+    [Theory]
+    [InlineData("", "again=3 b=1")]
+    [InlineData(" --bring-back", "again=1 b=1")]
+    public async Task An_erased_value_stays_away_although_no_backup_has_seen_the_erasure(string options, string reverted)
+    {
+        await SetAsync("again=1 b=1");
+        var good = await BackUpAsync();
+        foreach (var step in (string[])["again= b=2", "again=2 b=3", "again=3"])
+            await SetAsync(step);
+
+        await ExpectAsync(0, $"{Revert(good)} --yes{options}");
+        await HasAsync(reverted);
+    }
+
     [Fact]
     public async Task What_is_written_or_erased_after_the_plan_stays_also_after_the_undo()
     {
@@ -187,9 +202,9 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         await other.InitializeAsync();
         await other.Services.GetRequiredService<IGrainStates>().WriteAsync(IdOf("a"), "7", etag: null, End);
         var foreign = await BackUpAsync(other.Services.GetRequiredService<IClusterOperator>());
-        await ExpectAsync(1, $"{Revert(foreign)} --yes", "another cluster");
+        await ExpectAsync(1, $"{Revert(foreign)} --bring-back --yes", "another cluster");
         await HasAsync("a=1");
-        await ExpectAsync(0, $"{Revert(foreign)} --yes --force");
+        await ExpectAsync(0, $"{Revert(foreign)} --bring-back --yes --force");
         await HasAsync("a=7");
         Tool.Options[^1] = $"127.0.0.1:{other.Port}";
         await ExpectAsync(1, $"state undo {Undo} --yes", "another cluster");
@@ -211,8 +226,12 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
             token
         );
 
-    private async Task<DateTimeOffset> BackUpAsync(IClusterOperator? cluster = null) =>
-        (await (cluster ?? Operator).BackUpToFileAsync(Path.Combine(Backups, $"backup-{DateTime.UtcNow.Ticks}"), null, End)).TakenAt;
+    private async Task<DateTimeOffset> BackUpAsync(IClusterOperator? cluster = null)
+    {
+        cluster ??= Operator;
+        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.Changes);
+        return (await cluster.BackUpToFileAsync(Path.Combine(Backups, $"backup-{DateTime.UtcNow.Ticks}"), null, End)).TakenAt;
+    }
 
     /// <summary>Adds one file to a chain.</summary>
     private async Task<DateTimeOffset> FollowAsync()

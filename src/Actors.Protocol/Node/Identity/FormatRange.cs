@@ -19,7 +19,8 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>From this format on, every silo answers the calls that servers and silos that stop make to the others.</summary>
     public const int Servers = 12;
 
-    /// <summary>From this format on, a store notes its changes while they have a reader, and nodes make increments of backups.</summary>
+    /// <summary>From this format on, a store notes its changes while they have a reader, nodes make increments of backups, and every
+    /// writer keeps the lineage of a state.</summary>
     public const int Changes = 13;
 
     /// <summary>From this format on, nodes answer feeds of state, and a compaction asks the feeds.</summary>

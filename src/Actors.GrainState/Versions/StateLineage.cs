@@ -1,0 +1,40 @@
+using System.Buffers.Binary;
+using Actors.Protocol.Register;
+
+namespace Actors.GrainState.Versions;
+
+/// <summary>
+/// Tells a state that has changed from one that was cleared and created anew, after the tombstone is trimmed. A version takes over the last
+/// four bytes of its predecessor's id, and the first one after a clear draws them. They are no part of the ETag, and leave 90 random bits.
+/// </summary>
+/// <remarks>Before <see cref="Protocol.Node.Identity.FormatRange.Changes"/>, some writers draw them for each version.</remarks>
+internal static class StateLineage
+{
+    private const int IdBytes = 16;
+
+    /// <summary>The id for a new version.</summary>
+    /// <param name="before">The id of the version that it replaces; null if there is no state.</param>
+    /// <param name="hasOpenTransaction">See <see cref="OpenTransactions"/>.</param>
+    public static ProposalId NewId(ProposalId? before, bool hasOpenTransaction)
+    {
+        Span<byte> id = stackalloc byte[IdBytes];
+        Guid.NewGuid().TryWriteBytes(id);
+        if (hasOpenTransaction)
+            OpenTransactions.Mark.CopyTo(id[^OpenTransactions.Mark.Length..]);
+        else if (before is { } last)
+            BinaryPrimitives.WriteUInt32BigEndian(id[^sizeof(uint)..], EndOf(last));
+        return new(new Guid(id));
+    }
+
+    /// <summary>That of a version; null if the mark of a transaction has replaced it.</summary>
+    public static uint? Of(ProposalId version) => EndOf(version) is var end && end != EndOf(OpenTransactions.Mark) ? end : null;
+
+    private static uint EndOf(ProposalId version)
+    {
+        Span<byte> id = stackalloc byte[IdBytes];
+        version.Value.TryWriteBytes(id);
+        return EndOf(id);
+    }
+
+    private static uint EndOf(ReadOnlySpan<byte> bytes) => BinaryPrimitives.ReadUInt32BigEndian(bytes[^sizeof(uint)..]);
+}

@@ -1,0 +1,40 @@
+using Actors.GrainState.Versions;
+
+namespace Actors.Log.Tests;
+
+public sealed class StateLineageTests
+{
+    private readonly MemoryRegisters _registers = new();
+
+    private StateLog Log =>
+        new GrainLogs(() => _registers, TimeSpan.FromMinutes(1), TimeProvider.System).StateOf(new GrainStateId(CartStorage.Grain, "cart"));
+
+    [Fact]
+    public async Task Other_writers_parts_and_a_takeover_keep_it_until_the_state_is_cleared()
+    {
+        var first = Assert.NotNull(await WriteAsync(bytes: 1));
+        Assert.Equal(first, await WriteAsync(bytes: 200_000));
+        await Log.TakeAsync(await Log.FindAsync(0));
+        Assert.Equal(first, await WriteAsync(bytes: 1));
+
+        await Log.ClearAsync(await ReadAsync());
+        await Log.TakeAsync(await Log.FindAsync(0));
+        Assert.NotEqual(first, await WriteAsync(bytes: 1));
+    }
+
+    [Fact]
+    public async Task After_a_transaction_it_is_unknown_and_no_mark()
+    {
+        Assert.Null(await WriteAsync(bytes: 1, hasOpenTransaction: true));
+        Assert.Null(await WriteAsync(bytes: 1));
+        Assert.False(await OpenTransactions.AreInAsync(Log));
+    }
+
+    private async Task<StatePosition> ReadAsync() => Log.PositionAt(await Log.FindAsync(0), etag: null);
+
+    private async Task<uint?> WriteAsync(int bytes, bool hasOpenTransaction = false)
+    {
+        await Log.WriteAsync(await ReadAsync(), new byte[bytes], hasOpenTransaction);
+        return StateLineage.Of((await ReadAsync()).VersionId!.Value);
+    }
+}
