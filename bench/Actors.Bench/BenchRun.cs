@@ -31,6 +31,7 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
         {
             Workload.Put or Workload.PutOne => Workload.Put,
             Workload.Append or Workload.Append64 or Workload.Cas or Workload.Execute => Workload.Append,
+            Workload.Race => Workload.Race,
             _ => Workload.Decide,
         };
 

@@ -28,7 +28,20 @@ public sealed class VerdictTests
                 [
                     [10, 4.5],
                     [12, 5],
-                    [30, 4.4],
+                    [11, 4.4],
+                ]
+            )
+        );
+
+    [Fact]
+    public void Rounds_that_differ_by_more_than_a_fifth_give_no_verdict() =>
+        Assert.Equal(
+            "rounds differ by more than a fifth: 5–6.1 for 4.5 × zookeeper",
+            Verdict.Of(
+                Faster,
+                [
+                    [10, 5],
+                    [10, 6.1],
                 ]
             )
         );
@@ -40,9 +53,9 @@ public sealed class VerdictTests
             Verdict.Of(
                 Faster,
                 [
-                    [10, 3],
+                    [10, 2.1],
                     [10, 2],
-                    [10, 1],
+                    [10, 1.9],
                 ]
             )
         );

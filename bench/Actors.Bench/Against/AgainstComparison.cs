@@ -13,7 +13,10 @@ internal static class AgainstComparison
         TailMost = 1.2;
 
     /// <param name="tag">The name of the earlier build.</param>
-    public static Comparison With(string tag) => new("against", Now, [tag], [.. Of("decide", tag), .. Of("append", tag)]);
+    public static Comparison With(string tag) => new("against", Now, [tag], [.. Of("decide", tag), .. Of("append", tag), Race(tag)]);
+
+    private static Metric Race(string tag) =>
+        new("race: keys/s, callers: 64", "race", 64, one => one.OpsS, 0, Target.AtLeast(new Bound(SpeedLeast, tag)));
 
     private static IEnumerable<Metric> Of(string load, string tag) =>
         [

@@ -28,7 +28,7 @@ internal static class SystemComparison
                 new("decisions/s, 1 caller", Decide, 1, one => one.OpsS, 0),
                 new("decisions/s, 16 callers", Decide, 16, one => one.OpsS, 0),
                 new("decisions/s, 64 callers", Decide, 64, one => one.OpsS, 0, Target.AtLeast(new(7, Etcd), new(3, ZooKeeper))),
-                new("decisions/s, 256 callers", Decide, 256, one => one.OpsS, 0, Target.AtLeast(new(10, Etcd), new(4.5, ZooKeeper))),
+                new("decisions/s, 256 callers", Decide, 256, one => one.OpsS, 0, Target.AtLeast(new(12, Etcd), new(5, ZooKeeper))),
                 new("p50 ms, 1 caller", Decide, 1, one => one.P50Ms, 2, Target.AtMost(new Bound(0.8, ZooKeeper))),
                 new("p99 ms, 1 caller", Decide, 1, one => one.P99Ms, 2),
                 new("p50 ms, 64 callers", Decide, 64, one => one.P50Ms, 2),
@@ -49,7 +49,7 @@ internal static class SystemComparison
                     64,
                     one => one.OpsS,
                     0,
-                    Target.AtLeast(new(4, Etcd), new(4, ZooKeeper))
+                    Target.AtLeast(new(4, Etcd), new(8, ZooKeeper))
                 ),
                 new("linearizable reads/s, 64 callers", Read, 64, one => one.OpsS, 0, Target.AtLeast(new Bound(20, Etcd))),
                 new("the same, each key for the first time", "firstread", 64, one => one.OpsS, 0, Target.AtLeast(new Bound(3, Etcd)), Read),
@@ -71,7 +71,7 @@ internal static class SystemComparison
                 new("p50 ms of a command, 1 caller", "execute", 1, one => one.P50Ms, 2, Target.AtMost(new Bound(1.3, Own, Decide))),
                 new("map changes/s over HTTP, at 3 nodes, 3 callers", Put, 3, one => one.OpsS, 0, Target.AtLeast(new Bound(1.5, Etcd))),
                 new("map changes/s over HTTP, at 3 nodes, 12 callers", Put, 12, one => one.OpsS, 0, Target.AtLeast(new Bound(1.5, Etcd))),
-                new("map changes/s over HTTP, at 3 nodes, 48 callers", Put, 48, one => one.OpsS, 0),
+                new("map changes/s over HTTP, at 3 nodes, 48 callers", Put, 48, one => one.OpsS, 0, Target.AtLeast(new Bound(1.5, Etcd))),
                 new("p50 ms of a map change, 3 callers", Put, 3, one => one.P50Ms, 2, Target.AtMost(new Bound(1, Etcd))),
                 new("p50 ms of a map change, 12 callers", Put, 12, one => one.P50Ms, 2, Target.AtMost(new Bound(1, Etcd))),
                 new("map changes/s over HTTP, at 1 node, 3 callers", PutOne, 3, one => one.OpsS, 0, Target.AtLeast(new Bound(1.5, Etcd))),

@@ -34,14 +34,16 @@ internal static class StorageComparison
             WriteOnce,
             [Replicated, Postgres, Redis, Registers],
             [
-                .. GrainCounts.Select(grains => new Metric(
-                    $"writes/s, {Count(grains)}",
-                    Write,
-                    grains,
-                    one => one.OpsS,
-                    0,
-                    grains == 1 ? null : Target.AtLeast(new(2, Replicated), new(0.9, Registers))
-                )),
+                .. GrainCounts.Zip([1.5, 3, 5], (grains, times) =>
+                    new Metric(
+                        $"writes/s, {Count(grains)}",
+                        Write,
+                        grains,
+                        one => one.OpsS,
+                        0,
+                        Target.AtLeast(new(times, Replicated), new(0.9, Registers))
+                    )
+                ),
                 .. GrainCounts.Select(grains => new Metric(
                     $"p50 ms, {Count(grains)}",
                     Write,
@@ -68,7 +70,7 @@ internal static class StorageComparison
                     SiloCallers.Activating,
                     one => one.OpsS,
                     0,
-                    Target.AtLeast(new(1, Postgres), new(3, Earlier))
+                    Target.AtLeast(new(1.5, Postgres), new(3, Earlier))
                 ),
             ]
         );
