@@ -3,6 +3,7 @@ using Actors.Bench.Activations;
 using Actors.Bench.Against;
 using Actors.Bench.Backups;
 using Actors.Bench.Grains;
+using Actors.Bench.Heavy;
 using Actors.Bench.Maps;
 using Actors.Bench.Places;
 using Actors.Bench.Reminders;
@@ -102,6 +103,11 @@ internal sealed class InsteadOptions
         Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests.",
     };
 
+    private readonly Option<bool> _heavy = new("--heavy")
+    {
+        Description = "Instead: compare transactions and large states with those on replicated PostgreSQL.",
+    };
+
     private readonly Option<bool> _restart = new("--restart")
     {
         Description = "Instead: restart three silos in turn, while 1,000 grains write their state.",
@@ -173,6 +179,7 @@ internal sealed class InsteadOptions
             _tls,
             _storage,
             _stored,
+            _heavy,
             _restart,
             _layout,
             _activations,
@@ -222,6 +229,7 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
         : parsed.GetValue(_storage)
             ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), Layouts(parsed), settings, progress)
+        : parsed.GetValue(_heavy) ? new HeavyRun(settings, progress)
         : parsed.GetValue(_restart) ? new RestartRun(Layouts(parsed), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
         : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)

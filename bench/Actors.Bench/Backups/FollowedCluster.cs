@@ -20,6 +20,9 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
         Turns = 3,
         Cuts = 7;
 
+    /// <summary>An increment costs by the states that have changed, and not by their writes.</summary>
+    private static readonly int[] s_grainsPerCaller = [2, GrainsPerCaller];
+
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
 
     /// <summary>Runs the command <c>actors</c> against the silos that run.</summary>
@@ -63,24 +66,36 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
         await WriteAsync("warm-up", settings.FirstWarmUp / 2);
         for (var turn = 0; turn < Math.Max(Turns, settings.Rounds); turn++)
         {
-            quiet.Add(await WriteAsync("without a follower", window));
+            foreach (var each in s_grainsPerCaller)
+                quiet.Add(await WriteAsync("without a follower", window, each));
             await using var follower = new SteppedFollower(settings.EmptyPlace("chain"), cancellationToken);
             await follower.BeginAsync();
-            var writing = WriteAsync("with a follower", window);
-            using (var timer = new PeriodicTimer(Every))
-                while (await Task.WhenAny(writing, timer.WaitForNextTickAsync(cancellationToken).AsTask()) != writing)
-                    await follower.CutAsync();
-            followed.Add(await writing);
+            foreach (var each in s_grainsPerCaller)
+            {
+                var writing = WriteAsync("with a follower", window, each);
+                using (var timer = new PeriodicTimer(Every))
+                    while (await Task.WhenAny(writing, timer.WaitForNextTickAsync(cancellationToken).AsTask()) != writing)
+                        await follower.CutAsync();
+                followed.Add(await writing);
+            }
             await follower.EndAsync();
         }
-        return
-        [
-            Compare("state writes/s, a cut every 5 s", one => one.OpsS!.Value, 0.95),
-            Compare("their p99, ms", one => one.P99Ms!.Value, 1.2),
-        ];
+        return [.. s_grainsPerCaller.Select(LoadOf).SelectMany(FiguresOf)];
 
-        ChainFigure Compare(string what, Func<Measurement, double> of, double bound) =>
-            new(what, Rounds.Median(followed.Select(of)), "no follower", Rounds.Median(quiet.Select(of)), bound);
+        ChainFigure[] FiguresOf(string load)
+        {
+            return
+            [
+                Compare($"writes/s of {load}, a cut every 5 s", one => one.OpsS!.Value, 0.95),
+                Compare("their p99, ms", one => one.P99Ms!.Value, 1.2),
+            ];
+
+            ChainFigure Compare(string what, Func<Measurement, double> of, double bound) =>
+                new(what, Median(followed, of), "no follower", Median(quiet, of), bound);
+
+            double Median(List<Measurement> all, Func<Measurement, double> of) =>
+                Rounds.Median(all.Where(one => one.Workload == load).Select(of));
+        }
     }
 
     /// <summary>The grains change all states, and the tool reverts them.</summary>
@@ -112,19 +127,21 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
         ];
     }
 
+    private static string LoadOf(int grainsPerCaller) => StorageComparison.Count(Callers * grainsPerCaller);
+
     private Task<Measurement> ChangeAsync(int first, int count) =>
         SiloCluster.OrderAsync(running, new SiloOrder.Change(first, count, states));
 
-    private async Task<Measurement> WriteAsync(string what, TimeSpan window)
+    private async Task<Measurement> WriteAsync(string what, TimeSpan window, int grainsPerCaller = GrainsPerCaller)
     {
         var order = new SiloOrder.Write(
             StoringGrains.WriteOnce,
             Callers,
             new LoadTimes(settings.Times.WarmUp / 2, window),
-            GrainsPerCaller
+            grainsPerCaller
         );
-        var result = await SiloCluster.OrderAsync(running, order);
-        progress.Say($"{what}: {result.OpsS:N0}/s, p99 {result.P99Ms:0.0} ms");
+        var result = await SiloCluster.OrderAsync(running, order) with { Workload = LoadOf(grainsPerCaller) };
+        progress.Say($"{what}, {result.Workload}: {result.OpsS:N0}/s, p99 {result.P99Ms:0.0} ms");
         return result;
     }
 }

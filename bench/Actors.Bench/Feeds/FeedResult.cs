@@ -34,6 +34,8 @@ internal sealed record FeedResult(
         [
             ["writes/s without a feed", Number(Without.PerSecond, 0), "", ""],
             Row("with a handler that does nothing", With.PerSecond, 0, SpeedMin * Without.PerSecond, atLeast: true),
+            [$"writes/s of {FeedLoad.BusyGrains} grains without a feed", Number(Without.BusyPerSecond, 0), "", ""],
+            Row("with a handler that does nothing", With.BusyPerSecond, 0, SpeedMin * Without.BusyPerSecond, atLeast: true),
             ["paced writes/s with PostgreSQL", Number(PacedPerSecond, 0), "", ""],
             Row("from a write to its row, p50 ms", P50Ms, 0, P50MsMax, atLeast: false),
             Row("from a write to its row, p99 ms", P99Ms, 0, P99MsMax, atLeast: false),
@@ -46,11 +48,17 @@ internal sealed record FeedResult(
         ];
 }
 
-/// <summary>The greatest rate of writes, and the CPU time of all nodes after it, in percent of a core.</summary>
+/// <summary>The greatest rates of writes, to many grains and to few; and the CPU time of all nodes after them,
+/// in percent of a core.</summary>
 internal sealed record FeedLoad(
     [property: JsonPropertyName("per_s")] double PerSecond,
+    [property: JsonPropertyName("busy_per_s")] double BusyPerSecond,
     [property: JsonPropertyName("idle_percent")] double IdlePercent
-);
+)
+{
+    /// <summary>So few that a feed skips most versions.</summary>
+    public const int BusyGrains = 100;
+}
 
 /// <summary>The rates of an export, of a list for a handler that does nothing, and of one into PostgreSQL; and by how much the lists raise
 /// the peak memory of any node.</summary>

@@ -43,6 +43,10 @@ internal sealed class FeedRun(string tool, int states, BenchSettings settings, P
     {
         await using var running = await StartAsync(directory, feeds, cancellationToken);
         var writes = (await SiloCluster.OrderAsync(running, new SiloOrder.Spread(_times, null))).OpsS!.Value;
+        var busy = await SiloCluster.OrderAsync(
+            running,
+            new SiloOrder.Write(StoringGrains.WriteOnce, FeedLoad.BusyGrains, _times with { WarmUp = settings.Times.Window })
+        );
         progress.Say($"{(feeds is [] ? "without" : "with")} a feed: {writes:#,0} writes/s");
         await EachAsync("wait", feeds, cancellationToken);
         // The median leaves out what the load has left to do.
@@ -53,7 +57,7 @@ internal sealed class FeedRun(string tool, int states, BenchSettings settings, P
             await Task.Delay(slice, cancellationToken);
             slices[index] = 100 * cpu.Read().Servers / slice;
         }
-        return new(writes, Results.Rounds.Median(slices));
+        return new(writes, busy.OpsS!.Value, Results.Rounds.Median(slices));
     }
 
     private async Task<FeedLists> ListAsync(string directory, CancellationToken cancellationToken)

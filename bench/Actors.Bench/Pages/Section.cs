@@ -4,6 +4,7 @@ using Actors.Bench.Backups;
 using Actors.Bench.Feeds;
 using Actors.Bench.Grains;
 using Actors.Bench.Growth;
+using Actors.Bench.Heavy;
 using Actors.Bench.Inheritance;
 using Actors.Bench.Maps;
 using Actors.Bench.Places;
@@ -31,6 +32,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
     [
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
+        Compared(HeavyComparison.Comparison, "--heavy"),
         Compared(GuestComparison.Comparison, "--storage", "--layout", "guests"),
         Compared(RestartComparison.Comparison, "--restart"),
         Compared(ActivationComparison.Comparison, "--activations"),

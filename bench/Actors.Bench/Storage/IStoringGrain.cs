@@ -13,6 +13,12 @@ internal interface IStateGrain : IStoringGrain
     /// <summary>Stores the values in turn, and deactivates.</summary>
     Task FillAsync(string[] values);
 
+    /// <summary>Stores a text that does not compress.</summary>
+    Task StoreRandomAsync(int length, bool deactivates);
+
+    /// <summary>Returns the length of the value, and deactivates.</summary>
+    Task<int> MeasureAsync();
+
     /// <summary>The value that its activation has read.</summary>
     /// <param name="deactivates">Whether the next call activates it again.</param>
     Task<string> ReadAsync(bool deactivates);

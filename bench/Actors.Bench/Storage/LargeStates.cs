@@ -13,7 +13,7 @@ internal sealed class LargeStates(int count) : StateFiller(count)
 
     public const int ValueLength = 1024 - 12;
 
-    public static string NewValue(Random random) => Text(random, ValueLength);
+    public static string NewValue(Random random, int length = ValueLength) => Text(random, length);
 
     public override string Key(int index) =>
         new SlotKey($"grains/{StoringGrains.WriteOnce}/value/{StoringGrains.WriteOnce}%2F{FirstKey + index:X}", 0).Key.Value;

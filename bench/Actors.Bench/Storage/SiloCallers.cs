@@ -39,6 +39,8 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             ),
             SiloOrder.Spread spread => new SiloFeeds(services).WriteAsync(spread, cancellationToken),
             SiloOrder.List list => new SiloFeeds(services).ListAsync(list.Feed, cancellationToken),
+            SiloOrder.Transfer transfer => new SiloTransfers(services, transfer).RunAsync(cancellationToken),
+            SiloOrder.Large large => new SiloLargeStates(_grains, large).RunAsync(cancellationToken),
             _ => throw new UnreachableException(),
         };
 

@@ -27,6 +27,8 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.HasPostgres"/>
     public bool HasPostgres { get; init; }
 
+    public bool HasTransactions { get; init; }
+
     /// <inheritdoc cref="SiloSettings.Sweeps"/>
     public bool Sweeps { get; init; } = true;
 
@@ -121,6 +123,7 @@ internal sealed record SiloCluster(string Program) : IServers
         var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, HasPostgres, Network is not null, Sweeps)
         {
             Feeds = Feeds,
+            HasTransactions = HasTransactions,
         };
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);

@@ -12,6 +12,8 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(Activate), nameof(Activate))]
 [JsonDerivedType(typeof(Spread), nameof(Spread))]
 [JsonDerivedType(typeof(List), nameof(List))]
+[JsonDerivedType(typeof(Transfer), nameof(Transfer))]
+[JsonDerivedType(typeof(Large), nameof(Large))]
 internal abstract record SiloOrder
 {
     /// <summary>The processes whose CPU time counts, that of the callers included; null to measure none.</summary>
@@ -40,4 +42,10 @@ internal abstract record SiloOrder
 
     /// <summary>Has a paused feed list all states.</summary>
     public sealed record List(string Feed) : SiloOrder;
+
+    /// <summary>Each caller moves money between two random accounts, or between a random one and the hot one.</summary>
+    public sealed record Transfer(string Way, int Callers, LoadTimes Times, bool IsHot = false) : SiloOrder;
+
+    /// <summary>Loads grains whose states have the given size.</summary>
+    public sealed record Large(string Way, int Callers, LoadTimes Times, LargeLoad Load, int KiB, int Grains) : SiloOrder;
 }

@@ -36,7 +36,9 @@ internal static class SiloProcess
                 );
                 silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
                 silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
-                SiloFeeds.Add(silo.Services, settings.Feeds);
+                // The assemblies of an earlier release lack what this call needs.
+                if (settings.Feeds is not [])
+                    SiloFeeds.Add(silo.Services, settings.Feeds);
                 if (settings.IsGuest)
                     silo.UseWriteOnce(options => (options.Votes, options.DataDirectory) = (false, ""))
                         .ConfigureEndpoints(IPAddress.Loopback, port, port + 1);
@@ -44,6 +46,8 @@ internal static class SiloProcess
                     RedisServer.AddStorage(silo);
                 if (settings.HasPostgres)
                     PostgresServers.AddStorages(silo);
+                if (settings.HasTransactions)
+                    silo.UseTransactions();
                 if (!settings.Sweeps)
                     silo.Configure<WriteOnceOptions>(options => options.SweepInterval = TimeSpan.FromDays(1));
             }

@@ -19,6 +19,8 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, b
     /// <summary>Those of <see cref="SiloFeeds"/> that it has.</summary>
     public IReadOnlyList<string> Feeds { get; init; } = [];
 
+    public bool HasTransactions { get; init; }
+
     public bool IsGuest => Node >= Count;
 
     public static int PortOf(int node) => BasePort + (node * PortsPerSilo);

@@ -10,8 +10,11 @@ internal static class StoringGrains
         Postgres = "postgres",
         Redis = "redis";
 
+    /// <summary>Large states are cut from it, because drawing each would take longer than storing it.</summary>
+    private static readonly Lazy<string> s_random = new(() => LargeStates.NewValue(Random.Shared, 1 << 22));
+
     public static TGrain Get<TGrain>(this IGrainFactory grains, string way, long key)
-        where TGrain : IStoringGrain =>
+        where TGrain : IGrainWithIntegerKey =>
         grains.GetGrain<TGrain>(GrainId.Create(GrainType.Create(way), GrainIdKeyExtensions.CreateIntegerKey(key)));
 
     [KeyPlacement]
@@ -29,6 +32,14 @@ internal static class StoringGrains
                 await StoreAsync(value);
             DeactivateOnIdle();
         }
+
+        public Task StoreRandomAsync(int length, bool deactivates)
+        {
+            var value = s_random.Value.Substring(Random.Shared.Next(s_random.Value.Length - length), length);
+            return deactivates ? FillAsync([value]) : StoreAsync(value);
+        }
+
+        public async Task<int> MeasureAsync() => (await ReadAsync(deactivates: true)).Length;
 
         public Task<string> ReadAsync(bool deactivates)
         {

@@ -1,0 +1,47 @@
+using Actors.Bench.Load;
+using Actors.Bench.Results;
+
+namespace Actors.Bench.Storage;
+
+/// <summary>What callers do with large states.</summary>
+internal enum LargeLoad
+{
+    /// <summary>Each grain writes once, and deactivates.</summary>
+    Fill,
+
+    /// <summary>The grains read their states in turn, and deactivate.</summary>
+    Activate,
+
+    /// <summary>Each caller has one grain write again and again.</summary>
+    Write,
+}
+
+/// <summary>The callers of grains with large states. No call carries a state, so only the storage moves them.</summary>
+internal sealed class SiloLargeStates(IGrainFactory grains, SiloOrder.Large order)
+{
+    private int _activated;
+
+    private int Length => order.KiB * 1024;
+
+    public async Task<Measurement> RunAsync(CancellationToken cancellationToken)
+    {
+        if (order.Load is LargeLoad.Fill)
+        {
+            foreach (var some in Enumerable.Range(0, order.Grains).Chunk(order.Callers))
+                await Task.WhenAll(some.Select(index => GrainOf(index).StoreRandomAsync(Length, deactivates: true)));
+            return new(0, order.Way, "", order.Callers);
+        }
+        var result = await ClosedLoop.RunAsync(order.Callers, (caller, _) => CallAsync(caller), order.Times, [], null, cancellationToken);
+        return Measurement.Of(0, order.Way, "", order.Callers, result) with { CpuSPer1000 = null };
+    }
+
+    private async Task CallAsync(int caller)
+    {
+        if (order.Load is LargeLoad.Write)
+            await GrainOf(order.Grains + caller).StoreRandomAsync(Length, deactivates: false);
+        else if (await GrainOf(Interlocked.Increment(ref _activated) % order.Grains).MeasureAsync() is var read && read != Length)
+            throw new BenchException($"A grain has read {read} characters from {order.Way}; it must be {Length}.");
+    }
+
+    private IStateGrain GrainOf(int index) => grains.Get<IStateGrain>(order.Way, ((long)order.KiB << 32) + index);
+}
