@@ -4,7 +4,7 @@ using Actors.Protocol.Register;
 namespace Actors.GrainState.Versions;
 
 /// <summary>
-/// Tells a state that has changed from one that was cleared and created anew, after the tombstone is trimmed. A version takes over the last
+/// Distinguishes a changed state from one that was cleared and created anew, after the tombstone is trimmed. A version takes over the last
 /// four bytes of its predecessor's id, and the first one after a clear draws them. They are no part of the ETag, and leave 90 random bits.
 /// </summary>
 /// <remarks>Before <see cref="Protocol.Node.Identity.FormatRange.Changes"/>, some writers draw them for each version.</remarks>

@@ -121,17 +121,14 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
     /// <param name="state">Its bytes.</param>
     /// <param name="hasOpenTransaction">See <see cref="OpenTransactions"/>.</param>
     /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
-    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state, bool hasOpenTransaction = false)
-    {
-        var version = StateLineage.NewId(position.IsAbsent ? null : position.VersionId, hasOpenTransaction);
-        return new StateWrite(this, position, version, state).RunAsync();
-    }
+    public Task WriteAsync(StatePosition position, ReadOnlyMemory<byte> state, bool hasOpenTransaction = false) =>
+        new StateWrite(this, position, state, hasOpenTransaction).RunAsync();
 
     /// <summary>Notes that the state was cleared.</summary>
     /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
     public async Task ClearAsync(StatePosition position)
     {
-        await new StateWrite(this, position, ProposalId.New(), state: null).RunAsync().ConfigureAwait(false);
+        await new StateWrite(this, position, state: null).RunAsync().ConfigureAwait(false);
         position.Life.Trims.Trim(position.Version);
     }
 

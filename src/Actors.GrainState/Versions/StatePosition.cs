@@ -33,6 +33,9 @@ internal sealed class StatePosition
     /// <summary>Whether it has no state. Unlike <see cref="ETag"/>, this follows an own write that is found to have won.</summary>
     public bool IsAbsent { get; private set; }
 
+    /// <summary>The id of that version if it has a state; otherwise null.</summary>
+    public ProposalId? StateId => IsAbsent ? null : VersionId;
+
     /// <summary>The generation for which that version closes the log; null if it does not.</summary>
     public long? ClosedFor { get; private set; }
 

@@ -12,13 +12,16 @@ namespace Actors.GrainState.Versions;
 /// <remarks>The methods named "Try" return false if the life of the log may be over. Then the writer reads again.</remarks>
 /// <param name="log">The log of the state.</param>
 /// <param name="position">Where the writer stands. The write moves it.</param>
-/// <param name="id">The id of the version, in all attempts.</param>
 /// <param name="state">The bytes of the state; null for a tombstone.</param>
-internal sealed class StateWrite(StateLog log, StatePosition position, ProposalId id, ReadOnlyMemory<byte>? state)
+/// <param name="hasOpenTransaction">See <see cref="OpenTransactions"/>.</param>
+internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyMemory<byte>? state, bool hasOpenTransaction = false)
 {
     /// <summary>A writer that has known for so long that there is no state reads again first. Otherwise two generations may have passed,
     /// and a refusal would leave its outcome unknown.</summary>
     private static readonly TimeSpan AbsentMax = PurgeList.Interval / 2;
+
+    // That of the version. It stays the same while an attempt may still win.
+    private ProposalId _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
 
     // Null while a large state has no list of its parts.
     private RegisterValue? _record;
@@ -26,7 +29,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ProposalI
     // Whether a refused proposal may have got a vote.
     private bool _wentOn;
 
-    private bool HasWon => position.VersionId == id;
+    private bool HasWon => position.VersionId == _id;
 
     /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
     /// <exception cref="RegisterException">The outcome is unknown. The next write at this position finds it out.</exception>
@@ -41,7 +44,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ProposalI
             if (!await TryWriteAsync().ConfigureAwait(false))
                 await ReadAgainAsync().ConfigureAwait(false);
         } while (!HasWon);
-        position.ETag = state is null ? null : StateETag.Of(position.Version, id);
+        position.ETag = state is null ? null : StateETag.Of(position.Version, _id);
         position.Life.Trims.OnVersion(before, position.Version, _record!);
     }
 
@@ -61,10 +64,10 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ProposalI
         while (!HasWon)
         {
             // Before it is sent, because it may win from then on.
-            position.Open.Add(id);
+            position.Open.Add(_id);
             var key = position.Life.KeyAt(position.Next, position.Won);
-            var outcome = await position.Life.ProposeAsync(key, new Proposal(id, _record!)).ConfigureAwait(false);
-            if (!TryAdvance(key, id, outcome))
+            var outcome = await position.Life.ProposeAsync(key, new Proposal(_id, _record!)).ConfigureAwait(false);
+            if (!TryAdvance(key, _id, outcome))
                 return false;
         }
         return true;
@@ -125,7 +128,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ProposalI
         var isClosed = StateRecord.GenerationOf(winner) is not null;
         // An earlier write of this activation whose outcome was unknown is no conflict. Nor is a part: it changes no state.
         if (position.Open.Contains(winner.Id))
-            position.OnVersion(position.Next, winner);
+            Adopt(winner);
         else if (winner.Id != proposed && !isClosed && !StateRecord.IsPart(winner, out _))
             throw log.Stale(position.ETag, position.Next, winner);
         position.Open.Clear();
@@ -137,11 +140,19 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ProposalI
         return true;
     }
 
+    /// <summary>An earlier write may have cleared or created the state. Then this one has another lineage.</summary>
+    private void Adopt(Proposal own)
+    {
+        position.OnVersion(position.Next, own);
+        if (!HasWon)
+            _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
+    }
+
     /// <summary>Moves the position to the present generation: to this write's version if that has won, or else to where it may be
     /// proposed.</summary>
     private async Task ReadAgainAsync()
     {
-        var isOpen = position.Open.Contains(id);
+        var isOpen = position.Open.Contains(_id);
         var (latest, winner) = await log.FindWithAsync(isOpen ? position.Next : null).ConfigureAwait(false);
         var write = new RefusedWrite(
             BaseOf(position),
@@ -173,7 +184,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ProposalI
         : BaseVersion.State;
 
     private SentVersion SentOf(Proposal? winner) =>
-        winner?.Id == id ? SentVersion.Won
+        winner?.Id == _id ? SentVersion.Won
         : winner == TrimmedSlot.Proposal ? SentVersion.Trimmed
         : SentVersion.NotFound;
 

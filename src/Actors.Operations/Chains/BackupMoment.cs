@@ -19,6 +19,9 @@ internal sealed class BackupMoment(string path, BackupHeader header, ChainLink? 
     /// <inheritdoc cref="BackupHeader.TakenAt"/>
     public DateTimeOffset TakenAt { get; } = header.TakenAt;
 
+    /// <inheritdoc cref="BackupHeader.Format"/>
+    public int Format { get; } = header.Format;
+
     /// <inheritdoc cref="BackupHeader.Stores"/>
     public IReadOnlyList<Guid>? Stores { get; } = header.Stores;
 

@@ -13,19 +13,18 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
     /// <summary>Compares the cluster with a backup.</summary>
     public async Task WithAsync(BackupMoment to, BackupMoment? until)
     {
+        var hasLineages = to.Format >= FormatRange.Changes;
+        if (!hasLineages && !header.BringBack)
+            Warn($"The backup predates format {FormatRange.Changes}: a state that was created anew would get its erased value back.");
         foreach (var query in new[] { header.Query, Generic }.Distinct())
         {
             using var pages = await to.OpenAsync(cancellationToken);
             using var later = until is null ? null : await until.OpenAsync(cancellationToken);
             var (then, now) = (Walk(new BackupData(pages), query), Walk(data, query));
-            var hasLineages = pages.Header.Format >= FormatRange.Changes;
             await MergeAsync(then, later is null ? null : Walk(new BackupData(later), query), now, hasLineages);
             plan.Tally.Nameless = now.Nameless;
             if (then.Count == 0 && now.Count > 0 && !header.OneGrain)
-                plan.Tally.Warning ??= "The backup has none of these states, so all would be cleared. Was their type renamed since?";
-            if (!hasLineages && !header.BringBack)
-                plan.Tally.Warning ??=
-                    $"The backup predates format {FormatRange.Changes}, so a state that was erased and created anew gets its erased value.";
+                Warn("The backup has none of these states, so all would be cleared. Was their type renamed since?");
             if (then.Count + now.Count > 0)
                 return;
         }
@@ -68,6 +67,9 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
             await plan.AddAsync(step, left, refusal);
         }
     }
+
+    /// <summary>One <c>--force</c> accepts all warnings, so none may hide another.</summary>
+    private void Warn(string warning) => plan.Tally.Warning = $"{plan.Tally.Warning} {warning}".TrimStart();
 
     private static bool IsCreatedAnew(StoredState old, StoredState present) =>
         (old.Lineage, present.Lineage) is ({ } then, { } now) && then != now;

@@ -3,7 +3,7 @@ namespace Actors.Server.Feeds;
 /// <summary>Paces the steps of a leader's runs, measures its lag, and answers the callers that wait for it.</summary>
 internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
 {
-    /// <summary>A feed pauses so many times as long as it has spent on states that had changed in the round before, too. It then skips
+    /// <summary>A feed pauses this many times as long as it has spent on states that had changed in the round before, too. It then skips
     /// more of their versions, and leaves the cores to the writers. For other states, a pause would only add delay.</summary>
     private const int PauseFactor = 6;
 

@@ -1,4 +1,5 @@
 using Actors.Operations;
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Microsoft.Extensions.DependencyInjection;
@@ -208,6 +209,27 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         await HasAsync("a=7");
         Tool.Options[^1] = $"127.0.0.1:{other.Port}";
         await ExpectAsync(1, $"state undo {Undo} --yes", "another cluster");
+    }
+
+    [Fact]
+    public async Task A_backup_without_lineages_needs_force()
+    {
+        await SetAsync("a=1");
+        var good = await BackUpAsync();
+        var path = Directory.GetFiles(Backups).Single();
+        var read = await BackupFile.OpenAsync(new MemoryStream(await File.ReadAllBytesAsync(path, End)), End);
+        await using (var file = File.Create(path))
+        {
+            var earlier = await BackupFile.CreateAsync(file, read.Header with { Format = FormatRange.Changes - 1 }, End);
+            for (StorePage? page = null; page is not { Upto: null }; )
+                await earlier.WriteAsync(PageCodec.Encode(page = await read.ReadAsync(End)), End);
+        }
+        await SetAsync("a=");
+        await SetAsync("a=2");
+
+        await ExpectAsync(1, $"{Revert(good)} --yes", "would get its erased value back");
+        await ExpectAsync(0, $"{Revert(good)} --yes --force");
+        await HasAsync("a=1");
     }
 
     private string Revert(DateTimeOffset to, string? grains = null) =>

@@ -22,6 +22,21 @@ public sealed class StateLineageTests
         Assert.NotEqual(first, await WriteAsync(bytes: 1));
     }
 
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(true, 200_000)]
+    [InlineData(false, 1)]
+    public async Task A_clear_or_a_creation_whose_answer_was_lost_counts_too(bool clears, int bytes)
+    {
+        var first = clears ? await WriteAsync(bytes) : null;
+        var (writer, lost) = (await ReadAsync(), await ReadAsync());
+        await (clears ? Log.ClearAsync(lost) : Log.WriteAsync(lost, new byte[1]));
+        writer.Open.Add(lost.VersionId!.Value);
+
+        await Log.WriteAsync(writer, new byte[bytes]);
+        Assert.Equal(clears, StateLineage.Of(writer.VersionId!.Value) != (first ?? StateLineage.Of(lost.VersionId.Value)));
+    }
+
     [Fact]
     public async Task After_a_transaction_it_is_unknown_and_no_mark()
     {
