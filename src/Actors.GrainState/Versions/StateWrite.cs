@@ -169,7 +169,11 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
                 position.Open.Clear();
                 break;
             case WriteVerdict.Continue:
+                var wasAbsent = position.IsAbsent;
                 position.MoveTo(latest);
+                // An earlier write has cleared or created the state, so no attempt of this one can win any more.
+                if (position.IsAbsent != wasAbsent)
+                    _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
                 break;
             case WriteVerdict.Conflict:
                 throw log.Stale(position.ETag, latest.Slot, latest.Record);

@@ -1,4 +1,5 @@
 using Actors.GrainState.Versions;
+using Actors.Protocol.Register;
 
 namespace Actors.Log.Tests;
 
@@ -23,15 +24,24 @@ public sealed class StateLineageTests
     }
 
     [Theory]
-    [InlineData(true, 1)]
-    [InlineData(true, 200_000)]
-    [InlineData(false, 1)]
-    public async Task A_clear_or_a_creation_whose_answer_was_lost_counts_too(bool clears, int bytes)
+    [InlineData(true, 1, false)]
+    [InlineData(true, 200_000, false)]
+    [InlineData(false, 1, false)]
+    [InlineData(true, 1, true)]
+    [InlineData(true, 200_000, true)]
+    [InlineData(false, 1, true)]
+    public async Task A_clear_or_a_creation_whose_answer_was_lost_counts_too(bool clears, int bytes, bool meetsPurge)
     {
         var first = clears ? await WriteAsync(bytes) : null;
         var (writer, lost) = (await ReadAsync(), await ReadAsync());
         await (clears ? Log.ClearAsync(lost) : Log.WriteAsync(lost, new byte[1]));
         writer.Open.Add(lost.VersionId!.Value);
+        if (meetsPurge)
+            _registers.Fault = (_, _) =>
+            {
+                _registers.Fault = null;
+                return Task.FromResult(new Outcome(OutcomeKind.Unknown, null, 0, 0) { IsRefused = true });
+            };
 
         await Log.WriteAsync(writer, new byte[bytes]);
         Assert.Equal(clears, StateLineage.Of(writer.VersionId!.Value) != (first ?? StateLineage.Of(lost.VersionId.Value)));
