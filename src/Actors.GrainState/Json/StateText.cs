@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Newtonsoft.Json;
@@ -10,22 +8,16 @@ namespace Actors.GrainState.Json;
 /// <summary>The JSON of a state that is being written.</summary>
 internal sealed partial class StateText : JsonTextWriter
 {
-    private const int SpareCharsMax = 16 * 1024;
-
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    /// <summary>The text of this thread's last small state. Null while it is in use, because a converter may write another state.</summary>
-    [ThreadStatic]
-    private static StringBuilder? _spare;
-
-    private readonly StringBuilder _text;
+    private readonly PooledText _text;
     private int? _topMax;
 
     public StateText()
-        : this(Interlocked.Exchange(ref _spare, null)?.Clear() ?? new()) { }
+        : this(new PooledText()) { }
 
-    private StateText(StringBuilder text)
-        : base(new StringWriter(text, CultureInfo.InvariantCulture)) => _text = text;
+    private StateText(PooledText text)
+        : base(text) => _text = text;
 
     /// <summary>Lets Json.NET write a value, as deep as it reads one. Its recursion could overflow the stack, which ends the
     /// process.</summary>
@@ -43,20 +35,19 @@ internal sealed partial class StateText : JsonTextWriter
     /// escaped.</summary>
     public byte[] ToUtf8()
     {
-        var buffer = ArrayPool<char>.Shared.Rent(_text.Length);
         try
         {
-            _text.CopyTo(0, buffer, _text.Length);
-            return Strict.GetBytes(buffer, 0, _text.Length);
+            var bytes = GC.AllocateUninitializedArray<byte>(Strict.GetByteCount(_text.Written));
+            Strict.GetBytes(_text.Written, bytes);
+            return bytes;
         }
         catch (EncoderFallbackException)
         {
-            return Strict.GetBytes(HalfPair().Replace(_text.ToString(), half => $"\\u{(int)half.Value[0]:x4}"));
+            return Strict.GetBytes(HalfPair().Replace(_text.Written.ToString(), half => $"\\u{(int)half.Value[0]:x4}"));
         }
         finally
         {
-            ArrayPool<char>.Shared.Return(buffer);
-            _spare = _text.Capacity <= SpareCharsMax ? _text : null;
+            _text.Release();
         }
     }
 
