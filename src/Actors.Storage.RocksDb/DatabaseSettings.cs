@@ -13,12 +13,14 @@ internal static class DatabaseSettings
     private const double BufferBloomRatio = 0.02;
     private const int KiB = 1024,
         MetaBufferBytes = 4 * KiB * KiB,
-        LogFileBytes = 1024 * KiB;
+        LogFileBytes = 1024 * KiB,
+        CompactedBytesPerSecondMax = 640 * KiB * KiB;
 
     // Values of RocksDB's enumerations.
     private const int AbsoluteConsistency = 1,
         Warnings = 2,
         PartitionedIndex = 2,
+        ReadsOnly = 0,
         Uncompressed = 0,
         Lz4 = 4;
 
@@ -44,6 +46,7 @@ internal static class DatabaseSettings
         rocksdb_options_set_track_and_verify_wals_in_manifest(settings, 1);
         // Everything read after opening must be on disk, not only in the page cache of a disk whose last sync failed.
         rocksdb_options_set_avoid_flush_during_recovery(settings, 0);
+        PaceCompactions(settings);
         if (options.CollectStatistics)
             rocksdb_options_enable_statistics(settings);
         return settings;
@@ -73,6 +76,18 @@ internal static class DatabaseSettings
         var table = rocksdb_block_based_options_create();
         rocksdb_block_based_options_set_no_block_cache(table, 1);
         return Family(table, MetaBufferBytes, Uncompressed);
+    }
+
+    /// <summary>At full speed, a compaction delays the syncs of votes by hundreds of milliseconds. So it begins at a twentieth of the
+    /// greatest rate, and RocksDB adds 5 % for each second in which that has not sufficed: a fixed rate would stop writes that need more.
+    /// Only its reads are limited, because writes wait for flushes, and those read nothing.</summary>
+    private static void PaceCompactions(nint settings)
+    {
+        const int RefillMicroseconds = 10_000,
+            Fairness = 10;
+        var limiter = rocksdb_ratelimiter_create_with_mode(CompactedBytesPerSecondMax, RefillMicroseconds, Fairness, ReadsOnly, tunes: 1);
+        rocksdb_options_set_ratelimiter(settings, limiter);
+        rocksdb_ratelimiter_destroy(limiter);
     }
 
     private static nint Family(nint table, nint bufferBytes, int compression)

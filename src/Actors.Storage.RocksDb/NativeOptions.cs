@@ -57,6 +57,15 @@ internal static partial class Native
     internal static partial void rocksdb_options_enable_statistics(nint options);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_options_set_ratelimiter(nint options, nint limiter);
+
+    [LibraryImport(Library)]
+    internal static partial nint rocksdb_ratelimiter_create_with_mode(long bytesPerSecond, long refill, int fairness, int mode, byte tunes);
+
+    [LibraryImport(Library)]
+    internal static partial void rocksdb_ratelimiter_destroy(nint limiter);
+
+    [LibraryImport(Library)]
     internal static partial nint rocksdb_options_statistics_get_string(nint options);
 
     [LibraryImport(Library)]

@@ -129,6 +129,24 @@ public sealed class CompactionTests : IDisposable
         Assert.Empty(Files.With(disk.Path, Secret));
     }
 
+    [Fact]
+    public async Task Only_the_reads_of_a_compaction_count_against_its_rate()
+    {
+        const string NoReads = "rocksdb.rate.limiter.bytes.read COUNT : 0\n",
+            NoWrites = "rocksdb.rate.limiter.bytes.write COUNT : 0\n";
+        using var directory = new TempStore();
+        using var store = directory.Open(options: Plain with { CollectStatistics = true });
+        store.Write(Key(1), Accepted(1));
+        store.Reopen();
+        Assert.Equal(Accepted(1), store.Read(Key(1)));
+        Assert.Contains(NoReads, store.Statistics, StringComparison.Ordinal);
+
+        await store.Compaction.RunAsync(Now);
+
+        Assert.DoesNotContain(NoReads, store.Statistics, StringComparison.Ordinal);
+        Assert.Contains(NoWrites, store.Statistics, StringComparison.Ordinal);
+    }
+
     private static RegisterKey Slot(long slot) => new SlotKey("cart", slot).Key;
 
     private Task CompactAsync() => _store.Compaction.RunAsync(Now);
