@@ -56,7 +56,7 @@ internal sealed partial class PaxosNode
     {
         try
         {
-            return Layout.Nodes.Count > Layout.Quorums.Acceptors ? -1 : _store.FindLastSlot(new SlotKey(log.Log, FloorOf(log))) ?? -1;
+            return Layout.Nodes.Count > Layout.Quorums.Acceptors ? -1 : _store.FindLastSlot(new SlotKey(log.Log, FloorOf(log)))?.Slot ?? -1;
         }
         catch (StoreException)
         {

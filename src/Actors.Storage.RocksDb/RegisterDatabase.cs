@@ -10,6 +10,9 @@ internal sealed class RegisterDatabase : IDisposable
 {
     private const string CountProperty = "rocksdb.estimate-num-keys";
 
+    /// <summary>A slot of this size is probably a part of a larger value, and so not the last one.</summary>
+    private const int PartBytesMin = 60 * 1024;
+
     private readonly Database _database;
     private readonly string _directory;
     private readonly Lock _writing = new();
@@ -75,22 +78,34 @@ internal sealed class RegisterDatabase : IDisposable
         return record.Exists ? RegisterRecord.Read(name, record.Bytes, _directory) : AcceptorState.Initial;
     }
 
-    /// <summary>The last slot of a log that has a proposal, from one on; -1 if there is none. Other registers may have names between the
-    /// slots.</summary>
+    /// <summary>The last slot of a log that has a proposal, from one on. Other registers may have names between the slots.</summary>
+    /// <remarks>Most logs have a single slot, so it looks forward first. A search from the end also reads the blocks of the logs on either
+    /// side, in each level.</remarks>
     /// <exception cref="StoreException">The slots cannot be read.</exception>
-    internal long FindLastSlot(SlotKey floor)
+    internal LastSlot FindLastSlot(SlotKey floor)
     {
-        using var records = _database.Iterate(_database.Registers, first: Utf8(floor));
-        for (records.SeekBack(Utf8(new SlotKey(floor.Log, SlotKey.SlotMax))); records.IsValid; records.Previous())
-            if (
-                SlotKey.TrySplit(RegisterKey.FromUtf8(records.Key), out var log, out var slot)
-                && log.SequenceEqual(floor.Log)
-                && RegisterRecord.Read(records.Key, records.Value, _directory).Held is not null
-            )
-                return slot;
+        var (first, last) = (Utf8(floor), Utf8(new SlotKey(floor.Log, SlotKey.SlotMax)));
+        using var records = _database.Iterate(_database.Registers, first: first, end: [.. last, 0]);
+        LastSlot? found = null;
+        records.Seek(first);
+        if (records.IsValid && records.Value.Length < PartBytesMin)
+        {
+            found = SlotAt(records, floor.Log);
+            records.Next();
+        }
+        if (records.IsValid)
+            for (records.SeekBack(last); records.IsValid && (found = SlotAt(records, floor.Log)) is null; )
+                records.Previous();
         RequireReadable(records);
-        return -1;
+        return found ?? LastSlot.None;
     }
+
+    private LastSlot? SlotAt(RecordIterator records, string log) =>
+        SlotKey.TrySplit(RegisterKey.FromUtf8(records.Key), out var name, out var slot)
+        && name.SequenceEqual(log)
+        && RegisterRecord.Read(records.Key, records.Value, _directory) is { Held: not null } state
+            ? new(slot, state)
+            : null;
 
     internal StoreMeta? ReadMeta() => GetMeta(StoreMeta.Key) is { } record ? StoreMeta.FromRecord(record, _directory) : null;
 

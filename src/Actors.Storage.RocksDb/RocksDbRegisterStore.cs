@@ -125,7 +125,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     StorePage IRegisterStore.ReadPageBefore(byte[] end, RegisterKey? after, int bytesMax) =>
         Read(after, (after, bytesMax, end), static (database, page) => database.ReadPage(page.after, page.bytesMax, end: page.end));
 
-    long? IRegisterStore.FindLastSlot(SlotKey floor) => Read(floor.Key, floor, static (database, floor) => database.FindLastSlot(floor));
+    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) =>
+        Read(floor.Key, floor, static (database, floor) => database.FindLastSlot(floor));
 
     /// <summary>Reads a part of the database, and closes the store if that is damaged or unreadable.</summary>
     /// <param name="key">The part, as <see cref="StoreVerification.Close"/> names it.</param>

@@ -84,10 +84,13 @@ public sealed class MemoryDisk
 
         AcceptorState IStoreView.Read(RegisterKey key) => Read(key);
 
-        long? IRegisterStore.FindLastSlot(SlotKey floor) =>
-            disk._lastSlots.GetValueOrDefault(floor.Log, -1) is var last && (last < floor.Slot || Holds(new SlotKey(floor.Log, last).Key))
-                ? last
-                : SlotsOf(floor.Log).Where(slot => Holds(slot.Key)).Max(slot => (long?)slot.Slot) ?? -1;
+        LastSlot? IRegisterStore.FindLastSlot(SlotKey floor)
+        {
+            var last = disk._lastSlots.GetValueOrDefault(floor.Log, -1);
+            if (last >= floor.Slot && !Holds(new SlotKey(floor.Log, last).Key))
+                last = SlotsOf(floor.Log).Where(slot => Holds(slot.Key)).Max(slot => (long?)slot.Slot) ?? -1;
+            return last < floor.Slot ? LastSlot.None : new(last, Read(new SlotKey(floor.Log, last).Key));
+        }
 
         public StorePage ReadPage(RegisterKey? after, int bytesMax)
         {

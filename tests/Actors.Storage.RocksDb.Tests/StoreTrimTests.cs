@@ -34,9 +34,28 @@ public sealed class StoreTrimTests : IDisposable
         {
             IRegisterStore store = _store;
             SlotKey[] floors = [new("orders", 0), new("orders", 9), new("orders", 10), new("ordert", 0), new("a", 0)];
-            Assert.Equal([9, 9, -1, -1, -1], floors.Select(floor => store.FindLastSlot(floor)!.Value));
+            Assert.Equal([9, 9, -1, -1, -1], floors.Select(floor => store.FindLastSlot(floor)!.Slot));
+            Assert.Equal(new LastSlot(9, Accepted(1)), store.FindLastSlot(new("orders", 0)));
+            Assert.Equal(new LastSlot(70, Accepted(1)), store.FindLastSlot(new("order", 70)));
             _store.Reopen();
         }
+    }
+
+    /// <summary>The search begins at the floor, and takes another way for the parts of a large state.</summary>
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(1, 2)]
+    [InlineData(62_000, 1)]
+    [InlineData(62_000, 3)]
+    public void So_it_is_for_any_size_and_number_of_slots(int bytes, int slots)
+    {
+        var states = Enumerable.Range(0, slots).Select(slot => Accepted(slot, new string('x', bytes))).ToList();
+        _store.Write([.. states.Select((state, slot) => KeyValuePair.Create(Slot(slot), state)), new(Slot(0, "ordert"), Accepted(1))]);
+        Assert.Equal(new LastSlot(slots - 1, states[^1]), ((IRegisterStore)_store).FindLastSlot(new("orders", 0)));
+
+        _store.Write(Slot(slots), Promised(1));
+        Assert.Equal(new LastSlot(slots - 1, states[^1]), ((IRegisterStore)_store).FindLastSlot(new("orders", 0)));
+        Assert.Equal(LastSlot.None, ((IRegisterStore)_store).FindLastSlot(new("orders", slots)));
     }
 
     [Theory]

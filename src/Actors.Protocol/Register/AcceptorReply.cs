@@ -38,7 +38,11 @@ internal sealed record Report(Ballot Promised, AcceptedPair? Accepted) : Accepto
 /// <summary>Answer to <see cref="ReadLast"/>: the node has accepted, learned and forgotten nothing in any later slot.</summary>
 /// <param name="Slot">The slot; -1 if that is true of all slots.</param>
 /// <param name="State">What it holds there; <see cref="TrimmedSlot.State"/> if it has forgotten the slot.</param>
-internal sealed record LastSlot(long Slot, AcceptorState State) : AcceptorReply;
+internal sealed record LastSlot(long Slot, AcceptorState State) : AcceptorReply
+{
+    /// <summary>Of a log in which the node holds nothing.</summary>
+    public static readonly LastSlot None = new(-1, AcceptorState.Initial);
+}
 
 /// <summary>The register is decided, and this is its value: the answer to everything once an acceptor knows it.</summary>
 internal sealed record Chosen(Proposal Proposal) : AcceptorReply;

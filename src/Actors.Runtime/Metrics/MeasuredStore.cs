@@ -25,7 +25,7 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public IStoreView Freeze() => store.Freeze();
 
-    long? IRegisterStore.FindLastSlot(SlotKey floor) => store.FindLastSlot(floor);
+    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => store.FindLastSlot(floor);
 
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable)
     {

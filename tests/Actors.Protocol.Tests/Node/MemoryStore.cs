@@ -48,10 +48,13 @@ internal sealed class MemoryStore : IRegisterStore, IStoreView
         return new StorePage([.. rest.Take(bytesMax)], rest.Length > bytesMax ? rest[bytesMax - 1].Key : null);
     }
 
-    long? IRegisterStore.FindLastSlot(SlotKey floor) =>
+    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) =>
         _states.Max(row =>
             row.Value.Held is not null && SlotKey.TryParse(row.Key, out var slot) && slot.Log == floor.Log ? slot.Slot : (long?)null
-        ) ?? -1;
+        )
+            is { } last
+            ? new(last, _states[new SlotKey(floor.Log, last).Key])
+            : LastSlot.None;
 
     public void Trim(SlotKey below) => Note(below.FloorKey, TrimmedSlot.FloorState(below));
 

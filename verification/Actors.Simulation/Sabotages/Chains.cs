@@ -105,7 +105,7 @@ internal abstract class NotingStore(IRegisterStore store) : StoreWrapper(store),
 
     public IStoreView Freeze() => Store.Freeze();
 
-    long? IRegisterStore.FindLastSlot(SlotKey floor) => Store.FindLastSlot(floor);
+    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => Store.FindLastSlot(floor);
 
     void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<Row> records) =>
         Store.Purge(logs, [.. records.Select(OnPurge)]);

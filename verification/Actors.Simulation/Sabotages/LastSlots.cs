@@ -30,7 +30,7 @@ internal sealed class TwoFastVotes : StateWorlds
 /// <summary>A read of the last slot takes a node that it skips for one that holds no later slot.</summary>
 internal sealed class LastSlotOfMinority : StateWorlds
 {
-    public override AcceptorReply? OnSuspect(RegisterMessage message) => message.Message is ReadLast ? Nothing : null;
+    public override AcceptorReply? OnSuspect(RegisterMessage message) => message.Message is ReadLast ? LastSlot.None : null;
 }
 
 /// <summary>A node that has forgotten all that it held of a log says that it has never held anything.</summary>
@@ -43,7 +43,7 @@ internal sealed class LastSlotWithoutFloor : StateWorlds
     }
 
     public override AcceptorReply OnReceive(string node, string acceptor, RegisterMessage message, AcceptorReply reply) =>
-        reply is LastSlot last && last.State == TrimmedSlot.State ? Nothing : reply;
+        reply is LastSlot last && last.State == TrimmedSlot.State ? LastSlot.None : reply;
 }
 
 /// <summary>A node that has yet to inherit slots says that it holds none.</summary>
@@ -56,13 +56,11 @@ internal sealed class LastSlotBeforeInheriting : StateWorlds
     }
 
     public override AcceptorReply OnReceive(string node, string acceptor, RegisterMessage message, AcceptorReply reply) =>
-        message.Message is ReadLast && reply is NotReady ? Nothing : reply;
+        message.Message is ReadLast && reply is NotReady ? LastSlot.None : reply;
 }
 
 /// <summary>Mistakes that can only show where activations read the state of a grain.</summary>
 internal abstract class StateWorlds : Boundary
 {
-    protected static readonly LastSlot Nothing = new(-1, AcceptorState.Initial);
-
     public override void Prepare(WorldPlan plan) => (plan.Activations, plan.Keys) = (60, 1);
 }

@@ -23,7 +23,7 @@ internal sealed class CountedStore : IRegisterStore
 
     public AcceptorState Read(RegisterKey key) => _store.Read(key);
 
-    long? IRegisterStore.FindLastSlot(SlotKey floor) => _store.FindLastSlot(floor);
+    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => _store.FindLastSlot(floor);
 
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable)
     {

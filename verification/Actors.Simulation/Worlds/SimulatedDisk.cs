@@ -64,10 +64,13 @@ internal sealed class SimulatedDisk(string name, WorldPlan plan, FaultGate gate,
 
     public AcceptorState Read(RegisterKey key) => _view.GetValueOrDefault(key, AcceptorState.Initial);
 
-    long? IRegisterStore.FindLastSlot(SlotKey floor) =>
+    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) =>
         _view.Max(row =>
             row.Value.Held is not null && SlotKey.TryParse(row.Key, out var slot) && slot.Log == floor.Log ? slot.Slot : (long?)null
-        ) ?? -1;
+        )
+            is { } last
+            ? new(last, _view[new SlotKey(floor.Log, last).Key])
+            : LastSlot.None;
 
     /// <summary>Like <see cref="IRegisterStore.ReadPage"/>, but limited by the number of registers.</summary>
     public StorePage ReadPage(RegisterKey? after, int count)

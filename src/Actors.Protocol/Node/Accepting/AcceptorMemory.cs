@@ -58,7 +58,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     public AcceptorState Read(RegisterKey key, Proposal? expected = null) =>
         SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || IsTrimmed(key)
             ? TrimmedSlot.State
-            : _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected) ?? store.Read(key);
+            : Remembered(key, expected) ?? store.Read(key);
 
     /// <summary>Whether a register is a slot below the floor of its log.</summary>
     public bool IsTrimmed(RegisterKey key) => SlotKey.TrySplit(key, out var log, out var slot) && slot < FloorOf(log);
@@ -70,8 +70,9 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         if (store.FindLastSlot(floor) is not { } found)
             return null;
         // Without the floor, a log of which this node has forgotten all that it held would look as if it were never written.
-        var last = Math.Max(found, floor.Slot - 1);
-        return new LastSlot(last, last < 0 ? AcceptorState.Initial : Read(new SlotKey(floor.Log, last).Key));
+        if (found.Slot < floor.Slot)
+            return floor.Slot > 0 ? new LastSlot(floor.Slot - 1, TrimmedSlot.State) : LastSlot.None;
+        return Remembered(new SlotKey(floor.Log, found.Slot).Key) is { } state ? found with { State = state } : found;
     }
 
     /// <summary>Whether a state is one that is remembered, and perhaps not stored.</summary>
@@ -137,6 +138,9 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         foreach (var (log, floor) in _raised)
             _floors[log] = floor.Slot;
     }
+
+    private AcceptorState? Remembered(RegisterKey key, Proposal? expected = null) =>
+        _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected);
 
     private long FloorOf(ReadOnlySpan<char> log)
     {

@@ -120,18 +120,22 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
     {
         var floorKey = new SlotKey(log, 0).FloorKey;
         var floor = new SlotKey(log, TrimmedSlot.FloorOf(store.Read(floorKey)));
-        var last = store.FindLastSlot(floor) ?? Scan($"{KeySpace.Log}{log}/", null).Max(row => SlotIn(log, row)) ?? -1;
-        var key = new SlotKey(log, Math.Max(0, last)).Key;
-        var state = store.Read(key);
+        var last = store.FindLastSlot(floor) ?? ScanLast(log);
         // The floor again, for the same reason as in a list.
-        return TrimmedSlot.FloorOf(store.Read(floorKey)) is > 0 and var trimmed && trimmed > last
+        return TrimmedSlot.FloorOf(store.Read(floorKey)) is > 0 and var trimmed && trimmed > last.Slot
                 ? new(new SlotKey(log, trimmed).Key, AcceptorState.Initial)
-            : last >= 0 ? new(key, state)
+            : last.Slot >= 0 ? new(new SlotKey(log, last.Slot).Key, last.State)
             : null;
     }
 
-    private static long? SlotIn(string log, Row row) =>
-        HasValue(row.Value) && SlotKey.TrySplit(row.Key, out var name, out var slot) && name.SequenceEqual(log) ? slot : null;
+    private LastSlot ScanLast(string log)
+    {
+        var last = LastSlot.None;
+        foreach (var (key, state) in Scan($"{KeySpace.Log}{log}/", null))
+            if (HasValue(state) && SlotKey.TrySplit(key, out var name, out var slot) && name.SequenceEqual(log))
+                last = new(slot, state);
+        return last;
+    }
 
     /// <summary>Adds the last slots of whole logs, and returns the key up to which it has come; null at the end.</summary>
     private RegisterKey? AddSlots(List<Row> heads)
@@ -243,6 +247,4 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
 
     /// <summary>A read of an undecided register may leave a promise.</summary>
     private static bool HasValue(AcceptorState state) => state.Held is not null;
-
-    private readonly record struct Head(long Slot, Row Row);
 }

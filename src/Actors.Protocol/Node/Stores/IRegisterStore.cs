@@ -94,11 +94,12 @@ public interface IRegisterStore : IDisposable
             Trim(below);
     }
 
-    /// <summary>The last slot of a log in which a proposal is accepted or chosen. Any thread may call this at any time.</summary>
+    /// <summary>The last slot of a log in which a proposal is accepted or chosen, with its record. Any thread may call this at any
+    /// time.</summary>
     /// <param name="floor">The first slot to look at.</param>
-    /// <returns>Less than the floor if there is none; null if the store cannot tell.</returns>
+    /// <returns>A slot below the floor if there is none; null if the store cannot tell.</returns>
     /// <exception cref="StoreException">The store is unreadable or damaged.</exception>
-    internal long? FindLastSlot(SlotKey floor) => null;
+    internal LastSlot? FindLastSlot(SlotKey floor) => null;
 
     /// <summary>Whether it has <see cref="Purge"/>. Nothing is purged in a cluster with a store that has not.</summary>
     internal bool CanPurge => false;
