@@ -169,7 +169,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         }
     }
 
-    void ILogRegisters.TrimRecent(SlotKey below) => _proposers.OfLogs?.TrimRecent(below);
+    void ILogRegisters.TrimRecent(SlotKey below, int slots) => _proposers.OfLogs?.TrimRecent(below, slots);
 
     private DirectLink? LinkTo(Handshake node, IServiceProvider services) =>
         NodeAddress.TryParse(node.Direct, out var address)

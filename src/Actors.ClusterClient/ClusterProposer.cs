@@ -112,7 +112,7 @@ internal sealed class ClusterProposer : IDisposable
     public void Trim(SlotKey below) => _proposer.Trim(below);
 
     /// <inheritdoc cref="ProposerEngine.TrimRecent"/>
-    public void TrimRecent(SlotKey below) => _proposer.TrimRecent(below);
+    public void TrimRecent(SlotKey below, int slots) => _proposer.TrimRecent(below, slots);
 
     /// <inheritdoc cref="ProposerEngine.ReadLast"/>
     public Task<Outcome> ReadLastAsync(SlotKey log, TimeSpan timeout, CancellationToken cancellationToken) =>

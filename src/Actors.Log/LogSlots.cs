@@ -195,7 +195,7 @@ internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration?
     public void TrimSoon(long below) => _registers.TrimSoon(SlotAt(below));
 
     /// <inheritdoc cref="ILogRegisters.TrimRecent"/>
-    public void TrimRecent(long below) => _registers.TrimRecent(SlotAt(below));
+    public void TrimRecent(long below, int slots) => _registers.TrimRecent(SlotAt(below), slots);
 
     /// <summary>Makes all nodes that answer forget the slots below one.</summary>
     /// <returns>How many have; 0 if there is no such slot.</returns>

@@ -121,7 +121,7 @@ internal sealed class ProposerLoop : IDisposable
     public void Trim(SlotKey below) => Hear((engine, now) => engine.Trim(below, now));
 
     /// <inheritdoc cref="ProposerEngine.TrimRecent"/>
-    public void TrimRecent(SlotKey below) => Hear((engine, now) => engine.TrimRecent(below, now));
+    public void TrimRecent(SlotKey below, int slots) => Hear((engine, now) => engine.TrimRecent(below, slots, now));
 
     /// <inheritdoc cref="ProposerEngine.Move"/>
     public void Move(ClusterLayout next, StoreMarks marks) => Hear((engine, now) => engine.Move(next, marks, now));

@@ -16,6 +16,9 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     /// are <see cref="Interval"/> apart, unless one is due for <see cref="Every"/>.</summary>
     private const int SmallBytesMax = 4 * 1024;
 
+    /// <summary>A trim of more slots goes to all nodes.</summary>
+    private const int RecentMax = 2;
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
@@ -46,7 +49,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
                 Trim(needed);
             return;
         }
-        bool isRecent;
+        long? from;
         long floor;
         lock (_lock)
         {
@@ -61,23 +64,27 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
             }
             // Another writer's slot stays for one more write: that writer may still ask whether it has won.
             floor = isOwn ? needed : Math.Min(needed, before);
-            isRecent = !isDue && latest - before == 1 && (!isOwn || floor - _floor <= 2);
+            from =
+                isDue || latest - before != 1 ? null
+                : isOwn ? _floor
+                : floor - 1;
             (_floor, _trimmedAt) = (floor, isOwn ? _writtenAt : null);
         }
         if (floor > 0)
-            Trim(floor, isRecent);
+            Trim(floor, from);
     }
 
     /// <summary>Trims what was kept, for another writer or for speed. Call it after the last write. Never fails.</summary>
     public async Task TrimRestAsync()
     {
         long latest,
-            needed;
+            needed,
+            from;
         lock (_lock)
         {
             if (_floor >= _needed)
                 return;
-            (latest, needed, _floor) = (_latest, _needed, _needed);
+            (latest, needed, from, _floor) = (_latest, _needed, _floor, _needed);
         }
         try
         {
@@ -86,7 +93,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
                 slots.Peers is not null
                 || await slots.Of(slots.Name).ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null
             )
-                Trim(needed);
+                Trim(needed, from);
         }
         catch (Exception)
         {
@@ -96,13 +103,14 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
 
     /// <summary>Trims below a slot. No caller waits for a silent node.</summary>
     /// <param name="below">The slot.</param>
-    /// <param name="isRecent">Whether only the two slots below it are left.</param>
-    public void Trim(long below, bool isRecent = false)
+    /// <param name="from">The first slot that is probably left; null if that is unknown. The sweep finds any before it.</param>
+    public void Trim(long below, long? from = null)
     {
         try
         {
-            if (isRecent)
-                slots.TrimRecent(below);
+            // All nodes get the first floor of a log: in a large cluster, their reads begin there.
+            if (from > 0 && below - from is > 0 and <= RecentMax and var recent)
+                slots.TrimRecent(below, (int)recent);
             else
                 slots.TrimSoon(below);
         }

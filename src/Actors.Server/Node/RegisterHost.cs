@@ -181,7 +181,7 @@ internal sealed class RegisterHost(
     Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>
         UnlessStopped(Node.ReadLastAsync(log, cancellationToken));
 
-    void ILogRegisters.TrimRecent(SlotKey below) => Node.Proposer.TrimRecent(below);
+    void ILogRegisters.TrimRecent(SlotKey below, int slots) => Node.Proposer.TrimRecent(below, slots);
 
     /// <summary>The floor in this node's own store, which suffices because trims reach every node.</summary>
     public long FloorOf(SlotKey log) => Node.FloorOf(log);

@@ -211,7 +211,7 @@ internal sealed class LockstepNodes
 
         public void TrimSoon(SlotKey below) => CallAsync(_ => engine.Trim(below, nodes._now));
 
-        void ILogRegisters.TrimRecent(SlotKey below) => CallAsync(_ => engine.TrimRecent(below, nodes._now));
+        void ILogRegisters.TrimRecent(SlotKey below, int slots) => CallAsync(_ => engine.TrimRecent(below, slots, nodes._now));
 
         public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
             throw new NotSupportedException();

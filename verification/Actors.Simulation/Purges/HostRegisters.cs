@@ -44,11 +44,11 @@ internal sealed class HostRegisters(World world, Ledger ledger, ProposerHost hos
     {
         if (!PurgeList.Covers(below.Key))
             world.Trimming.OnTrim(host.Node, below);
-        host.Trim(below, isRecent: false);
+        host.Trim(below, recent: null);
         return Task.FromResult(0);
     }
 
-    void ILogRegisters.TrimRecent(SlotKey below) => host.Trim(below, isRecent: true);
+    void ILogRegisters.TrimRecent(SlotKey below, int slots) => host.Trim(below, slots);
 
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
         throw new NotSupportedException();

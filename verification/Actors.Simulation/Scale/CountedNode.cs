@@ -90,7 +90,7 @@ internal sealed class CountedNode : ILogRegisters
 
     public void TrimSoon(SlotKey below) => Run(() => _proposer.Trim(below, _events.Now));
 
-    void ILogRegisters.TrimRecent(SlotKey below) => Run(() => _proposer.TrimRecent(below, _events.Now));
+    void ILogRegisters.TrimRecent(SlotKey below, int slots) => Run(() => _proposer.TrimRecent(below, slots, _events.Now));
 
     public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default) => throw new NotSupportedException();
 

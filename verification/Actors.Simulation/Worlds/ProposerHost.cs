@@ -77,8 +77,8 @@ internal sealed class ProposerHost
 
     public void ReadLast(Caller caller, SlotKey log, TimeSpan timeout) => Run(now => _engine.ReadLast(caller, log, timeout, now));
 
-    public void Trim(SlotKey below, bool isRecent) =>
-        Run(isRecent ? now => _engine.TrimRecent(below, now) : now => _engine.Trim(below, now));
+    public void Trim(SlotKey below, int? recent) =>
+        Run(recent is { } slots ? now => _engine.TrimRecent(below, slots, now) : now => _engine.Trim(below, now));
 
     public void Wait(Caller caller, RegisterKey key) => Run(now => _engine.Wait(caller, key, now));
 

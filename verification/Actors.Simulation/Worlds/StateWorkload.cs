@@ -84,7 +84,7 @@ internal sealed class StateWorkload
             {
                 var below = new SlotKey(Log, slot);
                 _world.Trimming.OnTrim(host.Node, below);
-                host.Trim(below, isRecent: random.Chance(0.7));
+                host.Trim(below, recent: random.Chance(0.7) ? 1 : null);
             }
             Write(host, slot + 1, versions - 1, random, winner == own ? key : null);
         }

@@ -203,16 +203,13 @@ internal sealed class ProposerEngine
         _peers.Hint([.. Enumerable.Range(0, _peers.All.Count)], RegisterMessage.Trim(below), now);
     }
 
-    /// <summary>Like <see cref="Trim"/>, for a log that is trimmed with each slot: only the acceptors of the two slots below the floor are
+    /// <summary>Like <see cref="Trim"/>, for a log that is trimmed with each slot: only the acceptors of so many slots below the floor are
     /// told. Otherwise each node of a large cluster would write for each slot.</summary>
-    public void TrimRecent(SlotKey below, TimeSpan now)
+    public void TrimRecent(SlotKey below, int slots, TimeSpan now)
     {
         _now = now;
-        int[] AcceptorsOf(long slot) => _peers.Layout.AcceptorsOf(new SlotKey(below.Log, Math.Max(0, slot)).Key);
-        int[] nodes =
-            _peers.All.Count == _peers.Layout.Quorums.Acceptors
-                ? _peers.Layout.AcceptorsOf(below.Key)
-                : [.. AcceptorsOf(below.Slot - 1).Union(AcceptorsOf(below.Slot - 2))];
+        int[] AcceptorsOf(int back) => _peers.Layout.AcceptorsOf(new SlotKey(below.Log, Math.Max(0, below.Slot - back)).Key);
+        var nodes = _peers.Layout.AcceptorsOfAll ?? [.. Enumerable.Range(1, slots).SelectMany(AcceptorsOf).Distinct()];
         _peers.Hint(nodes, RegisterMessage.Trim(below), now);
     }
 

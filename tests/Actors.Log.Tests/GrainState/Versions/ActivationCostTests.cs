@@ -1,4 +1,5 @@
 using Actors.GrainState.Fences;
+using Actors.GrainState.Versions;
 using Orleans.Storage;
 
 namespace Actors.Log.Tests;
@@ -97,6 +98,29 @@ public sealed class ActivationCostTests
         {
             await WriteAsync("n1", version + 1, version += writes);
             Assert.All(_nodes.Slots, slots => Assert.Equal(writes == 1 && version > 1 ? 2 : 1, slots));
+        }
+    }
+
+    /// <summary>All nodes get the first floor, and one in sixteen.</summary>
+    [Fact]
+    public async Task An_activation_that_writes_once_changes_only_the_acceptors_of_two_versions()
+    {
+        const int Nodes = 12,
+            Acceptors = 3;
+        _nodes = new LockstepNodes(Nodes, Acceptors);
+        for (var version = 0; version < GrainLogTrims.Every; version++)
+        {
+            var log = new CartStorage(_nodes.Start("n1")).Logs.StateOf(new GrainStateId(Grain, "cart"));
+            var cost = await _nodes.RunAsync(async () =>
+            {
+                await log.WriteAsync(log.PositionAt(await log.FindAsync(0), etag: null), new byte[1]);
+                await log.TrimRestAsync();
+            });
+            var floors =
+                version == 0 ? 0
+                : version == 1 ? Nodes
+                : Acceptors;
+            Assert.Equal((version, Acceptors + floors, Acceptors), (version, cost.Rows, _nodes.Slots.Sum()));
         }
     }
 
