@@ -20,13 +20,12 @@ internal sealed class BenchOptions
         CasCallers = 256,
         ExecuteCallers = 1,
         FailoverCallers = 16;
-    private const double WindowSeconds = 10,
-        QuickWindowSeconds = 5,
+    private const double WindowSeconds = 5,
+        QuickWindowSeconds = 3,
         FirstWarmUpSeconds = 60,
         QuickFirstWarmUpSeconds = 30,
-        WarmUpSeconds = 3,
-        QuickWarmUpSeconds = 2;
-    private const int Rounds = 3,
+        WarmUpShare = 0.3;
+    private const int Rounds = 5,
         QuickRounds = 1;
 
     private static readonly int[] DecideCallers = [1, 16, 64, 256],
@@ -34,7 +33,7 @@ internal sealed class BenchOptions
         ManyLogsCallers = [64, 256];
     private static readonly string[] WorkloadNames = [.. Enum.GetNames<Workload>().Select(name => name.ToLowerInvariant())];
 
-    private readonly Option<bool> _quick = new("--quick") { Description = "Shorter windows and one round: about eleven minutes." };
+    private readonly Option<bool> _quick = new("--quick") { Description = "Shorter windows and one round: about ten minutes." };
     private readonly Option<string[]> _only = OptionKinds.Names(
         "--only",
         "SYSTEM",
@@ -56,7 +55,7 @@ internal sealed class BenchOptions
     );
     private readonly Option<int?> _rounds = OptionKinds.Count(
         "--rounds",
-        "How often to start and measure each system.",
+        "How often to measure each load.",
         $"{Rounds}, {QuickRounds} with --quick",
         RoundsMax
     );
@@ -169,7 +168,7 @@ internal sealed class BenchOptions
     {
         var quick = parsed.GetValue(_quick);
         var window = TimeSpan.FromSeconds(parsed.GetValue(_seconds) ?? (quick ? QuickWindowSeconds : WindowSeconds));
-        var warmUp = TimeSpan.FromSeconds(quick ? QuickWarmUpSeconds : WarmUpSeconds);
+        var warmUp = window * WarmUpShare;
         return new BenchSettings(
             Systems(parsed),
             Cases(parsed),
@@ -177,7 +176,7 @@ internal sealed class BenchOptions
             TimeSpan.FromSeconds(parsed.GetValue(_warmUp) ?? (quick ? QuickFirstWarmUpSeconds : FirstWarmUpSeconds)),
             new LoadTimes(warmUp, window),
             // Time for the kill, for a new leader, and for some seconds under it.
-            new LoadTimes(warmUp, TimeSpan.FromSeconds(8)),
+            new LoadTimes(warmUp, TimeSpan.FromSeconds(5)),
             Path.GetFullPath(parsed.GetRequiredValue(_directory))
         );
     }

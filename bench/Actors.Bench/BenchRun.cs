@@ -1,30 +1,42 @@
-using System.Diagnostics;
 using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Systems;
 
 namespace Actors.Bench;
 
-/// <summary>Measures the systems in turn, one at a time, several rounds.</summary>
+/// <summary>Starts all systems, and measures them in turns, load by load. The servers stay for all rounds: new ones compile their code for
+/// minutes, and would differ from round to round by how far they have come.</summary>
 /// <param name="settings">What and how.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class BenchRun(BenchSettings settings, Progress progress) : ComparedRun(SystemComparison.Comparison)
 {
     private const int WarmUpCallers = 64;
 
+    private readonly List<Contender> _contenders = [];
+
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        foreach (var system in Measured)
+        var systems = settings.Systems.Where(system => settings.Cases.Any(load => system.Workloads.Contains(load.Workload))).ToList();
+        foreach (var system in systems)
             progress.Say($"{system.Name}: {await system.VersionAsync(cancellationToken)}");
-        for (var round = 0; round < settings.Rounds; round++)
-            foreach (var system in Measured)
-                await RunAsync(system, round, cancellationToken);
+        try
+        {
+            foreach (var system in systems)
+                await StartAsync(system, cancellationToken);
+            // A kill comes after all other rounds, because it brings a new server.
+            foreach (var loads in settings.Cases.GroupBy(load => load.Workload == Workload.Failover))
+                for (var round = 0; round < settings.Rounds; round++)
+                    foreach (var load in loads)
+                    foreach (var contender in _contenders.Where(each => each.System.Workloads.Contains(load.Workload)))
+                        await MeasureAsync(contender, load, round);
+        }
+        finally
+        {
+            await Task.WhenAll(_contenders.Select(contender => contender.EndAsync()));
+        }
+        foreach (var system in systems)
+            settings.EmptyPlace(system.Name);
     }
-
-    /// <summary>Those that take any of the loads.</summary>
-    private IEnumerable<IMeasuredSystem> Measured => settings.Systems.Where(system => Cases(system).Any());
-
-    private IEnumerable<LoadCase> Cases(IMeasuredSystem system) => settings.Cases.Where(load => system.Workloads.Contains(load.Workload));
 
     private static Workload WarmUp(LoadCase load) =>
         load.Workload switch
@@ -35,59 +47,76 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
             _ => Workload.Decide,
         };
 
-    private async Task RunAsync(IMeasuredSystem system, int round, CancellationToken cancellationToken)
+    private async Task StartAsync(IMeasuredSystem system, CancellationToken cancellationToken)
     {
-        var directory = settings.EmptyPlace(system.Name);
-        var name = $"round {round + 1}/{settings.Rounds}, {system.Name}";
-        var started = Stopwatch.GetTimestamp();
-        await using (var running = await RunningSystem.StartAsync(system, directory, cancellationToken))
-        await using (var client = await running.ConnectAsync<IMeasuredClient>())
-        {
-            progress.Say(
-                $"{name}: processes {string.Join(", ", running.ProcessIds)} answer "
-                    + $"after {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s"
-            );
-            var driver = new Driver(running);
-            var warm = new HashSet<Workload>();
-            foreach (var load in Cases(system))
-            {
-                if (warm.Add(WarmUp(load)))
-                    await driver.RunAsync(
-                        client,
-                        new LoadCase(WarmUp(load), WarmUpCallers),
-                        new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp),
-                        default
-                    );
-                await MeasureAsync(system, running, driver, client, load, round, name);
-            }
-        }
-        Directory.Delete(directory, recursive: true);
+        var contender = new Contender(system, await RunningSystem.StartAsync(system, settings.EmptyPlace(system.Name), cancellationToken));
+        _contenders.Add(contender);
+        await contender.ConnectAsync();
+        progress.Say($"{system.Name}: processes {string.Join(", ", contender.Running.ProcessIds)} answer");
     }
 
-    private async Task MeasureAsync(
-        IMeasuredSystem system,
-        RunningSystem running,
-        Driver driver,
-        IMeasuredClient client,
-        LoadCase load,
-        int round,
-        string name
-    )
+    private async Task MeasureAsync(Contender contender, LoadCase load, int round)
     {
+        var (system, running) = (contender.System, contender.Running);
+        if (contender.Warm.Add(WarmUp(load)))
+            await WarmUpAsync(contender, load, system.Compiles ? settings.FirstWarmUp : settings.Times.WarmUp);
         var kills = load.Workload == Workload.Failover;
         var victim = kills ? await running.GuardAsync(token => system.PickVictimAsync(round, token)) : default;
-        var result = await driver.RunAsync(client, load, kills ? settings.FailoverTimes : settings.Times, victim);
-        // Measured where most was written: what a system writes once, and in advance, counts least there.
-        var isLast =
-            load.Workload == Workload.Decide
-            && settings.Cases.All(other => other.Workload != Workload.Decide || other.Callers <= load.Callers);
+        var result = await contender.RunAsync(load, kills ? settings.FailoverTimes : settings.Times, victim);
+        // Measured where most was written, and only registers: what a system writes once, and in advance, counts least there.
+        var weighs =
+            round == 0
+            && load.Workload == Workload.Decide
+            && load == settings.Cases.Where(each => each.Workload == Workload.Decide).MaxBy(each => each.Callers);
         Add(
             Measurement.Of(round, system.Name, load.Workload.ToString().ToLowerInvariant(), load.Callers, result) with
             {
                 GapMs = kills ? result.LongestGap?.TotalMilliseconds : null,
-                BytesPerRegister = isLast ? (double)await running.DiskBytesAsync() / driver.Decided / running.ProcessIds.Count : null,
+                BytesPerRegister = weighs
+                    ? (double)await running.DiskBytesAsync() / contender.Driver.Decided / running.ProcessIds.Count
+                    : null,
             }
         );
-        progress.Say($"{name}, {load}: {Progress.Describe(result)}");
+        progress.Say($"round {round + 1}/{settings.Rounds}, {system.Name}, {load}: {Progress.Describe(result)}");
+        if (!kills || round + 1 == settings.Rounds)
+            return;
+        await running.RestartAsync(victim);
+        await contender.ConnectAsync();
+        await WarmUpAsync(contender, load, system.Compiles ? settings.FirstWarmUp / 6 : settings.Times.WarmUp);
+    }
+
+    private static Task WarmUpAsync(Contender contender, LoadCase load, TimeSpan time) =>
+        contender.RunAsync(new(WarmUp(load), WarmUpCallers), new(TimeSpan.Zero, time), victim: default);
+
+    /// <summary>The running servers of a system, and their client.</summary>
+    private sealed class Contender(IMeasuredSystem system, RunningSystem running)
+    {
+        private IMeasuredClient? _client;
+
+        public IMeasuredSystem System => system;
+
+        public RunningSystem Running => running;
+
+        public Driver Driver { get; } = new(running);
+
+        /// <summary>The loads with which it has warmed up.</summary>
+        public HashSet<Workload> Warm { get; } = [];
+
+        /// <summary>Takes a new client, which all servers have answered.</summary>
+        public async Task ConnectAsync()
+        {
+            await DisconnectAsync();
+            _client = await running.ConnectAsync<IMeasuredClient>();
+        }
+
+        public Task<LoadResult> RunAsync(LoadCase load, LoadTimes times, int victim) => Driver.RunAsync(_client!, load, times, victim);
+
+        public async Task EndAsync()
+        {
+            await using (running)
+                await DisconnectAsync();
+        }
+
+        private ValueTask DisconnectAsync() => Interlocked.Exchange(ref _client, null)?.DisposeAsync() ?? default;
     }
 }

@@ -6,7 +6,7 @@ namespace Actors.Bench;
 /// <summary>What to measure, and how long.</summary>
 /// <param name="Systems">Which systems.</param>
 /// <param name="Cases">Which loads, in this order; those that kill a server come last.</param>
-/// <param name="Rounds">How often each system is started and measured, in turn with the others.</param>
+/// <param name="Rounds">How often each system is measured, in turn with the others.</param>
 /// <param name="FirstWarmUp">How long a system is warmed up after its start.</param>
 /// <param name="Times">How long each load lasts.</param>
 /// <param name="FailoverTimes">How long the load lasts during which a server is killed.</param>

@@ -1,7 +1,9 @@
 using System.CommandLine;
 using Actors.Bench.Activations;
 using Actors.Bench.Against;
+using Actors.Bench.Background;
 using Actors.Bench.Backups;
+using Actors.Bench.Cold;
 using Actors.Bench.Grains;
 using Actors.Bench.Heavy;
 using Actors.Bench.Maps;
@@ -108,6 +110,20 @@ internal sealed class InsteadOptions
         Description = "Instead: compare transactions and large states with those on replicated PostgreSQL.",
     };
 
+    private readonly Option<int?> _background = OptionKinds.Count(
+        "--background",
+        "Instead: measure callers beside the expiry and purge of so many states, a compaction, inheritance and a cleanup.",
+        "no",
+        GrowMax
+    );
+
+    private readonly Option<int?> _cold = OptionKinds.Count(
+        "--cold",
+        "Instead: store so many states, limit the memory to a quarter of them, and compare activations with PostgreSQL.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<bool> _restart = new("--restart")
     {
         Description = "Instead: restart three silos in turn, while 1,000 grains write their state.",
@@ -115,7 +131,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _stored = OptionKinds.Count(
         "--stored",
-        "How many grains with 20 versions each --storage has for cold activations.",
+        "How many grains --storage stores for cold activations.",
         $"{Stored}",
         GrowMax
     );
@@ -180,6 +196,8 @@ internal sealed class InsteadOptions
             _storage,
             _stored,
             _heavy,
+            _background,
+            _cold,
             _restart,
             _layout,
             _activations,
@@ -230,6 +248,8 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_storage)
             ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), Layouts(parsed), settings, progress)
         : parsed.GetValue(_heavy) ? new HeavyRun(settings, progress)
+        : parsed.GetValue(_background) is { } passing ? new BackgroundRun(passing, settings, progress)
+        : parsed.GetValue(_cold) is { } cold ? new ColdRun(cold, settings, progress)
         : parsed.GetValue(_restart) ? new RestartRun(Layouts(parsed), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
         : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)

@@ -30,6 +30,21 @@ public sealed class ClosedLoopTests
     }
 
     [Fact]
+    public async Task A_window_ends_with_the_work_beside_it()
+    {
+        var (work, calls) = (new TaskCompletionSource(), 0);
+        await ClosedLoop.RunAsync(1, CallAsync, Forever, [], null, CancellationToken.None, until: work.Task);
+        Assert.InRange(calls, 100, int.MaxValue);
+
+        async Task CallAsync(int caller, long index)
+        {
+            await Task.Yield();
+            if (++calls == 100)
+                work.SetResult();
+        }
+    }
+
+    [Fact]
     public async Task Callers_take_turns_though_answers_come_at_once()
     {
         var callers = new ConcurrentDictionary<int, bool>();

@@ -110,12 +110,7 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
     private async Task<string> FillAsync(int count, CancellationToken cancellationToken)
     {
         var directory = settings.EmptyPlace("silos");
-        await using (var empty = await s_silos.StartAsync(directory, cancellationToken))
-        {
-            await AwaitFormatAsync(cancellationToken);
-            await Task.WhenAll(Enumerable.Range(0, SiloSettings.Count).Select(empty.StopAsync));
-        }
-        await new LargeStates(count).FillAsync(directory, SiloSettings.Count, cancellationToken);
+        await s_silos.FillAsync(directory, new LargeStates(count), cancellationToken);
         progress.Say($"{count:N0} states written to each store");
         return directory;
     }
@@ -123,13 +118,9 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
     private async Task<(double Seconds, double MiB)> RestoreAsync(string backup, CancellationToken cancellationToken)
     {
         await using var running = await s_silos.StartAsync(settings.EmptyPlace("silos"), cancellationToken);
-        await AwaitFormatAsync(cancellationToken);
+        await SiloCluster.AwaitFormatAsync(cancellationToken);
         return await ToolAsync(["restore", backup], cancellationToken);
     }
-
-    /// <summary>A new cluster takes the latest format some seconds after its start.</summary>
-    private static async Task AwaitFormatAsync(CancellationToken cancellationToken) =>
-        await FollowedCluster.ToolAsync(["format", "begin"], cancellationToken);
 
     private async Task<(double Seconds, double MiB)> ToolAsync(string[] arguments, CancellationToken cancellationToken)
     {

@@ -16,10 +16,13 @@ namespace Actors.Bench.Growth;
 /// <param name="count">How many; the same ones on every node.</param>
 internal class StoreFiller(int count)
 {
-    private const int RegistersPerFile = 1_000_000,
+    private const int RegistersPerFile = 250_000,
         SpreadBits = 32,
         IdBytes = 16;
     private const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+
+    /// <summary>Whether the stores share their files. Otherwise each has a copy, and none finds in the cache what another has read.</summary>
+    protected virtual bool SharesFiles => true;
 
     /// <summary>Key number such. The keys are in order, and spread over all names that begin with eight hexadecimal digits.</summary>
     public virtual string Key(int index) => $"{((long)index << SpreadBits) / count:x8}/grown";
@@ -49,10 +52,11 @@ internal class StoreFiller(int count)
             Write(Path.Combine(files, $"{file:x8}.sst"), file * RegistersPerFile);
             return ValueTask.CompletedTask;
         });
-        foreach (var (_, store) in ActorsSystem.Stores(directory).Take(stores))
+        foreach (var (node, store) in ActorsSystem.Stores(directory).Take(stores))
         {
             // A store takes the files that it is given away.
-            await Tool.RunAsync("cp", ["--recursive", "--link", files, links], "cp", "apt-get install coreutils", cancellationToken);
+            var how = SharesFiles || node == ActorsHosts.NameOf(0) ? "--link" : "--reflink=never";
+            await Tool.RunAsync("cp", ["--recursive", how, files, links], "cp", "apt-get install coreutils", cancellationToken);
             Add(Directory.GetFiles(links), store);
             Directory.Delete(links, recursive: true);
         }
@@ -60,7 +64,7 @@ internal class StoreFiller(int count)
     }
 
     /// <summary>What an acceptor has stored of a register.</summary>
-    protected virtual AcceptorState Register(ProposalId id, Random random)
+    protected virtual AcceptorState Register(int index, ProposalId id, Random random)
     {
         var value = Encoding.UTF8.GetBytes($"\"{Text(random, Keys.ValueBytes - 2)}\"");
         return AcceptorState.Initial with { Chosen = new(id, new RegisterValue(value, "application/json")) };
@@ -78,7 +82,7 @@ internal class StoreFiller(int count)
         for (var index = first; index < Math.Min(count, first + RegistersPerFile); index++)
         {
             var key = Encoding.UTF8.GetBytes(Key(index));
-            file.Put(key, RegisterRecord.Write(key, Register(IdOf(random, index), random), record).ToArray());
+            file.Put(key, RegisterRecord.Write(key, Register(index, IdOf(random, index), random), record).ToArray());
         }
         file.Finish();
     }
@@ -88,7 +92,9 @@ internal class StoreFiller(int count)
         new ColumnFamilyOptions()
             .SetCompression(new RocksDbStoreOptions().Compress ? Compression.Lz4 : Compression.No)
             .SetBlockBasedTableFactory(
-                new BlockBasedTableOptions().SetFilterPolicy(BloomFilterPolicy.Create((int)DatabaseSettings.BloomBitsPerKey, false))
+                new BlockBasedTableOptions()
+                    .SetFilterPolicy(BloomFilterPolicy.Create((int)DatabaseSettings.BloomBitsPerKey, false))
+                    .SetIndexType(BlockBasedTableIndexType.TwoLevelIndex)
             );
 
     private static void Add(string[] files, string store)

@@ -7,31 +7,31 @@ namespace Actors.Bench.Heavy;
 /// <summary>Measures transactions and large states in three silos. For each load, the two storages take turns.</summary>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class HeavyRun(BenchSettings settings, Progress progress) : ComparedRun(HeavyComparison.Comparison)
+internal sealed class HeavyRun(BenchSettings settings, Progress progress) : SiloRun(HeavyComparison.Comparison, settings, progress)
 {
     /// <summary>The states that are activated: many times what acceptors and proposers remember.</summary>
     private const int StoredKiB = 128 * 1024;
 
     private static readonly string[] s_ways = [StoringGrains.Replicated, StoringGrains.WriteOnce];
 
-    private static readonly SiloCluster s_silos = new(typeof(HeavyRun).Assembly.Location) { HasPostgres = true, HasTransactions = true };
+    private static readonly SiloCluster s_silos = Silos with { Postgres = [StoringGrains.Replicated], HasTransactions = true };
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        await using (await PostgresServers.StartAsync(settings.EmptyPlace("postgres"), replicates: true, progress, cancellationToken))
-        await using (var running = await s_silos.StartAsync(settings.EmptyPlace("silos"), cancellationToken))
+        await using (await PostgresServers.StartAsync(Settings.EmptyPlace("postgres"), replicates: true, Progress, cancellationToken))
+        await using (var running = await s_silos.StartAsync(Settings.EmptyPlace("silos"), cancellationToken))
         {
-            await CompareAsync(Transfer, settings.FirstWarmUp, (way, times) => new SiloOrder.Transfer(way, Transferring, times));
-            await CompareAsync(Transfer, settings.Times.WarmUp, (way, times) => new SiloOrder.Transfer(way, 1, times));
-            await CompareAsync(HotTransfer, settings.Times.WarmUp, (way, times) =>
+            await CompareAsync(Transfer, Settings.FirstWarmUp, (way, times) => new SiloOrder.Transfer(way, Transferring, times));
+            await CompareAsync(Transfer, Settings.FirstWarmUp / 12, (way, times) => new SiloOrder.Transfer(way, 1, times));
+            await CompareAsync(HotTransfer, Settings.FirstWarmUp / 12, (way, times) =>
                 new SiloOrder.Transfer(way, Transferring, times, IsHot: true)
             );
             foreach (var size in Sizes)
             {
                 foreach (var way in s_ways)
                     await SiloCluster.OrderAsync(running, Large(way, default, LargeLoad.Fill));
-                await CompareAsync(Activate(size), settings.FirstWarmUp / 6, (way, times) => Large(way, times, LargeLoad.Activate));
-                await CompareAsync(Write(size), settings.Times.WarmUp, (way, times) => Large(way, times, LargeLoad.Write));
+                await CompareAsync(Activate(size), Settings.FirstWarmUp / 6, (way, times) => Large(way, times, LargeLoad.Activate));
+                await CompareAsync(Write(size), Settings.FirstWarmUp / 12, (way, times) => Large(way, times, LargeLoad.Write));
 
                 SiloOrder Large(string way, LoadTimes times, LargeLoad load) =>
                     new SiloOrder.Large(way, Writing, times, load, size, StoredKiB / size);
@@ -41,19 +41,17 @@ internal sealed class HeavyRun(BenchSettings settings, Progress progress) : Comp
             {
                 foreach (var way in s_ways)
                     await SiloCluster.OrderAsync(running, order(way, new(TimeSpan.Zero, warmUp)));
-                for (var round = 1; round <= settings.Rounds; round++)
+                await EachRoundAsync(async () =>
+                {
                     foreach (var way in s_ways)
-                    {
-                        var one = await SiloCluster.OrderAsync(
-                            running,
-                            order(way, settings.Times with { WarmUp = settings.Times.WarmUp / 3 })
+                        Add(
+                            await SiloCluster.OrderAsync(running, order(way, Settings.Times with { WarmUp = Settings.Times.WarmUp / 3 })),
+                            workload
                         );
-                        Add(one with { Round = round, Workload = workload });
-                        progress.Say($"round {round}/{settings.Rounds}, {way}, {workload}, {one.Callers} at a time: {one.OpsS:N0}/s");
-                    }
+                });
             }
         }
-        settings.EmptyPlace("silos");
-        settings.EmptyPlace("postgres");
+        Settings.EmptyPlace("silos");
+        Settings.EmptyPlace("postgres");
     }
 }

@@ -13,13 +13,15 @@ internal static class ClosedLoop
     /// <param name="servers">The servers, whose CPU time counts.</param>
     /// <param name="onWindow">What to do once the window has begun, for a load whose gaps matter; else null.</param>
     /// <param name="cancellationToken">Ends it early.</param>
+    /// <param name="until">Ends the window before its time; null if nothing does.</param>
     public static async Task<LoadResult> RunAsync(
         int callers,
         Func<int, long, Task> call,
         LoadTimes times,
         IReadOnlyList<int> servers,
         Action? onWindow,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        Task? until = null
     )
     {
         var state = new LoadState();
@@ -29,7 +31,15 @@ internal static class ClosedLoop
         {
             // A thread of its own, for calls that are answered from memory leave none in the pool.
             var window = await Task.Factory.StartNew(
-                () => Measure(state, times, servers, onWindow, running, cancellationToken),
+                () =>
+                    Measure(
+                        state,
+                        times,
+                        servers,
+                        onWindow,
+                        until is null ? running : Task.WhenAny(running, until).Unwrap(),
+                        cancellationToken
+                    ),
                 CancellationToken.None,
                 TaskCreationOptions.LongRunning,
                 TaskScheduler.Default
@@ -76,7 +86,7 @@ internal static class ClosedLoop
 
         void Sleep(TimeSpan time)
         {
-            // A caller ends before its time only by failing.
+            // The callers end before their time only by failing.
             try
             {
                 running.Wait(time, cancellationToken);

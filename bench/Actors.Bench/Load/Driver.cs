@@ -12,6 +12,7 @@ internal sealed class Driver(RunningSystem running)
         Fillers = 256,
         ManyLogs = 64;
 
+    private readonly Dictionary<int, Keys> _stored = [];
     private long _decided;
 
     /// <summary>How many keys were decided through this driver, those outside of windows included.</summary>
@@ -83,9 +84,12 @@ internal sealed class Driver(RunningSystem running)
         return () => (int)(Interlocked.Increment(ref last) % count);
     }
 
-    private async Task<LoadResult> ReadAsync(IRegisterClient writer, int callers, LoadTimes times, int count, Func<int> next)
+    /// <summary>The same keys for all rounds.</summary>
+    private async Task<Keys> DecideOnceAsync(IRegisterClient writer, int count)
     {
-        var keys = new Keys();
+        if (_stored.TryGetValue(count, out var keys))
+            return keys;
+        keys = new Keys();
         await running.GuardAsync(async cancellationToken =>
         {
             await Parallel.ForAsync(
@@ -97,6 +101,12 @@ internal sealed class Driver(RunningSystem running)
             return 0;
         });
         Interlocked.Add(ref _decided, count);
+        return _stored[count] = keys;
+    }
+
+    private async Task<LoadResult> ReadAsync(IRegisterClient writer, int callers, LoadTimes times, int count, Func<int> next)
+    {
+        var keys = await DecideOnceAsync(writer, count);
         // Other clients read than wrote, so that no client answers from what it learned by writing.
         await using var reader = await running.ConnectAsync<IRegisterClient>();
         return await RunAsync(

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Actors.Bench.Activations;
+using Actors.Bench.Background;
 using Actors.Bench.Backups;
+using Actors.Bench.Cold;
 using Actors.Bench.Feeds;
 using Actors.Bench.Grains;
 using Actors.Bench.Growth;
@@ -33,6 +35,8 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
         Compared(HeavyComparison.Comparison, "--heavy"),
+        Compared(ColdComparison.Comparison, "--cold", "10000000"),
+        Compared(BackgroundComparison.Comparison, "--background", "100000"),
         Compared(GuestComparison.Comparison, "--storage", "--layout", "guests"),
         Compared(RestartComparison.Comparison, "--restart"),
         Compared(ActivationComparison.Comparison, "--activations"),

@@ -36,6 +36,9 @@ internal sealed record Measurement(
     [property: JsonPropertyName("failed_percent")] double? FailedPercent = null
 )
 {
+    /// <summary>The answer to an order that measures nothing.</summary>
+    public static readonly Measurement None = new(0, "", "", 0);
+
     /// <summary>What every load gives.</summary>
     /// <param name="round">Which round, from 0.</param>
     /// <param name="system">Which system.</param>

@@ -23,7 +23,7 @@ internal sealed record ScaleResult([property: JsonPropertyName("sizes")] IReadOn
             Staying("trims a write", size => size.Busy.Trims, 2),
             Staying("reads of the last slot a write", size => size.Busy.LastSlots, 2),
             Falling("votes a write, 1 write an activation", size => size.Rare.Votes, 2),
-            Staying("synced bytes a write", size => size.Rare.SyncedBytes, 0),
+            Falling("synced bytes a write", size => size.Rare.SyncedBytes, 0),
             Staying("trims a write", size => size.Rare.Trims, 2),
             Staying("reads of the last slot a write", size => size.Rare.LastSlots, 2),
             Falling("stored values a state", size => size.Values, 2),

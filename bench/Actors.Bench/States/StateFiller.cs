@@ -20,6 +20,6 @@ internal class StateFiller(int count) : StoreFiller(count)
 
     public virtual byte[] NewState(Random random) => Encoding.UTF8.GetBytes($$"""{"Note":"{{Text(random, NoteLength)}}"}""");
 
-    protected override AcceptorState Register(ProposalId id, Random random) =>
+    protected override AcceptorState Register(int index, ProposalId id, Random random) =>
         new(Ballot.Fast, new(Ballot.Fast, new(id, new RegisterValue(NewState(random), "application/vnd.actors.grain-state"))), null);
 }

@@ -15,8 +15,9 @@ internal sealed class LargeStates(int count) : StateFiller(count)
 
     public static string NewValue(Random random, int length = ValueLength) => Text(random, length);
 
-    public override string Key(int index) =>
-        new SlotKey($"grains/{StoringGrains.WriteOnce}/value/{StoringGrains.WriteOnce}%2F{FirstKey + index:X}", 0).Key.Value;
+    public static string LogOf(int index) => $"grains/{StoringGrains.WriteOnce}/value/{StoringGrains.WriteOnce}%2F{FirstKey + index:X}";
+
+    public override string Key(int index) => new SlotKey(LogOf(index), 0).Key.Value;
 
     public override byte[] NewState(Random random) => Encoding.UTF8.GetBytes($$"""{"Value":"{{NewValue(random)}}"}""");
 }

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net;
+using Actors.Bench.States;
 using Actors.Bench.Systems;
 using Npgsql;
 
@@ -21,33 +23,37 @@ internal sealed class PostgresServers : IAsyncDisposable
     private readonly List<ServerProcess> _servers = [];
     private readonly string _directory;
     private readonly string _programs;
+    private readonly MemoryLimit? _limit;
 
-    private PostgresServers(string directory, string programs) => (_directory, _programs) = (directory, programs);
+    private PostgresServers(string directory, string programs, MemoryLimit? limit) =>
+        (_directory, _programs, _limit) = (directory, programs, limit);
 
     /// <summary>The connection string of the server without standbys.</summary>
     public static string Alone => ConnectionTo(AlonePort);
 
-    public static void AddStorages(ISiloBuilder silo)
+    public static void AddStorage(ISiloBuilder silo, string name)
     {
-        foreach (var (name, port) in ((string, int)[])[(StoringGrains.Replicated, PrimaryPort), (StoringGrains.Postgres, AlonePort)])
-            silo.AddAdoNetGrainStorage(name, options => (options.Invariant, options.ConnectionString) = ("Npgsql", ConnectionTo(port)));
+        var port = name == StoringGrains.Replicated ? PrimaryPort : AlonePort;
+        silo.AddAdoNetGrainStorage(name, options => (options.Invariant, options.ConnectionString) = ("Npgsql", ConnectionTo(port)));
     }
 
     /// <param name="directory">Where their data goes; empty.</param>
     /// <param name="replicates">Whether the server with standbys starts too.</param>
     /// <param name="progress">Where to name the version.</param>
     /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="limit">That of each server; null for none.</param>
     /// <exception cref="BenchException">A server is not installed, or does not start.</exception>
     public static async Task<PostgresServers> StartAsync(
         string directory,
         bool replicates,
         Progress progress,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        MemoryLimit? limit = null
     )
     {
         if ((Directory.Exists(Versions) ? Directory.GetDirectories(Versions).Max(StringComparer.Ordinal) : null) is not { } latest)
             throw new BenchException($"PostgreSQL is missing in {Versions}. Install it: apt-get install postgresql; bench/run does so.");
-        var servers = new PostgresServers(directory, Path.Combine(latest, "bin"));
+        var servers = new PostgresServers(directory, Path.Combine(latest, "bin"), limit);
         try
         {
             progress.Say((await servers.RunAsync("postgres", ["--version"], cancellationToken)).Trim());
@@ -74,8 +80,8 @@ internal sealed class PostgresServers : IAsyncDisposable
     /// backups, the dump is not compressed.</summary>
     public async Task<(double Dump, double Restore)> MeasureDumpAsync(int states, CancellationToken cancellationToken)
     {
-        await FillAsync(states, cancellationToken);
-        foreach (var command in (string[])["vacuum analyze", "create database restored", "checkpoint"])
+        await FillAsync(new LargeStates(states), states, cancellationToken);
+        foreach (var command in (string[])["create database restored", "checkpoint"])
             await ExecuteAsync(AlonePort, command, cancellationToken);
         var file = Path.Combine(_directory, $"postgres-{AlonePort}", "dump");
         return (
@@ -91,6 +97,45 @@ internal sealed class PostgresServers : IAsyncDisposable
         }
     }
 
+    /// <summary>Stores the states of the grains of <see cref="LargeStates"/> in the server that is alone, as Orleans' provider would. The
+    /// rows are frozen, so no later vacuum writes them again.</summary>
+    public static async Task FillAsync(StateFiller states, int count, CancellationToken cancellationToken)
+    {
+        await using var connection = new NpgsqlConnection($"{ConnectionTo(AlonePort)};Pooling=false;Command Timeout=0");
+        await connection.OpenAsync(cancellationToken);
+        await RunAsync("begin; truncate states; drop index states_by_hash");
+        var copy = "copy states from stdin (format binary, freeze)";
+        await using (var rows = await connection.BeginBinaryImportAsync(copy, cancellationToken))
+        {
+            var (random, now, type) = (new Random(0), DateTime.Now, (int)StableHash.ComputeHash("value"u8));
+            for (var key = LargeStates.FirstKey; key < LargeStates.FirstKey + count; key++)
+            {
+                var hash = (int)StableHash.ComputeHash(BitConverter.GetBytes(IPAddress.HostToNetworkOrder(key)));
+                await rows.WriteRowAsync(
+                    cancellationToken,
+                    hash,
+                    type,
+                    0L,
+                    key,
+                    DBNull.Value,
+                    "value",
+                    "actors",
+                    1,
+                    now,
+                    states.NewState(random)
+                );
+            }
+            await rows.CompleteAsync(cancellationToken);
+        }
+        await RunAsync("create index states_by_hash on states (id_hash, type_hash); commit; analyze states; checkpoint");
+
+        async Task RunAsync(string sql)
+        {
+            await using var command = new NpgsqlCommand(sql, connection);
+            await command.ExecuteNonQueryAsync(cancellationToken);
+        }
+    }
+
     /// <summary>Stops them gracefully, because a killed PostgreSQL leaves shared memory behind.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -99,29 +144,6 @@ internal sealed class PostgresServers : IAsyncDisposable
             await server.StopAsync();
             server.Dispose();
         }
-    }
-
-    private static async Task FillAsync(int count, CancellationToken cancellationToken)
-    {
-        await using var connection = new NpgsqlConnection($"{ConnectionTo(AlonePort)};Pooling=false");
-        await connection.OpenAsync(cancellationToken);
-        await using var rows = await connection.BeginBinaryImportAsync("copy states from stdin (format binary)", cancellationToken);
-        var (states, random, now) = (new LargeStates(count), new Random(0), DateTime.Now);
-        for (var key = LargeStates.FirstKey; key < LargeStates.FirstKey + count; key++)
-            await rows.WriteRowAsync(
-                cancellationToken,
-                random.Next(),
-                0,
-                0L,
-                key,
-                DBNull.Value,
-                "value",
-                "actors",
-                1,
-                now,
-                states.NewState(random)
-            );
-        await rows.CompleteAsync(cancellationToken);
     }
 
     private static string ConnectionTo(int port) =>
@@ -170,7 +192,8 @@ internal sealed class PostgresServers : IAsyncDisposable
     private async Task StartAsync(string data, int port, CancellationToken cancellationToken)
     {
         var command = CommandOf("postgres", ["-D", data, "-h", Host, "-p", $"{port}", "-k", "", "-N", "400"]);
-        var server = ServerProcess.Start(new($"PostgreSQL at port {port}", data, command[0], command[1..], [port]));
+        var spec = new ServerSpec($"PostgreSQL at port {port}", data, command[0], command[1..], [port]);
+        var server = ServerProcess.Start(_limit?.Around(spec) ?? spec);
         _servers.Add(server);
         for (; !server.Ended.IsCompleted; await Task.Delay(RetryDelay, cancellationToken))
             try

@@ -20,13 +20,17 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         RetryMax = TimeSpan.FromMinutes(1);
 
     private readonly IGrainFactory _grains = services.GetRequiredService<IGrainFactory>();
+    private (TaskCompletionSource End, Task<Measurement> Writes)? _begun;
+    private long _scattered;
+
+    private SiloWork Work => field ??= new(services);
 
     /// <returns>Its numbers, without round and load.</returns>
     public Task<Measurement> RunAsync(SiloOrder order, CancellationToken cancellationToken) =>
         order switch
         {
             SiloOrder.AwaitSilos silos => AwaitSilosAsync(silos.Count, cancellationToken),
-            SiloOrder.Write write => WriteAsync(write, cancellationToken),
+            SiloOrder.Write write => WriteAsync(write, until: null, cancellationToken),
             SiloOrder.Change change => EachAsync(change, StoringGrains.WriteOnce, change.Count, TimeSpan.MaxValue, index =>
                 ChangeAsync(change, index)
             ),
@@ -41,6 +45,10 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.List list => new SiloFeeds(services).ListAsync(list.Feed, cancellationToken),
             SiloOrder.Transfer transfer => new SiloTransfers(services, transfer).RunAsync(cancellationToken),
             SiloOrder.Large large => new SiloLargeStates(_grains, large).RunAsync(cancellationToken),
+            SiloOrder.Scatter scatter => ScatterAsync(scatter, cancellationToken),
+            SiloOrder.Begin begin => Task.FromResult(Begin(begin, cancellationToken)),
+            SiloOrder.End => EndAsync(),
+            SiloOrder.Work work => Work.RunAsync(work, cancellationToken),
             _ => throw new UnreachableException(),
         };
 
@@ -48,10 +56,10 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
     {
         while (services.GetRequiredService<IClusterManifestProvider>().Current.Silos.Count != count)
             await Task.Delay(RetryDelay, cancellationToken);
-        return new Measurement(0, "", "", 0);
+        return Measurement.None;
     }
 
-    private async Task<Measurement> WriteAsync(SiloOrder.Write order, CancellationToken cancellationToken)
+    private async Task<Measurement> WriteAsync(SiloOrder.Write order, Task? until, CancellationToken cancellationToken)
     {
         var grains = Enumerable
             .Range(node, order.Callers * order.GrainsPerCaller)
@@ -66,12 +74,41 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             order.Times,
             order.Processes ?? [],
             null,
-            cancellationToken
+            cancellationToken,
+            until
         );
         return Measurement.Of(0, order.Way, "", order.Callers, result) with
         {
             CpuSPer1000 = Per1000(order, result.Cpu, result.Latencies.TotalCount),
         };
+    }
+
+    private Measurement Begin(SiloOrder.Begin order, CancellationToken cancellationToken)
+    {
+        var (end, times) = (new TaskCompletionSource(), new LoadTimes(TimeSpan.Zero, Timeout.InfiniteTimeSpan));
+        _begun = (end, WriteAsync(new(StoringGrains.WriteOnce, order.Callers, times), end.Task, cancellationToken));
+        return Measurement.None;
+    }
+
+    private Task<Measurement> EndAsync()
+    {
+        _begun!.Value.End.SetResult();
+        return _begun.Value.Writes;
+    }
+
+    private async Task<Measurement> ScatterAsync(SiloOrder.Scatter order, CancellationToken cancellationToken)
+    {
+        var result = await ClosedLoop.RunAsync(order.Callers, (_, _) => CallAsync(), order.Times, [], null, cancellationToken);
+        return Measurement.Of(0, order.Way, "", order.Callers, result) with { CpuSPer1000 = null };
+
+        async Task CallAsync()
+        {
+            var grain = _grains.Get<IStateGrain>(order.Way, ColdStates.KeyOf(Interlocked.Increment(ref _scattered), order.States));
+            if (order.Writes)
+                await grain.StoreRandomAsync(ColdStates.ValueLength, deactivates: true);
+            else if (await grain.MeasureAsync() is not ColdStates.ValueLength and var read)
+                throw new BenchException($"A grain has read {read} characters from {order.Way}; it must be {ColdStates.ValueLength}.");
+        }
     }
 
     private static double? Per1000(SiloOrder order, CpuUsage used, long calls) =>

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text.Json;
+using Actors.Bench.Growth;
 using Actors.Bench.Places;
 using Actors.Bench.Results;
 using Actors.Bench.Systems;
@@ -24,10 +25,16 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.HasRedis"/>
     public bool HasRedis { get; init; }
 
-    /// <inheritdoc cref="SiloSettings.HasPostgres"/>
-    public bool HasPostgres { get; init; }
+    /// <inheritdoc cref="SiloSettings.Postgres"/>
+    public IReadOnlyList<string> Postgres { get; init; } = [];
 
     public bool HasTransactions { get; init; }
+
+    /// <inheritdoc cref="SiloSettings.HasWork"/>
+    public bool HasWork { get; init; }
+
+    /// <summary>That of each silo; null for none.</summary>
+    public MemoryLimit? Limit { get; init; }
 
     /// <inheritdoc cref="SiloSettings.Sweeps"/>
     public bool Sweeps { get; init; } = true;
@@ -68,6 +75,28 @@ internal sealed record SiloCluster(string Program) : IServers
             throw;
         }
     }
+
+    /// <summary>Has the silos make their stores and stop, and fills these.</summary>
+    public async Task FillAsync(string directory, StoreFiller filler, CancellationToken cancellationToken)
+    {
+        await using (var empty = await StartAsync(directory, cancellationToken))
+        {
+            await AwaitFormatAsync(cancellationToken);
+            await Task.WhenAll(Enumerable.Range(0, Count).Select(empty.StopAsync));
+        }
+        await filler.FillAsync(directory, SiloSettings.Count, cancellationToken);
+    }
+
+    /// <summary>A new cluster takes the latest format some seconds after its start.</summary>
+    public static Task AwaitFormatAsync(CancellationToken cancellationToken) =>
+        Tool.MeasureAsync(
+            [BenchOptions.Tool, "format", "begin", "--connect-timeout", "30", "--node", $"127.0.0.1:{SiloSettings.PortOf(0)}"],
+            cancellationToken
+        );
+
+    /// <summary>Starts a fourth node, which waits to be added.</summary>
+    public Task<RunningSystem> StartJoinerAsync(string directory, CancellationToken cancellationToken) =>
+        RunningSystem.StartAsync(new Joiner(this), directory, cancellationToken);
 
     /// <summary>Waits until a silo is ready, and knows of exactly so many silos.</summary>
     public static Task AwaitAsync(RunningSystem running, int node, int silos) =>
@@ -117,18 +146,28 @@ internal sealed record SiloCluster(string Program) : IServers
         return new ServerSpec($"server {name}", data, "dotnet", arguments, [port, port + 1, port + 2, http]);
     }
 
-    private ServerSpec Application(string directory, int node)
+    private ServerSpec Application(string directory, int node, bool joins = false)
     {
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
-        var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, HasPostgres, Network is not null, Sweeps)
+        var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, Postgres, Network is not null, Sweeps)
         {
             Feeds = Feeds,
             HasTransactions = HasTransactions,
+            HasWork = HasWork,
+            Joins = joins,
         };
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);
         if (node == Faulty && Disk is not null)
             server = Disk.Under(server);
+        server = Limit?.Around(server) ?? server;
         return Network?[node].Around(server) ?? server;
+    }
+
+    private sealed record Joiner(SiloCluster Cluster) : IServers
+    {
+        public string Name => "the fourth node";
+
+        public IReadOnlyList<ServerSpec> Servers(string directory) => [Cluster.Application(directory, SiloSettings.Count, joins: true)];
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Actors.Bench.Load;
 using Actors.Bench.Results;
 
@@ -19,7 +20,8 @@ internal enum LargeLoad
 /// <summary>The callers of grains with large states. No call carries a state, so only the storage moves them.</summary>
 internal sealed class SiloLargeStates(IGrainFactory grains, SiloOrder.Large order)
 {
-    private int _activated;
+    /// <summary>Each round goes on where the one before has ended, so that short ones reach all states too.</summary>
+    private static readonly ConcurrentDictionary<string, int> s_activated = new();
 
     private int Length => order.KiB * 1024;
 
@@ -39,7 +41,10 @@ internal sealed class SiloLargeStates(IGrainFactory grains, SiloOrder.Large orde
     {
         if (order.Load is LargeLoad.Write)
             await GrainOf(order.Grains + caller).StoreRandomAsync(Length, deactivates: false);
-        else if (await GrainOf(Interlocked.Increment(ref _activated) % order.Grains).MeasureAsync() is var read && read != Length)
+        else if (
+            await GrainOf(s_activated.AddOrUpdate(order.Way, 0, (_, last) => last + 1) % order.Grains).MeasureAsync() is var read
+            && read != Length
+        )
             throw new BenchException($"A grain has read {read} characters from {order.Way}; it must be {Length}.");
     }
 

@@ -14,6 +14,10 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(List), nameof(List))]
 [JsonDerivedType(typeof(Transfer), nameof(Transfer))]
 [JsonDerivedType(typeof(Large), nameof(Large))]
+[JsonDerivedType(typeof(Scatter), nameof(Scatter))]
+[JsonDerivedType(typeof(Begin), nameof(Begin))]
+[JsonDerivedType(typeof(End), nameof(End))]
+[JsonDerivedType(typeof(Work), nameof(Work))]
 internal abstract record SiloOrder
 {
     /// <summary>The processes whose CPU time counts, that of the callers included; null to measure none.</summary>
@@ -48,4 +52,19 @@ internal abstract record SiloOrder
 
     /// <summary>Loads grains whose states have the given size.</summary>
     public sealed record Large(string Way, int Callers, LoadTimes Times, LargeLoad Load, int KiB, int Grains) : SiloOrder;
+
+    /// <summary>Each call activates another one of all <see cref="ColdStates"/>, which reads, may write, and deactivates.</summary>
+    public sealed record Scatter(string Way, int Callers, LoadTimes Times, int States, bool Writes) : SiloOrder;
+
+    /// <summary>Begins writes that go on beside later orders.</summary>
+    public sealed record Begin(int Callers) : SiloOrder;
+
+    /// <summary>Ends those writes, and measures them.</summary>
+    public sealed record End : SiloOrder;
+
+    /// <summary>Carries out some work, or a step that prepares it.</summary>
+    /// <param name="Step">Which.</param>
+    /// <param name="States">How many states come and go.</param>
+    /// <param name="Time">After how long a pass of the expiry is ended.</param>
+    public sealed record Work(WorkStep Step, int States, TimeSpan Time) : SiloOrder;
 }

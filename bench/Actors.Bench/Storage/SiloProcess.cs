@@ -27,7 +27,7 @@ internal static class SiloProcess
         var port = SiloSettings.PortOf(settings.Node);
         using var host = ActorsHosts.Silo(
             settings.Node,
-            [.. Enumerable.Range(0, SiloSettings.Count).Select(settings.AddressOf)],
+            [.. Enumerable.Range(0, SiloSettings.Count + (settings.Joins ? 1 : 0)).Select(settings.AddressOf)],
             settings.Directory,
             silo =>
             {
@@ -36,16 +36,19 @@ internal static class SiloProcess
                 );
                 silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
                 silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
-                // The assemblies of an earlier release lack what this call needs.
                 if (settings.Feeds is not [])
                     SiloFeeds.Add(silo.Services, settings.Feeds);
                 if (settings.IsGuest)
                     silo.UseWriteOnce(options => (options.Votes, options.DataDirectory) = (false, ""))
                         .ConfigureEndpoints(IPAddress.Loopback, port, port + 1);
+                if (settings.Joins)
+                    silo.UseWriteOnce(options => options.Join = true);
+                if (settings.HasWork)
+                    silo.AddWriteOnceGrainStorage(SiloWork.Storage, options => options.ExpireAfter = TimeSpan.FromDays(1));
                 if (settings.HasRedis)
                     RedisServer.AddStorage(silo);
-                if (settings.HasPostgres)
-                    PostgresServers.AddStorages(silo);
+                foreach (var storage in settings.Postgres)
+                    PostgresServers.AddStorage(silo, storage);
                 if (settings.HasTransactions)
                     silo.UseTransactions();
                 if (!settings.Sweeps)
@@ -55,6 +58,9 @@ internal static class SiloProcess
         await host.StartAsync(cancellationToken);
         try
         {
+            // It takes no orders, and is unhealthy until it is added.
+            if (settings.Joins)
+                await Task.Delay(Timeout.Infinite, cancellationToken);
             // As a rolling deployment waits for /health/ready.
             var health = host.Services.GetRequiredService<HealthCheckService>();
             while ((await health.CheckHealthAsync(check => check.Name == "node", cancellationToken)).Status == HealthStatus.Unhealthy)

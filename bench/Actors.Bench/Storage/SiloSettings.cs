@@ -6,10 +6,10 @@ namespace Actors.Bench.Storage;
 /// <param name="Node">Which silo, from 0: three nodes, and then three guests.</param>
 /// <param name="Directory">Its data.</param>
 /// <param name="HasRedis">Whether it also has the storage of <see cref="RedisServer"/>.</param>
-/// <param name="HasPostgres">Whether it also has the storages of <see cref="PostgresServers"/>.</param>
+/// <param name="Postgres">The storages of <see cref="PostgresServers"/> that it also has.</param>
 /// <param name="IsPlaced">Whether the silos are in the places of a <see cref="DelayedNetwork"/>.</param>
 /// <param name="Sweeps">Whether it sweeps as often as by default, or only after a start.</param>
-internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, bool HasPostgres, bool IsPlaced, bool Sweeps)
+internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, IReadOnlyList<string> Postgres, bool IsPlaced, bool Sweeps)
 {
     public const int Count = 3;
 
@@ -21,7 +21,13 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, b
 
     public bool HasTransactions { get; init; }
 
-    public bool IsGuest => Node >= Count;
+    /// <summary>Whether it also has the storage of <see cref="SiloWork"/>.</summary>
+    public bool HasWork { get; init; }
+
+    /// <summary>Whether it is a fourth node, which waits to be added.</summary>
+    public bool Joins { get; init; }
+
+    public bool IsGuest => Node >= Count && !Joins;
 
     public static int PortOf(int node) => BasePort + (node * PortsPerSilo);
 

@@ -7,9 +7,6 @@ namespace Actors.Bench.Storage;
 /// <summary>Compares grain state in write-once registers with other ways to store a value, and with itself under faults.</summary>
 internal static class StorageComparison
 {
-    /// <summary>The release whose activations are measured too.</summary>
-    public const string Earlier = "0.4";
-
     /// <summary>The systems of the table of faults.</summary>
     public const string Faulty = "with the fault",
         Well = "all well";
@@ -62,17 +59,8 @@ internal static class StorageComparison
         new(
             "activations",
             WriteOnce,
-            [Postgres, Earlier],
-            [
-                new(
-                    "cold activations/s",
-                    Activate,
-                    SiloCallers.Activating,
-                    one => one.OpsS,
-                    0,
-                    Target.AtLeast(new(1.5, Postgres), new(3, Earlier))
-                ),
-            ]
+            [Postgres],
+            [new("cold activations/s", Activate, SiloCallers.Activating, one => one.OpsS, 0, Target.AtLeast(new Bound(1.5, Postgres)))]
         );
 
     private static Comparison Faults =>

@@ -1,4 +1,5 @@
 using Actors.Bench.Systems;
+using Actors.Bench.Systems.Actors;
 
 namespace Actors.Bench.Storage;
 
@@ -8,19 +9,18 @@ namespace Actors.Bench.Storage;
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class StoredGrains(int count, BenchSettings settings, Progress progress)
 {
-    private const int Versions = 20;
+    private const int Versions = 3;
 
-    /// <summary>Has silos write each version of each grain. That takes minutes, so the stores are kept for the next run.</summary>
+    /// <summary>Has silos write each version of each grain. That takes a minute, so the stores are kept for the next run.</summary>
     /// <param name="silos">The build that writes them.</param>
-    /// <param name="version">Its release.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <returns>The directory of the stores.</returns>
-    public async Task<string> FillAsync(SiloCluster silos, string version, CancellationToken cancellationToken)
+    public async Task<string> FillAsync(SiloCluster silos, CancellationToken cancellationToken)
     {
-        var filled = Path.Combine(settings.Directory, $"stored-{version}-{count}");
+        var filled = Path.Combine(settings.Directory, $"stored-{ActorsHosts.Release}-{count}");
         if (Directory.Exists(filled))
             return filled;
-        progress.Say($"{version}: writing {count:N0} grains {Versions} times each. Later runs use {filled} again.");
+        progress.Say($"Writing {count:N0} grains {Versions} times each. Later runs use {filled} again.");
         var directory = settings.EmptyPlace("filling");
         await using (var running = await silos.StartAsync(directory, cancellationToken))
         {
@@ -50,8 +50,14 @@ internal sealed class StoredGrains(int count, BenchSettings settings, Progress p
     public Task WarmUpAsync(RunningSystem running, string way, TimeSpan time) =>
         SiloCluster.OrderAsync(running, new SiloOrder.Reactivate(way, WarmUpGrains, time));
 
-    /// <summary>The order to activate the others, which these silos have never read.</summary>
-    public SiloOrder Activation(string way) => new SiloOrder.Activate(way, WarmUpGrains, count - WarmUpGrains, settings.Times.Window);
+    /// <summary>The order to activate a round's share of the others, which these silos have never read.</summary>
+    /// <param name="way">The storage.</param>
+    /// <param name="round">The round, from 1.</param>
+    public SiloOrder Activation(string way, int round)
+    {
+        var share = (count - WarmUpGrains) / settings.Rounds;
+        return new SiloOrder.Activate(way, WarmUpGrains + ((round - 1) * share), share, settings.Times.Window);
+    }
 
     private int WarmUpGrains => (count + 9) / 10;
 }

@@ -12,7 +12,7 @@ create table states (
     written timestamp not null,
     payload bytea
 );
-create index on states (id_hash, type_hash);
+create index states_by_hash on states (id_hash, type_hash);
 
 -- Returns the new version, or null after a conflict.
 create function write_state(

@@ -8,6 +8,9 @@ internal interface IMeasuredSystem : IServers
     /// <summary>The loads that its clients can make.</summary>
     IReadOnlyCollection<Workload> Workloads { get; }
 
+    /// <summary>Whether its servers compile their code while they run, and so need a long warm-up.</summary>
+    bool Compiles => true;
+
     /// <summary>The version of the measured server.</summary>
     /// <exception cref="BenchException">It is not installed, or not built.</exception>
     Task<string> VersionAsync(CancellationToken cancellationToken);

@@ -13,6 +13,8 @@ internal sealed class EtcdSystem(IReadOnlyList<string>? hosts = null) : IPlacedS
 
     public string Name => SystemNames.Etcd;
 
+    public bool Compiles => false;
+
     public IReadOnlyCollection<Workload> Workloads { get; } =
     [
         Workload.Decide,
