@@ -78,9 +78,9 @@ internal static class DatabaseSettings
         return Family(table, MetaBufferBytes, Uncompressed);
     }
 
-    /// <summary>At full speed, a compaction delays the syncs of votes by hundreds of milliseconds. So it begins at a twentieth of the
-    /// greatest rate, and RocksDB adds 5 % for each second in which that has not sufficed: a fixed rate would stop writes that need more.
-    /// Only its reads are limited, because writes wait for flushes, and those read nothing.</summary>
+    /// <summary>At full speed, a compaction delays the syncs of votes by hundreds of milliseconds. After an idle second, RocksDB gives it a
+    /// twentieth of the greatest rate, and adds 5 % for each second that it goes on: a fixed rate would stop writes that need more. Only
+    /// its reads are limited, because writes wait for flushes, and those read nothing.</summary>
     private static void PaceCompactions(nint settings)
     {
         const int RefillMicroseconds = 10_000,
@@ -88,6 +88,8 @@ internal static class DatabaseSettings
         var limiter = rocksdb_ratelimiter_create_with_mode(CompactedBytesPerSecondMax, RefillMicroseconds, Fairness, ReadsOnly, tunes: 1);
         rocksdb_options_set_ratelimiter(settings, limiter);
         rocksdb_ratelimiter_destroy(limiter);
+        // RocksDB's default without a limiter. Otherwise it takes the limiter's rate, and would hardly slow writes before it stops them.
+        rocksdb_options_set_delayed_write_rate(settings, 16 * KiB * KiB);
     }
 
     private static nint Family(nint table, nint bufferBytes, int compression)

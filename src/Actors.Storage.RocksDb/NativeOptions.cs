@@ -66,6 +66,9 @@ internal static partial class Native
     internal static partial void rocksdb_ratelimiter_destroy(nint limiter);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_options_set_delayed_write_rate(nint options, ulong bytesPerSecond);
+
+    [LibraryImport(Library)]
     internal static partial nint rocksdb_options_statistics_get_string(nint options);
 
     [LibraryImport(Library)]
