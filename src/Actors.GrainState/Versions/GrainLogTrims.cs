@@ -3,8 +3,8 @@ using Actors.Protocol.Register;
 
 namespace Actors.GrainState.Versions;
 
-/// <summary>Makes the nodes forget the old slots of a grain's log, for one writer. A trim that is lost costs only space: the next one
-/// includes its slots.</summary>
+/// <summary>Makes the nodes forget the old slots of a grain's log, for one writer. A trim that is lost costs only space: a later one
+/// includes its slots, and so does the sweep.</summary>
 /// <param name="slots">Those of the log, as this writer reaches them.</param>
 /// <param name="time">The clock.</param>
 internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
@@ -32,15 +32,16 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     private bool _waits;
 
     /// <summary>The writer has won a slot with a version of a state. Parts are forgotten with their version.</summary>
-    public void OnVersion(long before, long latest, RegisterValue record) =>
-        OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length);
+    public void OnVersion(long before, long latest, RegisterValue record, bool replacesParts = false) =>
+        OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length, replacesParts);
 
     /// <summary>The writer has won a slot. Unless readers ask for the last slot, it trims only now and then.</summary>
     /// <param name="before">The slot that counted before.</param>
     /// <param name="latest">The slot that counts now.</param>
     /// <param name="needed">The first slot that is still needed.</param>
     /// <param name="bytes">The size of the value.</param>
-    public void OnWritten(long before, long latest, long needed, int bytes)
+    /// <param name="replacesParts">Whether the version before has parts in earlier slots.</param>
+    public void OnWritten(long before, long latest, long needed, int bytes, bool replacesParts = false)
     {
         var isDue = latest / Every > before / Every;
         if (!slots.ReadsLast)
@@ -65,7 +66,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
             // Another writer's slot stays for one more write: that writer may still ask whether it has won.
             floor = isOwn ? needed : Math.Min(needed, before);
             from =
-                isDue || latest - before != 1 ? null
+                isDue || replacesParts || latest - before != 1 ? null
                 : isOwn ? _floor
                 : floor - 1;
             (_floor, _trimmedAt) = (floor, isOwn ? _writtenAt : null);
@@ -78,13 +79,15 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     public async Task TrimRestAsync()
     {
         long latest,
-            needed,
-            from;
+            needed;
+        long? from;
         lock (_lock)
         {
             if (_floor >= _needed)
                 return;
-            (latest, needed, from, _floor) = (_latest, _needed, _floor, _needed);
+            // After several writes, the acceptors of the last one need the trim too: they store an owner's decision with it.
+            from = _trimmedAt is null ? _floor : null;
+            (latest, needed, _floor) = (_latest, _needed, _needed);
         }
         try
         {

@@ -37,15 +37,15 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
     {
         if (position.IsAbsent && position.Life.Time.GetElapsedTime(position.Since) > AbsentMax)
             await ReadAgainAsync().ConfigureAwait(false);
-        long before;
+        (long Slot, bool HasParts) before;
         do
         {
-            before = position.Version;
+            before = (position.Version, position.HasParts);
             if (!await TryWriteAsync().ConfigureAwait(false))
                 await ReadAgainAsync().ConfigureAwait(false);
         } while (!HasWon);
         position.ETag = state is null ? null : StateETag.Of(position.Version, _id);
-        position.Life.Trims.OnVersion(before, position.Version, _record!);
+        position.Life.Trims.OnVersion(before.Slot, position.Version, _record!, before.HasParts);
     }
 
     private async Task<bool> TryWriteAsync()

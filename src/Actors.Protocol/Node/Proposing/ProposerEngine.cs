@@ -203,7 +203,7 @@ internal sealed class ProposerEngine
         _peers.Hint([.. Enumerable.Range(0, _peers.All.Count)], RegisterMessage.Trim(below), now);
     }
 
-    /// <summary>Like <see cref="Trim"/>, for a log that is trimmed with each slot: only the acceptors of so many slots below the floor are
+    /// <summary>Like <see cref="Trim"/>, if only so many slots are left below the floor: only their acceptors are
     /// told. Otherwise each node of a large cluster would write for each slot.</summary>
     public void TrimRecent(SlotKey below, int slots, TimeSpan now)
     {

@@ -110,18 +110,22 @@ public sealed class ActivationCostTests
         _nodes = new LockstepNodes(Nodes, Acceptors);
         for (var version = 0; version < GrainLogTrims.Every; version++)
         {
-            var log = new CartStorage(_nodes.Start("n1")).Logs.StateOf(new GrainStateId(Grain, "cart"));
-            var cost = await _nodes.RunAsync(async () =>
-            {
-                await log.WriteAsync(log.PositionAt(await log.FindAsync(0), etag: null), new byte[1]);
-                await log.TrimRestAsync();
-            });
+            var cost = await WriteOnceAsync(bytes: 1);
             var floors =
                 version == 0 ? 0
                 : version == 1 ? Nodes
                 : Acceptors;
             Assert.Equal((version, Acceptors + floors, Acceptors), (version, cost.Rows, _nodes.Slots.Sum()));
         }
+    }
+
+    [Fact]
+    public async Task It_leaves_no_part_of_the_large_state_that_it_replaces()
+    {
+        _nodes = new LockstepNodes(12, 3);
+        await WriteOnceAsync(bytes: 500_000);
+        await WriteOnceAsync(bytes: 1);
+        Assert.Equal(3, _nodes.Slots.Sum());
     }
 
     [Fact]
@@ -135,6 +139,17 @@ public sealed class ActivationCostTests
     }
 
     private static string StateOf(int version) => $"{version}".PadRight(StateBytes);
+
+    /// <summary>One activation reads, writes and ends.</summary>
+    private Task<LockstepNodes.Cost> WriteOnceAsync(int bytes)
+    {
+        var log = new CartStorage(_nodes.Start("n1")).Logs.StateOf(new GrainStateId(Grain, "cart"));
+        return _nodes.RunAsync(async () =>
+        {
+            await log.WriteAsync(log.PositionAt(await log.FindAsync(0), etag: null), new byte[bytes]);
+            await log.TrimRestAsync();
+        });
+    }
 
     /// <summary>One activation writes some versions.</summary>
     private async Task WriteAsync(string silo, int first, int last)
