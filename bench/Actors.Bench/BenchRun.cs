@@ -27,7 +27,7 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
             foreach (var loads in settings.Cases.GroupBy(load => load.Workload == Workload.Failover))
                 for (var round = 0; round < settings.Rounds; round++)
                     foreach (var load in loads)
-                    foreach (var contender in _contenders.Where(each => each.System.Workloads.Contains(load.Workload)))
+                    foreach (var contender in TurnsOf(load, round))
                         await MeasureAsync(contender, load, round);
         }
         finally
@@ -46,6 +46,10 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
             Workload.Race => Workload.Race,
             _ => Workload.Decide,
         };
+
+    /// <summary>Every other round goes backwards, because a system's flushes and snapshots may reach into the next one's turn.</summary>
+    private IEnumerable<Contender> TurnsOf(LoadCase load, int round) =>
+        (round % 2 == 0 ? _contenders : Enumerable.Reverse(_contenders)).Where(each => each.System.Workloads.Contains(load.Workload));
 
     private async Task StartAsync(IMeasuredSystem system, CancellationToken cancellationToken)
     {

@@ -30,7 +30,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         order switch
         {
             SiloOrder.AwaitSilos silos => AwaitSilosAsync(silos.Count, cancellationToken),
-            SiloOrder.Write write => WriteAsync(write, until: null, cancellationToken),
+            SiloOrder.Write write => WriteAsync(write, cancellationToken),
             SiloOrder.Change change => EachAsync(change, StoringGrains.WriteOnce, change.Count, TimeSpan.MaxValue, index =>
                 ChangeAsync(change, index)
             ),
@@ -46,7 +46,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.Transfer transfer => new SiloTransfers(services, transfer).RunAsync(cancellationToken),
             SiloOrder.Large large => new SiloLargeStates(_grains, large).RunAsync(cancellationToken),
             SiloOrder.Scatter scatter => ScatterAsync(scatter, cancellationToken),
-            SiloOrder.Begin begin => Task.FromResult(Begin(begin, cancellationToken)),
+            SiloOrder.Begin begin => BeginAsync(begin, cancellationToken),
             SiloOrder.End => EndAsync(),
             SiloOrder.Work work => Work.RunAsync(work, cancellationToken),
             _ => throw new UnreachableException(),
@@ -59,7 +59,12 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         return Measurement.None;
     }
 
-    private async Task<Measurement> WriteAsync(SiloOrder.Write order, Task? until, CancellationToken cancellationToken)
+    private async Task<Measurement> WriteAsync(
+        SiloOrder.Write order,
+        CancellationToken cancellationToken,
+        Action? onWindow = null,
+        Task? until = null
+    )
     {
         var grains = Enumerable
             .Range(node, order.Callers * order.GrainsPerCaller)
@@ -73,7 +78,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
                 grains[(caller * order.GrainsPerCaller) + (index % order.GrainsPerCaller)].StoreAsync(Keys.Value(caller, index)),
             order.Times,
             order.Processes ?? [],
-            null,
+            onWindow,
             cancellationToken,
             until
         );
@@ -83,10 +88,13 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         };
     }
 
-    private Measurement Begin(SiloOrder.Begin order, CancellationToken cancellationToken)
+    /// <summary>Ends when the calls count.</summary>
+    private async Task<Measurement> BeginAsync(SiloOrder.Begin order, CancellationToken cancellationToken)
     {
-        var (end, times) = (new TaskCompletionSource(), new LoadTimes(TimeSpan.Zero, Timeout.InfiniteTimeSpan));
-        _begun = (end, WriteAsync(new(StoringGrains.WriteOnce, order.Callers, times), end.Task, cancellationToken));
+        var (counts, end) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource());
+        var write = new SiloOrder.Write(StoringGrains.WriteOnce, order.Callers, new(TimeSpan.Zero, Timeout.InfiniteTimeSpan));
+        _begun = (end, WriteAsync(write, cancellationToken, counts.SetResult, end.Task));
+        await await Task.WhenAny(counts.Task, _begun.Value.Writes);
         return Measurement.None;
     }
 

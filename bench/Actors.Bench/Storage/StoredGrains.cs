@@ -17,7 +17,7 @@ internal sealed class StoredGrains(int count, BenchSettings settings, Progress p
     /// <returns>The directory of the stores.</returns>
     public async Task<string> FillAsync(SiloCluster silos, CancellationToken cancellationToken)
     {
-        var filled = Path.Combine(settings.Directory, $"stored-{ActorsHosts.Release}-{count}");
+        var filled = Path.Combine(settings.Directory, $"stored-{ActorsHosts.Release}-{count}x{Versions}");
         if (Directory.Exists(filled))
             return filled;
         progress.Say($"Writing {count:N0} grains {Versions} times each. Later runs use {filled} again.");
