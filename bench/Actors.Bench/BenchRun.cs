@@ -67,18 +67,10 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
         var kills = load.Workload == Workload.Failover;
         var victim = kills ? await running.GuardAsync(token => system.PickVictimAsync(round, token)) : default;
         var result = await contender.RunAsync(load, kills ? settings.FailoverTimes : settings.Times, victim);
-        // Measured where most was written, and only registers: what a system writes once, and in advance, counts least there.
-        var weighs =
-            round == 0
-            && load.Workload == Workload.Decide
-            && load == settings.Cases.Where(each => each.Workload == Workload.Decide).MaxBy(each => each.Callers);
         Add(
             Measurement.Of(round, system.Name, load.Workload.ToString().ToLowerInvariant(), load.Callers, result) with
             {
                 GapMs = kills ? result.LongestGap?.TotalMilliseconds : null,
-                BytesPerRegister = weighs
-                    ? (double)await running.DiskBytesAsync() / contender.Driver.Decided / running.ProcessIds.Count
-                    : null,
             }
         );
         progress.Say($"round {round + 1}/{settings.Rounds}, {system.Name}, {load}: {Progress.Describe(result)}");
@@ -95,13 +87,12 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
     /// <summary>The running servers of a system, and their client.</summary>
     private sealed class Contender(IMeasuredSystem system, RunningSystem running)
     {
+        private readonly Driver _driver = new(running);
         private IMeasuredClient? _client;
 
         public IMeasuredSystem System => system;
 
         public RunningSystem Running => running;
-
-        public Driver Driver { get; } = new(running);
 
         /// <summary>The loads with which it has warmed up.</summary>
         public HashSet<Workload> Warm { get; } = [];
@@ -113,7 +104,7 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
             _client = await running.ConnectAsync<IMeasuredClient>();
         }
 
-        public Task<LoadResult> RunAsync(LoadCase load, LoadTimes times, int victim) => Driver.RunAsync(_client!, load, times, victim);
+        public Task<LoadResult> RunAsync(LoadCase load, LoadTimes times, int victim) => _driver.RunAsync(_client!, load, times, victim);
 
         public async Task EndAsync()
         {

@@ -14,8 +14,8 @@ public sealed class MeasurementJsonTests
     [Fact]
     public void What_only_some_loads_have_comes_last() =>
         Assert.EndsWith(
-            ""","gap_ms":21,"bytes_per_register":130}""",
-            MeasurementJson.Line(new Measurement(1, "actors", "failover", 16, 1, 1, 1, 1, GapMs: 21, BytesPerRegister: 130))
+            ""","gap_ms":21,"ready_s":130}""",
+            MeasurementJson.Line(new Measurement(1, "actors", "failover", 16, 1, 1, 1, 1, GapMs: 21, ReadyS: 130))
         );
 
     [Fact]

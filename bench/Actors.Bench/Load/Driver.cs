@@ -13,10 +13,6 @@ internal sealed class Driver(RunningSystem running)
         ManyLogs = 64;
 
     private readonly Dictionary<int, Keys> _stored = [];
-    private long _decided;
-
-    /// <summary>How many keys were decided through this driver, those outside of windows included.</summary>
-    public long Decided => Interlocked.Read(ref _decided);
 
     /// <param name="client">A connected client.</param>
     /// <param name="load">What to do.</param>
@@ -58,7 +54,6 @@ internal sealed class Driver(RunningSystem running)
             {
                 var (key, value) = (keys.Key(caller, index), Keys.Value(caller, index));
                 Check(key, value, await client.DecideAsync(key, value, cancellationToken));
-                Interlocked.Increment(ref _decided);
             };
     }
 
@@ -74,7 +69,6 @@ internal sealed class Driver(RunningSystem running)
                 );
                 foreach (var value in told)
                     Check(key, told[0], value);
-                Interlocked.Increment(ref _decided);
             };
     }
 
@@ -100,7 +94,6 @@ internal sealed class Driver(RunningSystem running)
             );
             return 0;
         });
-        Interlocked.Add(ref _decided, count);
         return _stored[count] = keys;
     }
 

@@ -13,8 +13,6 @@ namespace Actors.Bench.Results;
 /// <param name="P99Ms">The 99th percentile.</param>
 /// <param name="CpuSPer1000">CPU seconds of client and servers per thousand.</param>
 /// <param name="GapMs">Of a failover, the longest time without a decision.</param>
-/// <param name="BytesPerRegister">Bytes on the disk of one server per key decided so far, its log included; only with the last load before
-/// a failover.</param>
 /// <param name="ReadyS">Seconds from the start of a process until it is ready.</param>
 /// <param name="CorePercent">The CPU time of the servers, in percent of one core.</param>
 /// <param name="ReadyCpuS">The CPU seconds of a process until it is ready.</param>
@@ -29,7 +27,6 @@ internal sealed record Measurement(
     [property: JsonPropertyName("p99_ms")] double? P99Ms = null,
     [property: JsonPropertyName("cpu_s_per_1000")] double? CpuSPer1000 = null,
     [property: JsonPropertyName("gap_ms")] double? GapMs = null,
-    [property: JsonPropertyName("bytes_per_register")] double? BytesPerRegister = null,
     [property: JsonPropertyName("ready_s")] double? ReadyS = null,
     [property: JsonPropertyName("core_percent")] double? CorePercent = null,
     [property: JsonPropertyName("ready_cpu_s")] double? ReadyCpuS = null,

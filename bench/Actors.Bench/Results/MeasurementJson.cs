@@ -18,7 +18,6 @@ internal sealed partial class MeasurementJson : JsonSerializerContext
                 P99Ms = Short(measurement.P99Ms),
                 CpuSPer1000 = Short(measurement.CpuSPer1000),
                 GapMs = Short(measurement.GapMs),
-                BytesPerRegister = Short(measurement.BytesPerRegister),
                 ReadyS = Short(measurement.ReadyS),
                 CorePercent = Short(measurement.CorePercent),
                 FailedPercent = Short(measurement.FailedPercent),

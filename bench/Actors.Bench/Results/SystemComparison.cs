@@ -54,7 +54,6 @@ internal static class SystemComparison
                 new("linearizable reads/s, 64 callers", Read, 64, one => one.OpsS, 0, Target.AtLeast(new Bound(20, Etcd))),
                 new("the same, each key for the first time", "firstread", 64, one => one.OpsS, 0, Target.AtLeast(new Bound(3, Etcd)), Read),
                 new("longest gap ms, a server killed, 16 callers", Failover, 16, one => one.GapMs, 0, Target.AtMost(new Bound(30))),
-                new("bytes on disk per register, log included", Decide, 256, one => one.BytesPerRegister, 0),
                 new("appends to one log/s, 1 caller", Append, 1, one => one.OpsS, 0, Target.AtLeast(new Bound(1.2, DotNext))),
                 new("appends to one log/s, 16 callers", Append, 16, one => one.OpsS, 0, Target.AtLeast(new Bound(1.2, DotNext))),
                 new("appends to one log/s, 64 callers", Append, 64, one => one.OpsS, 0, Target.AtLeast(new Bound(1.2, DotNext))),

@@ -9,12 +9,11 @@ internal sealed class RunningSystem : IAsyncDisposable
     private readonly List<Task> _watches = [];
     private readonly HashSet<ServerProcess> _killed = [];
     private readonly CancellationTokenSource _stop;
-    private readonly string _directory;
     private BenchException? _failure;
 
-    private RunningSystem(IServers system, string directory, CancellationToken cancellationToken)
+    private RunningSystem(IServers system, CancellationToken cancellationToken)
     {
-        (System, _directory) = (system, directory);
+        System = system;
         _stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
     }
 
@@ -33,7 +32,7 @@ internal sealed class RunningSystem : IAsyncDisposable
     /// <exception cref="BenchException">They do not start; the message has what their logs say.</exception>
     public static async Task<RunningSystem> StartAsync(IServers system, string directory, CancellationToken cancellationToken)
     {
-        var running = new RunningSystem(system, directory, cancellationToken);
+        var running = new RunningSystem(system, cancellationToken);
         try
         {
             Directory.CreateDirectory(directory);
@@ -127,9 +126,6 @@ internal sealed class RunningSystem : IAsyncDisposable
         between(server.Spec);
         StartAgain(index);
     }
-
-    /// <summary>What all servers have on the disk, in bytes.</summary>
-    public Task<long> DiskBytesAsync() => Disk.UsedAsync(_directory);
 
     /// <summary>Ends all servers.</summary>
     public async ValueTask DisposeAsync()
