@@ -78,9 +78,9 @@ internal static class DatabaseSettings
         return Family(table, MetaBufferBytes, Uncompressed);
     }
 
-    /// <summary>At full speed, a compaction delays the syncs of votes by hundreds of milliseconds. After an idle second, RocksDB gives it a
-    /// twentieth of the greatest rate, and adds 5 % for each second that it goes on: a fixed rate would stop writes that need more. Only
-    /// its reads are limited, because writes wait for flushes, and those read nothing.</summary>
+    /// <summary>At full speed, a compaction delays the syncs of votes by hundreds of milliseconds. After an idle second, RocksDB's rate
+    /// limit is a twentieth of the maximum. It rises by 5 % for each busy second, because a fixed limit could stall writes. Only reads are
+    /// limited, so flushes, which writes wait for, keep their speed.</summary>
     private static void PaceCompactions(nint settings)
     {
         const int RefillMicroseconds = 10_000,

@@ -76,7 +76,8 @@ public interface ILogRegisters : IRegisters
     /// so the caller needs a proof of its own, such as a decided hash.</summary>
     internal Task<Proposal[]?> PeekAsync(RegisterKey[] keys) => Task.FromResult<Proposal[]?>(null);
 
-    /// <summary>Like <see cref="TrimSoon"/>, but may skip nodes that keep none of so many slots below the given one.</summary>
+    /// <summary>Like <see cref="TrimSoon"/>, but may notify only the acceptors of the last <paramref name="slots"/> slots below the
+    /// floor.</summary>
     internal void TrimRecent(SlotKey below, int slots) => TrimSoon(below);
 
     /// <summary>A slot of a log. All slots below it are known to be forgotten. Asks no other node. Searches for the latest slots begin

@@ -203,8 +203,8 @@ internal sealed class ProposerEngine
         _peers.Hint([.. Enumerable.Range(0, _peers.All.Count)], RegisterMessage.Trim(below), now);
     }
 
-    /// <summary>Like <see cref="Trim"/>, if only so many slots are left below the floor: only their acceptors are
-    /// told. Otherwise each node of a large cluster would write for each slot.</summary>
+    /// <summary>Like <see cref="Trim"/>, but notifies only the acceptors of the last <paramref name="slots"/> slots below the floor.
+    /// Otherwise each node of a large cluster would write for each slot.</summary>
     public void TrimRecent(SlotKey below, int slots, TimeSpan now)
     {
         _now = now;
