@@ -63,7 +63,12 @@ public sealed class ZoneChangeTests
         await UntilAcceptedAsync(() => n1.Changes.ReplaceAtAsync("n5", $"{nodes.AddressOf("n5")}", othersMayBeDown: elsewhere));
 
         Assert.Equal(LastZone, n1.Configuration.Replaced);
-        await UntilAcceptedAsync(() => n1.Changes.ReplaceAtAsync("n6", $"{nodes.AddressOf("n6")}"));
+        // It may have finished by now, and then nothing is left to replace.
+        await UntilAcceptedAsync(async () =>
+            await n1.Changes.ReplaceAtAsync("n6", $"{nodes.AddressOf("n6")}") is not "n6 votes: its stores are not lost." and var refusal
+                ? refusal
+                : null
+        );
         await SettledAsync(n1);
         await Task.WhenAll(nodes.StopAsync("n1"), nodes.StopAsync("n2"), nodes.StopAsync("n7"));
         await DecideAllAsync(nodes["n5"], "cancelled");
