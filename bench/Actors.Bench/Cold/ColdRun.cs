@@ -34,9 +34,8 @@ internal sealed class ColdRun(int states, BenchSettings settings, Progress progr
         )
         {
             await PostgresServers.FillAsync(filler, states, cancellationToken);
-            Progress.Say(
-                $"PostgreSQL has {await PostgresServers.AskAsync("select pg_size_pretty(pg_total_relation_size('states'))", cancellationToken)}"
-            );
+            var size = await PostgresServers.AskAsync("select pg_size_pretty(pg_total_relation_size('states'))", cancellationToken);
+            Progress.Say($"PostgreSQL has {size}");
             await using var running = await (Silos with { Postgres = [StoringGrains.Postgres], Limit = limit }).StartAsync(
                 directory,
                 cancellationToken

@@ -21,7 +21,7 @@ internal class StoreFiller(int count)
         IdBytes = 16;
     private const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 
-    /// <summary>Whether the stores share their files. Otherwise each has a copy, and none finds in the cache what another has read.</summary>
+    /// <summary>Whether the stores share their files, and so the file cache. Otherwise each has a copy.</summary>
     protected virtual bool SharesFiles => true;
 
     /// <summary>Key number such. The keys are in order, and spread over all names that begin with eight hexadecimal digits.</summary>
