@@ -124,7 +124,7 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
 
     private async Task<(double Seconds, double MiB)> ToolAsync(string[] arguments, CancellationToken cancellationToken)
     {
-        var used = await FollowedCluster.ToolAsync(arguments, cancellationToken);
+        var used = await SiloCluster.ToolAsync(arguments, cancellationToken);
         progress.Say($"{arguments[0]}: {used.Seconds:0.0} s, {used.MiB:0} MiB");
         return used;
     }

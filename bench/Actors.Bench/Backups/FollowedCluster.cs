@@ -25,13 +25,6 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
 
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
 
-    /// <summary>Runs the command <c>actors</c> against the silos that run.</summary>
-    public static Task<(double Seconds, double MiB)> ToolAsync(string[] arguments, CancellationToken cancellationToken) =>
-        Tool.MeasureAsync(
-            [BenchOptions.Tool, .. arguments, "--node", $"127.0.0.1:{SiloSettings.PortOf(0)}", "--connect-timeout", "30"],
-            cancellationToken
-        );
-
     /// <summary>The median of some increments. As many before them are left out: the nodes compile their code for them.</summary>
     public async Task<(double Ms, double KiB)> MeasureIncrementAsync(SteppedFollower follower)
     {
@@ -107,7 +100,7 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
         var (before, undo) = ($"{(await follower.CutAsync()).TakenAt:O}", Path.Combine(chain, "undo"));
         var spoiling = await ChangeAsync(0, states);
         progress.Say($"{states:N0} states changed");
-        var (seconds, _) = await ToolAsync(
+        var (seconds, _) = await SiloCluster.ToolAsync(
             ["state", "revert", StoringGrains.WriteOnce, "--to", before, "--backup", chain, "--undo-file", undo, "--yes"],
             cancellationToken
         );

@@ -109,7 +109,7 @@ internal sealed class FeedRun(string tool, int states, BenchSettings settings, P
     private Task<string> ActorsAsync(string[] arguments, CancellationToken cancellationToken) =>
         Tool.RunAsync(
             "dotnet",
-            [tool, .. arguments, "--connect-timeout", "60", "--node", $"127.0.0.1:{SiloSettings.PortOf(0)}"],
+            [tool, .. arguments, "--connect-timeout", "60", "--node", SiloSettings.LoopbackOf(0)],
             "actors",
             "see global.json",
             cancellationToken

@@ -31,7 +31,7 @@ internal sealed class Churn : IAsyncDisposable
     public static async Task<Churn> StartAsync(int alive, CancellationToken cancellationToken)
     {
         var port = SiloSettings.PortOf(SiloSettings.Count);
-        string[] nodes = [.. Enumerable.Range(0, SiloSettings.Count).Select(SoakRun.AddressOf)];
+        string[] nodes = [.. Enumerable.Range(0, SiloSettings.Count).Select(SiloSettings.LoopbackOf)];
         var host = ActorsHosts.Silo(SiloSettings.Count, nodes, directory: "", silo =>
             silo.UseWriteOnce(options => options.Votes = false)
                 .ConfigureEndpoints(IPAddress.Loopback, port, port + 1)

@@ -27,8 +27,6 @@ internal sealed class SoakRun(string tool, int states, BenchSettings settings, P
 
     private int Tenth => Math.Max(1, states / 10);
 
-    public static string AddressOf(int node) => $"127.0.0.1:{SiloSettings.PortOf(node)}";
-
     public async Task<SoakResult> RunAsync(CancellationToken cancellationToken)
     {
         var silos = new SiloCluster(typeof(SoakRun).Assembly.Location);
@@ -153,5 +151,11 @@ internal sealed class SoakRun(string tool, int states, BenchSettings settings, P
     }
 
     private Task<string> ToolAsync(string[] arguments, CancellationToken token) =>
-        Tool.RunAsync("dotnet", [tool, .. arguments, "--node", AddressOf(0)], "The tool", "dotnet build src/Actors.Tool -c Release", token);
+        Tool.RunAsync(
+            "dotnet",
+            [tool, .. arguments, "--node", SiloSettings.LoopbackOf(0)],
+            "The tool",
+            "dotnet build src/Actors.Tool -c Release",
+            token
+        );
 }

@@ -88,9 +88,12 @@ internal sealed record SiloCluster(string Program) : IServers
     }
 
     /// <summary>A new cluster takes the latest format some seconds after its start.</summary>
-    public static Task AwaitFormatAsync(CancellationToken cancellationToken) =>
+    public static Task AwaitFormatAsync(CancellationToken cancellationToken) => ToolAsync(["format", "begin"], cancellationToken);
+
+    /// <summary>Runs the command <c>actors</c> against the silos that run.</summary>
+    public static Task<(double Seconds, double MiB)> ToolAsync(string[] arguments, CancellationToken cancellationToken) =>
         Tool.MeasureAsync(
-            [BenchOptions.Tool, "format", "begin", "--connect-timeout", "30", "--node", $"127.0.0.1:{SiloSettings.PortOf(0)}"],
+            [BenchOptions.Tool, .. arguments, "--node", SiloSettings.LoopbackOf(0), "--connect-timeout", "30"],
             cancellationToken
         );
 
@@ -137,9 +140,7 @@ internal sealed record SiloCluster(string Program) : IServers
     private static ServerSpec Server(string directory, int node)
     {
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
-        var nodes = Enumerable
-            .Range(0, SiloSettings.Count)
-            .Select(one => $"{ActorsHosts.NameOf(one)}=127.0.0.1:{SiloSettings.PortOf(one)}");
+        var nodes = Enumerable.Range(0, SiloSettings.Count).Select(one => $"{ActorsHosts.NameOf(one)}={SiloSettings.LoopbackOf(one)}");
         string[] cluster = ["--cluster", string.Join(',', nodes), "--cluster-id", ActorsHosts.ClusterId];
         var (data, http) = (Path.Combine(directory, name), port + HttpOffset);
         string[] arguments = [BenchOptions.Node, .. cluster, "--node", name, "--data", data, "--urls", $"http://127.0.0.1:{http}"];

@@ -31,8 +31,11 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
 
     public static int PortOf(int node) => BasePort + (node * PortsPerSilo);
 
+    /// <summary>The address of a silo that is in no network of its own.</summary>
+    public static string LoopbackOf(int node) => $"127.0.0.1:{PortOf(node)}";
+
     /// <summary>Where a silo takes orders. A file reaches into other networks, and the path of a socket must be short.</summary>
     public static string SocketOf(int node) => Path.Combine(Path.GetTempPath(), $"actors-bench-{PortOf(node)}");
 
-    public string AddressOf(int node) => $"{(IsPlaced ? DelayedNetwork.Addresses[node] : "127.0.0.1")}:{PortOf(node)}";
+    public string AddressOf(int node) => IsPlaced ? $"{DelayedNetwork.Addresses[node]}:{PortOf(node)}" : LoopbackOf(node);
 }

@@ -59,7 +59,7 @@ internal sealed class SiloWork(IServiceProvider services)
 
     public async Task<Measurement> RunAsync(SiloOrder.Work order, CancellationToken token)
     {
-        var (joiner, address) = (ActorsHosts.NameOf(SiloSettings.Count), $"127.0.0.1:{SiloSettings.PortOf(SiloSettings.Count)}");
+        var (joiner, address) = (ActorsHosts.NameOf(SiloSettings.Count), SiloSettings.LoopbackOf(SiloSettings.Count));
         await (
             order.Step switch
             {
