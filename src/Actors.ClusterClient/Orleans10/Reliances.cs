@@ -7,6 +7,7 @@ internal static class Reliances
         Runtime = "Orleans.Runtime",
         Streaming = "Orleans.Streaming",
         Transactions = "Orleans.Transactions",
+        LostCalls = "calls may time out after a silo has crashed and restarted",
         Undeclared = "the status does not name a silo that lacks this feature";
 
     /// <summary>Of each silo with the clustering or the registers.</summary>
@@ -27,6 +28,15 @@ internal static class Reliances
             "Orleans.Runtime.GrainDirectory.LocalGrainDirectory DirectoryCache",
             "Orleans.Runtime.GrainDirectory.CachedGrainLocator cache"
         ),
+        new(
+            "SuccessorConnections",
+            GuardsData: false,
+            LostCalls,
+            Core,
+            "Orleans.Runtime.Messaging.ConnectionManager connections OnConnectionTerminated(SiloAddress,Connection,Exception)",
+            "Orleans.Runtime.Messaging.ConnectionManager+ConnectionEntry Connections"
+        ),
+        new("SuccessorConnections", GuardsData: false, LostCalls, Runtime, "Orleans.Runtime.Messaging.SiloConnection RemoteSiloAddress"),
         new(
             "CommitDeadline",
             GuardsData: false,

@@ -25,6 +25,7 @@ internal static class SiloStartServices
         }
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, Participant>());
         FailedStart.Add(services);
+        SuccessorConnections.Add(services);
         CallHandover.Add(services);
         CommitDeadline.Add(services);
         OrleansCheck.Add(services, Reliances.OfSilo);
