@@ -11,6 +11,10 @@ namespace Actors.ClusterClient;
 /// <param name="make">Makes a handler with the present ones.</param>
 internal sealed class NodeHandler(ClusterCertificates? certificates, Func<SocketsHttpHandler> make) : HttpMessageHandler
 {
+    /// <summary>More than the largest answer between nodes, and any page of a backup. If an answer has to wait for the window of HTTP/2,
+    /// Kestrel sometimes never sends the next one on that connection: https://github.com/dotnet/aspnetcore/issues/53736.</summary>
+    private const int WindowBytes = 8 * 1024 * 1024;
+
     private readonly Lock _lock = new();
     private (X509Certificate2? Shown, HttpMessageInvoker Handler)? _current;
 
@@ -50,8 +54,15 @@ internal sealed class NodeHandler(ClusterCertificates? certificates, Func<Socket
         lock (_lock)
         {
             if (_current is not { } current || current.Shown != certificates?.Own)
-                _current = current = (certificates?.Own, new HttpMessageInvoker(make()));
+                _current = current = (certificates?.Own, new HttpMessageInvoker(Make()));
             return current.Handler;
         }
+    }
+
+    private SocketsHttpHandler Make()
+    {
+        var made = make();
+        made.InitialHttp2StreamWindowSize = WindowBytes;
+        return made;
     }
 }

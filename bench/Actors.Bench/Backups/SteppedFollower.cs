@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Actors.Bench.Storage;
+using Actors.ClusterClient;
 using Actors.Operations;
 
 namespace Actors.Bench.Backups;
@@ -9,7 +10,7 @@ internal sealed class SteppedFollower : IProgress<BackupEvent>, IAsyncDisposable
 {
     private static readonly ContinuousBackupOptions s_options = new() { Every = TimeSpan.FromMilliseconds(1), BytesPerSecond = null };
 
-    private readonly SocketsHttpHandler _way = new();
+    private readonly NodeHandler _way = new(certificates: null, () => new());
     private readonly SemaphoreSlim _turns = new(0);
     private readonly Channel<BackupEvent> _steps = Channel.CreateUnbounded<BackupEvent>();
     private readonly CancellationTokenSource _stop;

@@ -52,4 +52,32 @@ public sealed class NodeClientTests
                 (await listener.AcceptSocketAsync(cancellationToken)).Close(timeout: 0);
         }
     }
+
+    /// <summary>After an answer that has waited for the window of HTTP/2, Kestrel may lose the next one.</summary>
+    [Fact]
+    public async Task A_node_sends_its_largest_answer_without_waiting_for_the_caller_to_read()
+    {
+        var (endpoint, sent) = (new IPEndPoint(IPAddress.Loopback, FreePorts.One()), new TaskCompletionSource());
+        var cancellationToken = TestContext.Current.CancellationToken;
+        await using var node = new NodeServer(
+            endpoint,
+            async context =>
+            {
+                await context.Response.Body.WriteAsync(new byte[Wire.BodyBytesMax], cancellationToken);
+                sent.SetResult();
+            },
+            new ConnectionLimit("n2", 10, "", NullLogger.Instance, TimeProvider.System)
+        );
+        await node.StartAsync(cancellationToken);
+        using var http = new HttpClient(NodeClient.NewHandler(Hang.OfWait, certificates: null, byName: false))
+        {
+            DefaultRequestVersion = HttpVersion.Version20,
+            DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
+        };
+
+        using var answer = await http.GetAsync(new Uri($"http://{endpoint}"), HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+
+        await sent.Task.WaitAsync(Hang.OfWait, cancellationToken);
+        Assert.Equal(Wire.BodyBytesMax, (await answer.Content.ReadAsByteArrayAsync(cancellationToken)).Length);
+    }
 }
