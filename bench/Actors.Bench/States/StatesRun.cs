@@ -1,10 +1,11 @@
 using System.Diagnostics;
-using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Actors.Bench.Load;
 using Actors.Bench.Systems;
 using Actors.Bench.Systems.Actors;
+using Actors.ClusterClient;
+using Actors.Operations;
 
 namespace Actors.Bench.States;
 
@@ -35,13 +36,8 @@ internal sealed class StatesRun(ActorsSystem system, string tool, int states, Be
 
     private async Task<StatesResult> MeasureAsync(RunningSystem running, string file, CancellationToken cancellationToken)
     {
-        using var node = new HttpClient
-        {
-            BaseAddress = new Uri($"http://{system.AddressOf(0, offset: 2)}/v1/operator/"),
-            DefaultRequestVersion = HttpVersion.Version20,
-            DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
-            DefaultRequestHeaders = { { "actors-operator", "bench" } },
-        };
+        using var way = new NodeHandler(certificates: null, () => new());
+        using var node = OperatorClient.At(system.AddressOf(0, offset: 2), way, hasTls: false, "bench").Http;
         await using var callers = await running.ConnectAsync<IMeasuredClient>();
         var driver = new Driver(running);
         await driver.RunAsync(callers, s_load, new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp), default);
