@@ -12,7 +12,8 @@ namespace Actors.ClusterClient.Orleans10;
 /// answer until they time out.</remarks>
 internal sealed class SuccessorConnections(IServiceProvider services) : ILifecycleParticipant<ISiloLifecycle>, ISiloStatusListener
 {
-    /// <summary>Orleans does not connect to a dead silo, but an earlier attempt may take this long.</summary>
+    /// <summary>Orleans does not connect to a dead silo, but an earlier attempt may take this long: 5 s, and so half the time until
+    /// Orleans closes the connections.</summary>
     private static readonly TimeSpan Connecting = ConnectionOptions.DEFAULT_OPENCONNECTION_TIMEOUT;
 
     private static readonly Type? Manager = typeof(IClusterClient).Assembly.GetType("Orleans.Runtime.Messaging.ConnectionManager");
