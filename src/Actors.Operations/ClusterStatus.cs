@@ -162,7 +162,7 @@ public sealed record ClusterStatus
     internal bool IsFormatDue => LatestFormat > Format && !FormatHeld && FormatWaitsFor.Count == 0;
 
     /// <summary>Whether the node that was asked knows nothing of clients and holds, and another one does.</summary>
-    internal bool IsFromEarlierNode => _earlierClients is null && LatestFormat >= FormatRange.Declarations;
+    internal bool IsFromEarlierNode => _earlierClients is null && LatestFormat >= FormatRange.Third;
 
     private int? LatestFormat => Nodes.Max(node => node.LatestFormat);
 

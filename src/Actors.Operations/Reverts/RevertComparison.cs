@@ -13,9 +13,9 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
     /// <summary>Compares the cluster with a backup.</summary>
     public async Task WithAsync(BackupMoment to, BackupMoment? until)
     {
-        var hasLineages = to.Format >= FormatRange.Changes;
+        var hasLineages = to.Format >= FormatRange.Third;
         if (!hasLineages && !header.BringBack)
-            Warn($"The backup predates format {FormatRange.Changes}: a state that was created anew would get its erased value back.");
+            Warn($"The backup predates format {FormatRange.Third}: a state that was created anew would get its erased value back.");
         foreach (var query in new[] { header.Query, Generic }.Distinct())
         {
             using var pages = await to.OpenAsync(cancellationToken);

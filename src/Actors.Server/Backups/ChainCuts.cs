@@ -22,9 +22,9 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
     public async Task<BegunCut> BeginAsync(CutRequest request, CancellationToken cancellationToken)
     {
         var (cluster, layout) = (await identify(), own.Layout);
-        if (layout.Format < FormatRange.Changes)
+        if (layout.Format < FormatRange.Third)
             throw new ClusteringException(
-                $"Continuous backups need format {FormatRange.Changes}, and the cluster works in format {layout.Format}. "
+                $"Continuous backups need format {FormatRange.Third}, and the cluster works in format {layout.Format}. "
                     + "'actors status' shows what the format waits for. Single backups work meanwhile."
             );
         if (request.Cluster is { } followed && followed != cluster)

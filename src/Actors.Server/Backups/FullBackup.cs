@@ -39,7 +39,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     /// would be read twice, because they have the writes that are under way.</summary>
     private async Task<Dictionary<string, StorePage>> AskForDigestsAsync(FrozenPageRequest request, CancellationToken cancellationToken)
     {
-        if (Cut.Layout is not { Format: >= FormatRange.Changes, AcceptorsOfAll: not null } || !Sources.Contains(_node))
+        if (Cut.Layout is not { Format: >= FormatRange.Third, AcceptorsOfAll: not null } || !Sources.Contains(_node))
             return await AskAsync(request, cancellationToken);
         var pages = await AskAsync(request with { Whole = _node }, cancellationToken);
         foreach (var node in Sources.Where(node => node != _node))

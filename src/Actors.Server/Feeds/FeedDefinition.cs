@@ -26,9 +26,9 @@ internal sealed record FeedDefinition(string Name, StateQuery Query, Func<IServi
 
     /// <summary>Why no feed can run in a format; null if feeds can.</summary>
     public static string? TooEarly(int format) =>
-        format >= FormatRange.Feeds
+        format >= FormatRange.Third
             ? null
-            : $"Feeds need format {FormatRange.Feeds}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
+            : $"Feeds need format {FormatRange.Third}, and the cluster still works in format {format}. Finish the upgrade of all nodes and "
                 + "guests: 'actors status' names what it waits for. A cluster without UseWriteOnce stays in its first format.";
 
     public static FeedSelection SelectionOf(StateQuery query) =>

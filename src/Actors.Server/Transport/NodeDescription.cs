@@ -120,7 +120,7 @@ internal sealed record NodeDescription(
 /// <param name="EpochSince">Since when its process is in the present epoch; null from earlier versions.</param>
 /// <param name="MembershipAcceptors">How many nodes keep each version of the membership; null if that is not known.</param>
 /// <param name="Clients">Null if no later format is to come, from a node without registers, and from earlier versions.</param>
-/// <param name="Backup">Null before <see cref="FormatRange.Changes"/>.</param>
+/// <param name="Backup">Null before <see cref="FormatRange.Third"/>.</param>
 /// <param name="LacksBackup">Whether it has data, and knows of no backup.</param>
 internal sealed record NodeDetails(
     string? Version,

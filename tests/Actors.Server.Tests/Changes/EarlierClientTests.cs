@@ -17,7 +17,7 @@ namespace Actors.Server.Tests;
 public sealed class EarlierClientTests
 {
     private const int Any = int.MaxValue,
-        Before = FormatRange.Declarations - 1;
+        Before = FormatRange.Second;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 

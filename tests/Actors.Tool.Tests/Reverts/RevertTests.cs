@@ -220,7 +220,7 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         var read = await BackupFile.OpenAsync(new MemoryStream(await File.ReadAllBytesAsync(path, End)), End);
         await using (var file = File.Create(path))
         {
-            var earlier = await BackupFile.CreateAsync(file, read.Header with { Format = FormatRange.Changes - 1 }, End);
+            var earlier = await BackupFile.CreateAsync(file, read.Header with { Format = FormatRange.Second }, End);
             for (StorePage? page = null; page is not { Upto: null }; )
                 await earlier.WriteAsync(PageCodec.Encode(page = await read.ReadAsync(End)), End);
         }
@@ -251,7 +251,7 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
     private async Task<DateTimeOffset> BackUpAsync(IClusterOperator? cluster = null)
     {
         cluster ??= Operator;
-        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.Changes);
+        await Eventually.IsAsync("the format has risen", async () => (await cluster.GetStatusAsync(End)).Format >= FormatRange.Third);
         return (await cluster.BackUpToFileAsync(Path.Combine(Backups, $"backup-{DateTime.UtcNow.Ticks}"), null, End)).TakenAt;
     }
 

@@ -13,24 +13,18 @@ internal sealed record FormatRange(int Min, int Max)
     /// owners of slots, purges and zones. No release has run in formats 4 to 9.</summary>
     public const int Second = 10;
 
-    /// <summary>From this format on, every silo declares what it is: no silo of 0.5 takes part any more.</summary>
-    public const int Declarations = 11;
+    /// <summary>The format of 0.6, in which no silo of 0.5 takes part any more. It adds declarations of silos, servers, notes of changes,
+    /// lineages of states, incremental backups and feeds. No release has run in formats 11 to 13.</summary>
+    public const int Third = 14;
 
-    /// <summary>From this format on, every silo answers the calls that servers and silos that stop make to the others.</summary>
-    public const int Servers = 12;
-
-    /// <summary>From this format on, a store notes its changes while they have a reader, nodes make increments of backups, and every
-    /// writer keeps the lineage of a state.</summary>
-    public const int Changes = 13;
-
-    /// <summary>From this format on, nodes answer feeds of state, and a compaction asks the feeds.</summary>
-    public const int Feeds = 14;
+    /// <summary>The format of 0.7. Everything that 0.6 cannot read waits for it.</summary>
+    public const int Fourth = 15;
 
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, Feeds);
+    public static FormatRange Present { get; } = new(First, Fourth);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
-    public static (string Name, int Format) LastRelease { get; } = ("0.5", Second);
+    public static (string Name, int Format) LastRelease { get; } = ("0.6", Third);
 
     /// <summary>Why a build with this range cannot take part in a cluster, and what to do; null if it can.</summary>
     /// <param name="format">The format of the cluster; 0 if its nodes state none.</param>

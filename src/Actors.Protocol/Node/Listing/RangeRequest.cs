@@ -51,6 +51,6 @@ internal enum RangeKind
     /// read for the page.</summary>
     Outlines,
 
-    /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>. From <see cref="FormatRange.Feeds"/> on.</summary>
+    /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>. From <see cref="FormatRange.Third"/> on.</summary>
     NamedHeads,
 }

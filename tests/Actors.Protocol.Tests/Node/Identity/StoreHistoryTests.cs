@@ -22,7 +22,7 @@ public sealed class StoreHistoryTests
     {
         _epochs.Add(_epochs[1].Adding(Members, "n4", "there:1"));
         _epochs.Add(_epochs[2].Removing(_epochs[2].Members!, "n1"));
-        _epochs.Add(_epochs[3].In(FormatRange.Declarations));
+        _epochs.Add(_epochs[3].In(FormatRange.Third));
         foreach (var configuration in _epochs.Skip(1))
             _decided[NodeKeys.Configuration(configuration.Epoch)] = configuration.Proposal;
     }
