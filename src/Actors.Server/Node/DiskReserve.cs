@@ -1,4 +1,5 @@
 using Actors.Server.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
@@ -10,14 +11,21 @@ internal delegate (long Used, long Free) DiskSpace(string directory);
 /// <summary>The last part of a node's disk. RocksDB needs room to free room, and the membership needs some too.</summary>
 /// <remarks>With less, the node counts against <see cref="Infrastructure.ClusterRoom"/>. Writes may still come, if the other nodes have
 /// room. So it stops voting before the disk is full.</remarks>
-internal sealed class DiskReserve(
+internal sealed partial class DiskReserve(
     NodeStore store,
     IOptions<WriteOnceOptions> options,
     IOptions<SiloOptions> silo,
     [OwnClock] TimeProvider time,
+    ILogger<DiskReserve> logger,
     DiskSpace? space = null
 )
 {
+    /// <summary>What to do about a <see cref="Warning"/>.</summary>
+    public const string Remedy =
+        "Enlarge the disk, or delete other files there, but none of the data directory. To gain time, lower "
+        + "Orleans:Clustering:DiskReserveBytes and restart the node. Releases before 0.6 keep no reserve, so make room before you upgrade "
+        + "another node.";
+
     private const long MiB = 1 << 20;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
@@ -26,6 +34,9 @@ internal sealed class DiskReserve(
 
     /// <summary>A sentence if the disk has less room than the reserve; otherwise null.</summary>
     public string? AlmostFull => Latest.AlmostFull;
+
+    /// <summary>The free space, the reserve and its effect, if less than 1.5 times the reserve is free; otherwise null.</summary>
+    public string? Warning => Latest.Warning;
 
     private Look Latest => _latest is { } look && time.GetElapsedTime(look.At) < Interval ? look : _latest = LookNow();
 
@@ -42,6 +53,13 @@ internal sealed class DiskReserve(
     /// <summary>Why the node stores no vote; null if it does.</summary>
     public string? WhyNoVotes() => Latest.WhyNoVotes;
 
+    /// <summary>For the start of a node: after an upgrade or a change of settings, a disk that was large enough may be too full.</summary>
+    public void WarnIfLow()
+    {
+        if (Warning is { } warning)
+            LogLow(warning, Remedy);
+    }
+
     private Look LookNow()
     {
         var room = new Look(time.GetTimestamp());
@@ -51,6 +69,15 @@ internal sealed class DiskReserve(
                 return room;
             var (used, free) = (space ?? SpaceAt)(directory);
             var reserve = options.Value.DiskReserveBytes ?? For(used + free);
+            if (free >= 1.5 * reserve)
+                return room;
+            room = room with
+            {
+                Warning =
+                    $"Node '{silo.Value.SiloName}' has {Size(free)} of free disk space, {(free < reserve ? "less than" : "close to")} its "
+                    + $"reserve of {Size(reserve)}. Writes of grain state and other new data are refused while two nodes, or the only one, "
+                    + "have less than their reserve.",
+            };
             if (free >= reserve)
                 return room;
             // Without the free bytes: each change of a node's reason is logged.
@@ -68,5 +95,8 @@ internal sealed class DiskReserve(
         static string Size(long bytes) => FormattableString.Invariant($"{bytes / (double)MiB:N0} MiB");
     }
 
-    private sealed record Look(long At, string? AlmostFull = null, string? WhyNoVotes = null);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning} {Remedy}")]
+    private partial void LogLow(string warning, string remedy);
+
+    private sealed record Look(long At, string? Warning = null, string? AlmostFull = null, string? WhyNoVotes = null);
 }

@@ -77,6 +77,7 @@ internal sealed class RegisterHost(
     /// <exception cref="StoreException">The store cannot be opened, or belongs to another node or layout.</exception>
     public void Start()
     {
+        disk.WarnIfLow();
         var value = options.Value;
         var configured = new ClusterLayout(value.Nodes, value.Acceptors);
         var succession = membership?.Configuration.SuccessionOf(store.Name, configured);

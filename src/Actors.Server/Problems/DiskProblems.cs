@@ -7,7 +7,7 @@ using Orleans.Configuration;
 
 namespace Actors.Server.Problems;
 
-/// <summary>Reports the fullest disk of a node's stores from 80 % on, counted as <c>df</c> does, or when the reserve has begun.</summary>
+/// <summary>Reports the fullest disk of a node's stores from 80 % on, counted as <c>df</c> does, or when the reserve is near.</summary>
 internal sealed class DiskProblems(
     IOptions<WriteOnceClusteringOptions> options,
     IEnumerable<IBoundStore> stores,
@@ -27,21 +27,21 @@ internal sealed class DiskProblems(
             .Append(options.Value.DataDirectory)
             .Select(directory => (directory, Space: (space ?? DiskReserve.SpaceAt)(directory)))
             .MaxBy(disk => disk.Space.Used / (disk.Space.Free + 1.0));
-        var almostFull = reserve?.AlmostFull;
-        if (almostFull is null && (used == 0 || used < 4.0 * free))
+        var warning = reserve?.Warning;
+        if (warning is null && (used == 0 || used < 4.0 * free))
             return null;
         return new(
             ProblemNames.DiskNearlyFull,
             silo.Value.SiloName,
-            FormattableString.Invariant(
-                $"The disk of '{directory}' is {Math.Floor(100.0 * used / (used + free))} % full; {free / 1e6:N0} MB are free."
-            )
+            FormattableString.Invariant($"The disk of '{directory}' is {Math.Floor(100.0 * used / (used + free))} % full")
                 + (
-                    almostFull is null
-                        ? " A node with a full disk does not vote."
-                        : $" {almostFull} New data is refused once two nodes are that full, or a single node."
+                    warning is null
+                        ? FormattableString.Invariant($"; {free / 1e6:N0} MB are free. A node with a full disk does not vote.")
+                        : $". {warning}"
                 ),
-            "Give it a larger disk, or delete other files there. Never delete files of the data directory."
+            warning is null
+                ? "Give it a larger disk, or delete other files there. Never delete files of the data directory."
+                : DiskReserve.Remedy
         );
     }
 }

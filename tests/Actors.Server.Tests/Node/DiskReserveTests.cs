@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using Actors.Log;
 using Actors.Log.Locks;
+using Actors.Server.Clustering;
 using Actors.Server.Http;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Orleans.Storage;
 
 namespace Actors.Server.Tests;
@@ -61,6 +63,32 @@ public sealed class DiskReserveTests
         await Eventually.IsAsync("both write again", async () => !await RefusesAsync(registers) && !await RefusesAsync(guest));
 
         IRegisters Registers(string silo) => nodes.Services(silo).GetRequiredService<IRegisters>();
+    }
+
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData(3072, 242, "307 MiB")]
+    [InlineData(3072, 320, "307 MiB")]
+    // The reserve of this disk begins before it is 80 % full.
+    [InlineData(500, 150, "128 MiB")]
+    public async Task A_node_in_or_near_its_reserve_names_the_remedy_at_its_start_and_in_the_status(long disk, long free, string reserve)
+    {
+        var log = new LogLines();
+        await using var nodes = new NodeSet(nodes: 1);
+        await nodes.StartAsync(
+            (silo, node) =>
+                silo.UseWriteOnce(o =>
+                    {
+                        nodes.Fill(o, node);
+                        o.Acceptors = 1;
+                    })
+                    .ConfigureLogging(logging => logging.AddProvider(log))
+                    .Services.AddSingleton<DiskSpace>(_ => ((disk - free) * MiB, free * MiB))
+        );
+
+        var warning = Assert.Single(log.All, line => line.Level == LogLevel.Warning && line.Text.Contains("DiskReserveBytes"));
+        var status = await nodes.Services("n1").GetRequiredService<IClusterOperator>().GetStatusAsync(Token);
+        foreach (var text in new[] { warning.Text, $"{Assert.Single(status.Problems, problem => problem.Name == "disk-nearly-full")}" })
+            Assert.All([reserve, "grain state", "lower Orleans:Clustering:DiskReserveBytes"], part => Assert.Contains(part, text));
     }
 
     private static async Task<bool> RefusesAsync(IRegisters registers)
