@@ -57,6 +57,7 @@ internal static class ProblemNames
         SilosDiffer = "silos-differ",
         SilosKeepDiffering = "silos-keep-differing",
         SiloRefused = "silo-refused",
+        SiloOutdated = "silo-outdated",
         PurgeWaiting = "purge-waiting",
         OrleansChanged = "orleans-changed",
         ClassMissing = "class-missing",

@@ -7,9 +7,9 @@ namespace Actors.Protocol.Declarations;
 /// <param name="FormerServiceId">The ServiceId whose data it may leave behind; null if there is none.</param>
 internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declaration, string? FormerServiceId)
 {
-    /// <summary>The scopes for which the roster has no ServiceId yet. An earlier release may have left data in them.</summary>
-    public List<ServiceScope> NewScopes(Roster roster) =>
-        ServiceScope.Of(Declaration).FindAll(scope => !roster.ServiceIds.ContainsKey(scope.Name));
+    /// <summary>The scopes in which the roster shows no use of its ServiceId. Only their logs tell of data that an earlier release has
+    /// stored, or that <see cref="FormerServiceId"/> has left behind.</summary>
+    public List<ServiceScope> NewScopes(Roster roster) => ServiceScope.Of(Declaration).FindAll(scope => !HasData(scope, roster, logs: []));
 
     /// <summary>The silos on the roster that it cannot run beside: they look for the activations of one of its classes in another
     /// directory.</summary>
@@ -31,7 +31,8 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
     public Roster Enter(Roster roster, IReadOnlyCollection<string> logs)
     {
         var ids = new SortedDictionary<string, IReadOnlyList<string>>(roster.ServiceIds.ToDictionary(), StringComparer.Ordinal);
-        foreach (var scope in ServiceScope.Of(Declaration))
+        // A node that only restarts does not bring back a ServiceId that was left behind.
+        foreach (var scope in ServiceScope.Of(Declaration).Where(scope => Fits(scope, roster, logs)))
             ids[scope.Name] = [.. UsedIn(scope, roster, logs).Where(id => id != FormerServiceId).Union([Declaration.ServiceId])];
         return roster.Without(silo => Id.Replaces(silo, IsNode)).With(Id, Declaration).CoveredBy([Declaration]) with
         {
@@ -43,20 +44,44 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
     /// <inheritdoc cref="Refusal"/>
     public string? ServiceIdRefusal(Roster roster, IReadOnlyCollection<string> logs)
     {
-        var own = Declaration.ServiceId;
-        foreach (var scope in ServiceScope.Of(Declaration))
-        {
-            var used = UsedIn(scope, roster, logs);
-            if (used.Count == 0 || used.Contains(own) || used.Contains(FormerServiceId))
-                continue;
-            var others = roster.Silos().Where(silo => silo.Declaration.ServiceId == used[0] && !Id.Replaces(silo.Id, IsNode));
-            return $"Its ServiceId is '{own}', and the {scope.Name} of this cluster are stored under '{used[0]}'"
-                + (Names.Of(others.Select(silo => silo.Id.Name)) is { Length: > 0 } names ? $", the ServiceId of {names}" : "")
-                + $". It would not find them. Set ClusterOptions.ServiceId (Orleans:ServiceId) to '{used[0]}'. To leave them behind on "
-                + $"purpose, set FormerServiceId (Orleans:Clustering:FormerServiceId) to '{used[0]}'.";
-        }
-        return null;
+        var scopes = ServiceScope.Of(Declaration);
+        if (scopes.Find(each => !Fits(each, roster, logs) && !RestartsUnchanged(each, roster)) is not { } scope)
+            return null;
+        var (own, other) = (Declaration.ServiceId, UsedIn(scope, roster, logs)[0]);
+        var others = roster.Silos().Where(silo => silo.Declaration.ServiceId == other && !Id.Replaces(silo.Id, IsNode));
+        var owners = Names.Of(others.Select(silo => silo.Id.Name)) is { Length: > 0 } names ? $", the ServiceId of {names}" : "";
+        return Names.Of(scopes.Where(each => HasData(each, roster, logs)).Select(each => each.Name)) is { Length: > 0 } data
+            ? $"Its ServiceId is '{own}', and the cluster's {scope.Name} are now stored under '{other}'{owners}. Both ids have been in "
+                + $"use, and no data moves between them. To keep the {data} under '{own}', keep the ServiceId, and start a silo with "
+                + $"FormerServiceId (Orleans:Clustering:FormerServiceId) = '{other}': that abandons the data under '{other}'. Change the "
+                + $"ServiceId to '{other}' only to abandon the data under '{own}' instead."
+            : $"Its ServiceId is '{own}', and the {scope.Name} of this cluster are stored under '{other}'{owners}. It would not find them. "
+                + $"Set ClusterOptions.ServiceId (Orleans:ServiceId) to '{other}'. To leave them behind on purpose, set FormerServiceId "
+                + $"(Orleans:Clustering:FormerServiceId) to '{other}'.";
     }
+
+    /// <summary>Whether the silo finds the present data of a scope, or may leave that data behind.</summary>
+    private bool Fits(ServiceScope scope, Roster roster, IReadOnlyCollection<string> logs) =>
+        UsedIn(scope, roster, logs) is var used
+        && (used.Count == 0 || used.Contains(Declaration.ServiceId) || used.Contains(FormerServiceId));
+
+    /// <summary>Such a node does what it did before its stop. Refusing it would let one guest's setting cost the quorum.</summary>
+    private bool RestartsUnchanged(ServiceScope scope, Roster roster) =>
+        IsNode && Peers(scope, roster).Any(silo => Id.Replaces(silo, IsNode));
+
+    /// <summary>Whether a scope may have data under the ServiceId of this silo.</summary>
+    private bool HasData(ServiceScope scope, Roster roster, IReadOnlyCollection<string> logs) =>
+        UsedIn(scope, roster, logs).Contains(Declaration.ServiceId)
+        || Peers(scope, roster).Any()
+        || logs.Any(log => scope.ServiceIdIn(log, Declaration.ServiceId) == Declaration.ServiceId);
+
+    /// <summary>The silos on the roster that use a scope under the ServiceId of this silo.</summary>
+    private IEnumerable<SiloId> Peers(ServiceScope scope, Roster roster) =>
+        roster
+            .Entries.Where(entry =>
+                entry.Declaration.ServiceId == Declaration.ServiceId && ServiceScope.Of(entry.Declaration).Contains(scope)
+            )
+            .SelectMany(entry => entry.Silos);
 
     /// <summary>Logs count only once: a silo that is refused after it has joined may leave its own.</summary>
     private IReadOnlyList<string> UsedIn(ServiceScope scope, Roster roster, IReadOnlyCollection<string> logs) =>

@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
@@ -24,7 +23,7 @@ internal sealed partial class Admission(
     IOptions<WriteOnceOptions> options,
     [OwnClock] TimeProvider time,
     ILogger<Admission> logger
-) : IProblemSource
+)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
@@ -69,17 +68,22 @@ internal sealed partial class Admission(
             refusal = null;
             if (roster.Has(Applicant.Id))
                 return roster;
-            var logs = await ListLogsAsync(Applicant.NewScopes(roster), cancellationToken);
-            refusal = Applicant.Refusal(roster, logs, await RunningAsync([.. Applicant.Rivals(roster)], cancellationToken));
+            (refusal, var logs) = await JudgeAsync(Applicant, roster, cancellationToken);
             return refusal is null ? Applicant.Enter(roster, logs) : roster;
         }
     }
 
-    /// <summary>A silo that has started without a quorum learns of its refusal too late to fail its start.</summary>
-    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<Finding>>(
-            own.Refusal is { } refusal ? [new(ProblemNames.SiloRefused, local.Name, refusal, "Correct the silo, and restart it.")] : []
-        );
+    /// <summary>Why a roster refuses a silo, or null; and the logs in the silo's new scopes. It changes nothing.</summary>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<(string? Refusal, List<string> Logs)> JudgeAsync(
+        Applicant applicant,
+        Roster roster,
+        CancellationToken cancellationToken
+    )
+    {
+        var logs = await ListLogsAsync(applicant.NewScopes(roster), cancellationToken);
+        return (applicant.Refusal(roster, logs, await RunningAsync([.. applicant.Rivals(roster)], cancellationToken)), logs);
+    }
 
     private async Task<List<string>> ListLogsAsync(List<ServiceScope> scopes, CancellationToken cancellationToken)
     {

@@ -17,7 +17,7 @@ internal static class CensusServices
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<RosterStore>());
         services.AddSingleton<Admission>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, AdmissionStart>();
-        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<Admission>());
+        services.AddSingleton<IProblemSource, AdmissionProblems>();
         services.AddSingleton<SiloCensus>();
         services.AddHostedService<RosterKeeper>();
     }

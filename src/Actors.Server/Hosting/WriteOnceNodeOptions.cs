@@ -69,7 +69,8 @@ public sealed class WriteOnceNodeOptions
 
     /// <summary>The ServiceId whose reminders, events, schedules and journals this silo may leave behind. Default: null, which is
     /// none.</summary>
-    /// <remarks>Nothing is deleted. Afterwards, silos with the former ServiceId are refused.</remarks>
+    /// <remarks>Nothing is deleted. Afterwards, silos with the former ServiceId are refused, except nodes that restart
+    /// unchanged.</remarks>
     public string? FormerServiceId { get; set; }
 
     /// <summary>The part of its disk that a node keeps free; 0 for none. Default: null, which is a tenth of the disk, from 128 MiB to

@@ -72,6 +72,13 @@ public sealed class RosterTests
     [InlineData("n1 reminders @shop", "n1 reminders @other -shop", null)]
     [InlineData("n1 reminders @shop", "n1 reminders @other -third", "stored under 'shop'")]
     [InlineData("n1 reminders @shop; n1 reminders @other -shop", "n2 reminders @shop", "stored under 'other'")]
+    // A quorum may need a node, so only a node restarts unchanged with a ServiceId that was left behind.
+    [InlineData("n1 reminders @shop; g1 reminders @next -shop", "n1 reminders @shop", null)]
+    [InlineData("n1 reminders @shop; g1 reminders @next -shop; n1 reminders @shop", "g2 reminders @shop", "under 'next'")]
+    [InlineData("g2 reminders @shop; g1 reminders @next -shop", "g2 reminders @shop", "under 'next'")]
+    [InlineData("n1 reminders @shop; n1 reminders @next -shop", "n1 reminders @shop", "under 'next'")]
+    [InlineData("n1 cart @shop; g1 reminders @next", "n1 cart reminders @shop", "under 'next'")]
+    [InlineData("n1 reminders @shop; g1 reminders @next -shop; n1 reminders @shop -next", "g2 reminders @shop", null)]
     // States have no ServiceId, and two applications may each have their own streams.
     [InlineData("n1 cart Default=none @shop", "n1 cart Default=none @other", null)]
     [InlineData("n1 reminders ~orders @shop", "g1 ~clicks @other", null)]
@@ -82,6 +89,17 @@ public sealed class RosterTests
     {
         var (roster, applicant) = (Silos.Roster(history), Silos.Parse(silo, start: 99));
         AssertRefusal(refusal, applicant.Refusal(roster, logs: [], [.. applicant.Rivals(roster)]));
+    }
+
+    [Theory]
+    [InlineData("n1 reminders @shop; g1 reminders @next -shop; g1 gone", "reminders", "")]
+    [InlineData("g1 reminders @shop; g1 reminders @next -shop", "reminders", "reminders/next reminders/shop")]
+    [InlineData("g1 reminders @shop; g1 gone; g2 ~clicks @next", "reminders ~clicks", "")]
+    public void A_refusal_names_the_data_that_another_ServiceId_would_strand(string history, string features, string logs)
+    {
+        var refusal = Silos.Parse($"g9 {features} @shop").ServiceIdRefusal(Silos.Roster(history), logs.Split(' '));
+        AssertRefusal("To keep the reminders under 'shop', keep the ServiceId", refusal);
+        Assert.DoesNotContain("Set ClusterOptions.ServiceId", refusal, StringComparison.Ordinal);
     }
 
     [Fact]

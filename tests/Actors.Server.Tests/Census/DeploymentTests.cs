@@ -101,6 +101,42 @@ public sealed class DeploymentTests : IAsyncDisposable
         static ISiloBuilder Brief(ISiloBuilder silo) => silo.UseWriteOnce(options => options.DeploymentTime = TimeSpan.FromSeconds(1));
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Silos_whose_ServiceId_a_guest_has_left_behind_are_listed_and_a_node_restarts()
+    {
+        const string advice = "To keep the reminders under 'default', keep the ServiceId";
+        await StartAsync(Unchanged);
+        await _nodes.StartGuestAsync("web", Unchanged);
+        await _nodes.StartGuestAsync("canary", silo => OtherService(silo.UseWriteOnce(options => options.FormerServiceId = "default")));
+        await _nodes.StopAsync("canary");
+
+        await _nodes.StopAsync("n3");
+        await _nodes.StartAsync("n3", Build("n3", (silo, _) => Unchanged(silo)));
+
+        Assert.False((await ListedAsync("silo-outdated", "web", "could not start again")).IsNotice);
+        Assert.Contains(advice, $"{await ListedAsync("silo-outdated", "n3", "can restart")}", StringComparison.Ordinal);
+        await RefusedAsync("another", Unchanged, advice);
+        await _nodes.StartGuestAsync("advised", silo => Unchanged(silo.UseWriteOnce(options => options.FormerServiceId = "other")));
+        await Eventually.IsAsync("the problem is gone", async () =>
+            (await Get<IClusterOperator>().GetStatusAsync(End)).Problems.All(problem => problem.IsNotice)
+        );
+
+        static void Unchanged(ISiloBuilder silo) => silo.UseWriteOnceReminders();
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_running_silo_is_listed_for_other_reasons_of_refusal_too()
+    {
+        await StartAsync(_ => { });
+        await _nodes.StartGuestAsync("mover", silo =>
+            silo.AddWriteOnceGrainStorage("old").AddWriteOnceGrainStorageAsDefault(options => options.MoveFrom = "old")
+        );
+
+        await Get<RosterStore>().ChangeAsync(roster => Task.FromResult(roster with { Moves = [new(Default, "old", ["visit"])] }), End);
+
+        await ListedAsync("silo-outdated", "mover", "erased states of visit");
+    }
+
     [Theory(Explicit = true, Timeout = Hang.AfterMs)]
     [InlineData(false)]
     [InlineData(true)]
