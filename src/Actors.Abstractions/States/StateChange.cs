@@ -50,10 +50,13 @@ internal sealed record StateChangeResult(
     [property: Id(4)] bool WasActive = false
 )
 {
-    /// <summary>For a dry run that would create a state: whether it is certain that this cluster has never had it. A purge leaves no
-    /// trace of a state, so this holds only before the first purge or restore.</summary>
+    /// <summary>For a dry run that would create a state: whether it is certain that this cluster has never had it.</summary>
     [Id(5)]
     public bool NeverExisted { get; init; }
+
+    /// <summary>For such a dry run: whether the cluster still has the state's tombstone. Silos before 0.7 do not tell.</summary>
+    [Id(6)]
+    public bool WasCleared { get; init; }
 }
 
 [GenerateSerializer, Alias("actors.state-change-outcome")]

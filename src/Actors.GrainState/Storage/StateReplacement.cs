@@ -37,9 +37,9 @@ internal static class StateReplacement
             return new(outcome, etag)
             {
                 NeverExisted =
-                    !isSame
-                    && latest is { Record: null, Life.Generation: 0 }
-                    && await latest.Life.ReadRestoreMarkAsync().ConfigureAwait(false) is null,
+                    !isSame && latest.Record is null && await new PurgeFilter(latest.Life).IsFirstAsync(latest.Life).ConfigureAwait(false),
+                // An activation may begin an empty log with a tombstone.
+                WasCleared = outcome == StateChangeOutcome.Created && latest.Slot > 0,
             };
         var position = log.PositionAt(latest, etag);
         try

@@ -7,7 +7,8 @@ namespace Actors.Tool;
 /// <param name="data">The cluster.</param>
 /// <param name="overwrites">Whether to replace another version than the one that was exported.</param>
 /// <param name="keepsNewer">Whether a state that may have been cleared since the export stays absent.</param>
-internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer) : IDisposable
+/// <param name="createsUncertain">Whether the <see cref="Uncertain"/> states are created even so.</param>
+internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, bool createsUncertain) : IDisposable
 {
     private const int AtOnce = 64,
         BatchMax = 1024,
@@ -19,6 +20,9 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer) :
     /// <inheritdoc cref="Import" path="/param[@name='keepsNewer']"/>
     public bool KeepsNewer => keepsNewer;
 
+    /// <summary>How many of the <see cref="Uncertain"/> states stay absent: all or none.</summary>
+    public long UncertainLeft => keepsNewer && !createsUncertain ? Uncertain.Count : 0;
+
     /// <summary>The states that differ from the stored ones, in the order of the file.</summary>
     public IEnumerable<ImportedState> Plan => _plan.Read();
 
@@ -28,8 +32,11 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer) :
     /// <summary>The states that are left, because they were written since the export.</summary>
     public ProblemSample Newer { get; } = new();
 
-    /// <summary>The states that were exported, and may have been cleared or have expired since.</summary>
+    /// <summary>The states that were exported, and have a tombstone in the cluster.</summary>
     public ProblemSample Cleared { get; } = new();
+
+    /// <summary>The exported states of which the cluster cannot tell whether it has erased them or never had them.</summary>
+    public ProblemSample Uncertain { get; } = new();
 
     /// <summary>The states that have got back digits that a program had rounded.</summary>
     public ProblemSample Rounded { get; } = new();
@@ -115,18 +122,18 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer) :
             Refused.Add(state.Line, result.Refusal!);
             return;
         }
-        var isCleared = result is { Outcome: StateChangeOutcome.Created, NeverExisted: false } && state.ETag is not null;
-        if (isCleared)
-            Cleared.Add(state.Line, $"{state.Id}");
+        var mayBeErased = result is { Outcome: StateChangeOutcome.Created, NeverExisted: false } && state.ETag is not null;
+        if (mayBeErased)
+            (result.WasCleared ? Cleared : Uncertain).Add(state.Line, $"{state.Id}");
         var step =
-            isCleared && keepsNewer ? ImportStep.Leave
+            mayBeErased && keepsNewer && (result.WasCleared || !createsUncertain) ? ImportStep.Leave
             : result.Outcome == StateChangeOutcome.Created ? ImportStep.Create
             : result.ETag == state.ETag ? ImportStep.Replace
             : overwrites ? ImportStep.Overwrite
             : ImportStep.Leave;
         _steps[(int)step]++;
         _plan.Add(state with { ETag = result.ETag, Step = step });
-        if (step == ImportStep.Leave && !isCleared)
+        if (step == ImportStep.Leave && !mayBeErased)
             Newer.Add(state.Line, $"The {state.Id} has ETag {result.ETag}; the file has {state.ETag ?? "none"}.");
         else if (step != ImportStep.Leave && result.CheckedAs is null)
             Unchecked++;

@@ -5,6 +5,9 @@ namespace Actors.Tool;
 
 internal static class StateImportCommand
 {
+    private const string UncertainAdvice =
+        "The uncertain states stay absent. If none was erased here, as with an export of another cluster, add --create-uncertain.";
+
     public static Command Create(DataAccess access)
     {
         var file = new Argument<string?>("FILE")
@@ -17,6 +20,10 @@ internal static class StateImportCommand
             overwrite: "Also replace states that were written since the export.",
             keepNewer: "Leave such states, and those that were cleared or have expired since. Import the others."
         );
+        var createUncertain = new Option<bool>("--create-uncertain")
+        {
+            Description = "With --keep-newer: also create states that the cluster may have erased, or may never have had.",
+        };
         var command = new ToolCommand(
             "import",
             "Create and replace the states of a file, and leave all others. All lines are checked first. Nothing is changed if one is "
@@ -30,13 +37,14 @@ internal static class StateImportCommand
             options.DryRun,
             options.Overwrite,
             options.KeepNewer,
+            createUncertain,
         };
         command.Advice = "Some states may be written. Import the file again: it leaves those that it has written.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
             var (isDryRun, overwrites, keepsNewer) = options.Read(parsed);
             var (terminal, isShown, path) = (access.Runner.Terminal, !access.Runner.AsJson(parsed), parsed.GetValue(file));
-            using var import = new Import(data, overwrites, keepsNewer);
+            using var import = new Import(data, overwrites, keepsNewer, parsed.GetValue(createUncertain));
             using (var states = new Spool<ImportedState>(ImportedState.Write, ImportedState.Read))
             {
                 await using var input = FileArguments.OpenOrPiped(terminal, path, "Give a file from 'state export', or a pipe.");
@@ -105,7 +113,8 @@ internal static class StateImportCommand
     private static string CountsOf(Import import, string created, string replaced, string overwritten, string left) =>
         $"{import.CountOf(ImportStep.Create):N0} {created}, {import.CountOf(ImportStep.Replace):N0} {replaced}, "
         + (import.CountOf(ImportStep.Overwrite) is > 0 and var lost ? $"{lost:N0} newer {overwritten}, " : "")
-        + (import.CountOf(ImportStep.Leave) is > 0 and var kept ? $"{kept:N0} newer {left}, " : "")
+        + (import.CountOf(ImportStep.Leave) - import.UncertainLeft is > 0 and var kept ? $"{kept:N0} newer {left}, " : "")
+        + (import.UncertainLeft > 0 ? $"{import.UncertainLeft:N0} uncertain {left}, " : "")
         + $"{import.Unchanged:N0} unchanged";
 
     private static Answer Remarked(Answer answer, Import import)
@@ -120,10 +129,21 @@ internal static class StateImportCommand
                 $"cleared: {Amounts.Of(import.Cleared.Count, "state")} of the export may have been cleared or have expired since. "
                     + (
                         import.KeepsNewer
-                            ? "They stay absent. To create one, as for an export of another cluster, remove its 'etag'."
+                            ? "They stay absent. To create one, remove its 'etag'."
                             : "The import creates them again, which undoes an erasure. --keep-newer would leave them absent."
                     )
                     + import.Cleared
+            );
+        if (import.Uncertain.Count > 0)
+            answer = answer.Noting(
+                $"uncertain: {Amounts.Of(import.Uncertain.Count, "state")} of the export may have been erased here, or may be new to this "
+                    + "cluster. "
+                    + (
+                        import.UncertainLeft > 0
+                            ? UncertainAdvice
+                            : "The import creates them, which undoes an erasure if there was one. --keep-newer alone leaves them absent."
+                    )
+                    + import.Uncertain
             );
         if (import.Rounded.Count > 0)
             answer = answer.Noting(
@@ -153,7 +173,10 @@ internal static class StateImportCommand
             import.Unchanged,
             import.Unchecked,
             import.Active,
-            Cleared = import.Cleared.Count,
+            // Programs for 0.6 expect all states here that may have been cleared.
+            Cleared = import.Cleared.Count + import.Uncertain.Count,
+            Uncertain = import.Uncertain.Count,
+            Advice = import.UncertainLeft > 0 ? UncertainAdvice : null,
             Rounded = import.Rounded.Count,
         };
 }

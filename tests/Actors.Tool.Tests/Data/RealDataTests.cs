@@ -71,12 +71,29 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         await ExpectAsync(0, "state clear cart/E1");
 
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "cleared: 1 state", "stay absent");
+        await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer --create-uncertain", "cleared: 1 state", "stay absent");
         await ExpectAsync(0, "compact");
-        await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "cleared: 1 state", "stay absent");
+        await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer", "uncertain: 1 state", "stay absent");
 
         Assert.Equal("", await cart.ListAsync());
         await ExpectAsync(0, $"state import {PathOf("export")}", "undoes an erasure");
         Assert.Equal("tea", await cart.ListAsync());
+    }
+
+    [Fact]
+    public async Task An_import_creates_what_the_cluster_never_had_although_another_state_was_purged()
+    {
+        await Connect().GetGrain<ICartGrain>(0xF00).AddAsync("tea");
+        await ExpectAsync(0, "state export cart/F00");
+        var line = Tool.RawText;
+        await File.WriteAllLinesAsync(PathOf("export"), Enumerable.Range(0xF00, 21).Select(key => line.Replace("/F00", $"/{key:X}")));
+        await ExpectAsync(0, "state clear cart/F00");
+        await ExpectAsync(0, "compact");
+
+        await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer");
+
+        Assert.Equal("imported: 20 created, 0 replaced, 1 uncertain left, 0 unchanged\n", Tool.Output);
+        await ExpectAsync(1, "state get cart/F00");
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Actors.Operations;
 
@@ -166,6 +167,25 @@ public sealed class ImportTests : DataTests
             ("1", "imported: 0 created, 0 replaced, 1 newer overwritten, 3 unchanged\n"),
             (Data.TextOf("cart/newer"), Tool.Output)
         );
+    }
+
+    [Fact]
+    public async Task States_in_doubt_are_counted_separately_and_created_on_demand()
+    {
+        Data.HasPurged = true;
+        Data.Put("cart/bob", "9");
+        var file = Ada.Replace("\"value\"", "\"etag\":\"0-1\",\"value\"") + Bob;
+
+        await ImportAsync(0, file, " --keep-newer", "uncertain: 1 state", "--create-uncertain");
+        Assert.Equal("imported: 0 created, 0 replaced, 1 newer left, 1 uncertain left, 0 unchanged\n", Tool.Output);
+        await ImportAsync(0, file, " --keep-newer --json");
+        var json = JsonNode.Parse(Tool.Output)!;
+        Assert.Equal((2, 1, 1), ((int)json["left"]!, (int)json["cleared"]!, (int)json["uncertain"]!));
+        Assert.Contains("--create-uncertain", (string?)json["advice"], StringComparison.Ordinal);
+        Assert.Equal(0, Data.Writes);
+
+        await ImportAsync(0, file, " --keep-newer --create-uncertain", "undoes an erasure");
+        Assert.Equal(("9", "imported: 1 created, 0 replaced, 1 newer left, 0 unchanged\n"), (Data.TextOf("cart/bob"), Tool.Output));
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
@@ -59,7 +60,9 @@ internal sealed class Purger(
     )
     {
         List<string> names = [.. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
-        if (host.Format < FormatRange.Second)
+        // Before the generations: a node of 0.6 may purge until the format changes.
+        var format = host.Format;
+        if (format < FormatRange.Second)
             return names.Count == 0
                 ? null
                 : $"The ids of cleared states stay until format {FormatRange.Second} begins: see 'actors status'.";
@@ -68,12 +71,14 @@ internal sealed class Purger(
         try
         {
             // First, because a silo that has just died would keep the next question waiting.
-            await Purges.RequireNodesAsync(cancellationToken);
+            var generations = await Purges.RequireNodesAsync(cancellationToken);
             var (allowed, classless) = await consent.AskAsync(Logs, names, cancellationToken);
             foreach (var type in classless)
                 waits[type] = PurgeConsent.WaitForClass(type);
             if (waits.Count > 0)
                 hindrance = string.Join(' ', waits.Values.Select(wait => wait.Message));
+            var canBegin = format >= FormatRange.Fourth && generations.Values.All(generation => generation == 0);
+            await new PurgeFilter(Logs.Of(PurgeList.Log)).AddAsync(allowed, canBegin).WaitAsync(cancellationToken);
             await Purges.TakeAsync(allowed, isLast, cancellationToken);
             if (Purges.GivenUp > givenUp)
                 hindrance = "The ids of some cleared states stay, because others were written again meanwhile. Try again.";

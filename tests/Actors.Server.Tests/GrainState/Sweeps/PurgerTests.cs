@@ -1,7 +1,9 @@
+using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Server.Clustering;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
 using Actors.Server.Transport;
@@ -91,6 +93,61 @@ public sealed class PurgerTests : IAsyncDisposable
         }
 
         static string LogOf(string type) => GrainLogNames.Of(new GrainStateId(GrainId.Create(type, "moved"), "state", Default));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Purges_leave_only_their_own_states_in_doubt()
+    {
+        await _nodes.StartInFormatAsync(FormatRange.Fourth);
+        var hashed = new string('x', GrainLogNames.LengthMax);
+        await ClearedAsync("n1", hashed);
+        await SweepUntilGoneAsync((await ClearedAsync("n1", "ada")).Log);
+        await SweepUntilGoneAsync((await ClearedAsync("n1", "bo")).Log);
+
+        foreach (var key in new[] { "ada", "bo", hashed })
+            Assert.Equal((false, true), (await NeverExistedAsync(key), await NeverExistedAsync($"{key}2")));
+    }
+
+    [Theory(Explicit = true, Timeout = Hang.AfterMs)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_purge_in_an_earlier_format_leaves_all_states_in_doubt(bool isOfEarlierRelease)
+    {
+        await _nodes.StartInFormatAsync(FormatRange.Third);
+        if (isOfEarlierRelease)
+            await Get<GrainLogs>().Of(PurgeList.Log).DecideAsync(0, PurgeList.Empty);
+        else
+            await SweepUntilGoneAsync((await ClearedAsync("n1", "ada")).Log);
+        await _nodes.UpgradeAsync();
+        Assert.False(await NeverExistedAsync("ada"));
+
+        await SweepUntilGoneAsync((await ClearedAsync("n1", "bo")).Log);
+
+        Assert.False(await NeverExistedAsync("ada"));
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task A_state_that_was_erased_after_a_backup_is_in_doubt_after_the_restore()
+    {
+        await _nodes.StartInFormatAsync(FormatRange.Fourth);
+        await SweepUntilGoneAsync((await ClearedAsync("n1", "bo")).Log);
+        using var backup = new MemoryStream();
+        await Get<IClusterOperator>().BackUpAsync(backup, cancellationToken: End);
+        await ClearedAsync("n1", "ada");
+        await Task.WhenAll(_up.Select(_nodes.KillAsync));
+        _nodes.Forget();
+        await _nodes.StartInFormatAsync(FormatRange.Fourth);
+
+        backup.Position = 0;
+        await Get<IClusterOperator>().RestoreAsync(backup, null, End);
+
+        Assert.False(await NeverExistedAsync("ada"));
+    }
+
+    private async Task<bool> NeverExistedAsync(string key)
+    {
+        var id = new GrainStateId(GrainId.Create("visit", key), "state", Default);
+        return (await StateReplacement.MakeAsync(Get<GrainLogs>().StateOf(id), new(id, [1], ETag: null, IsDryRun: true))).NeverExisted;
     }
 
     /// <summary>A wrapper that was written for 0.4 may cache the slots of a life that is over.</summary>
