@@ -36,7 +36,11 @@ internal static class SiloDifferences
         ("WriteOnceClientOptions", "Tls", Tls),
         ("WriteOnceClientOptions", "Nodes OperationTimeout", MayDiffer()),
         ("WriteOnceGrainStorageOptions", "ExpireAfter", Declared("storage", "the longest of the silos with the class counts")),
-        ("WriteOnceGrainStorageOptions", "StateBytesMax GrainStorageSerializer FormerNames MoveFrom", Declared("storage")),
+        (
+            "WriteOnceGrainStorageOptions",
+            "StateBytesMax GrainStorageSerializer FormerNames SystemTextJsonTypes MoveFrom",
+            Declared("storage")
+        ),
         ("WriteOnceStreamOptions", "Queues", Declared("streams", "the first silo decides")),
         ("WriteOnceStreamOptions", "Retention RetentionBytes FailuresMax", Declared("streams", Greatest)),
         ("WriteOnceStreamOptions", "CacheBytes DelayedAfter", MayDiffer()),

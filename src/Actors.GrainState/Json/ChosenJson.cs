@@ -3,48 +3,94 @@ using Orleans.Storage;
 
 namespace Actors.GrainState.Json;
 
-/// <summary>Json.NET alone, for an application that has chosen how it writes or reads. Only a state that it cannot read is
-/// refused.</summary>
+/// <summary>For settings that <see cref="StateJson"/> does not follow, such as JSON without ids. Json.NET writes and reads each state that
+/// it keeps whole, so that other readers of the JSON get the chosen form. The storage's JSON takes the other states.</summary>
 /// <param name="settings">The application's settings.</param>
-internal sealed class ChosenJson(JsonSerializerSettings settings) : IGrainStorageSerializer
+/// <param name="own">The storage's JSON, with the same resolver and converters.</param>
+/// <param name="setup">The options of the storage.</param>
+internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own, StateSetup setup) : IGrainStorageSerializer
 {
-    /// <summary>Whether settings differ from Orleans' in more than converters, indentation and the classes that are allowed.</summary>
+    /// <summary>Whether settings change Json.NET's metadata, the types that it guesses, or the way in which it makes objects.</summary>
     public static bool IsChosen(JsonSerializerSettings settings) =>
-        settings is not { ContractResolver: StateContracts, ReferenceResolverProvider: null, Error: null }
-        || JsonSerializer.CreateDefault(settings) is var json
-            && (
-                json.DateFormatString != new JsonSerializer().DateFormatString
-                || json
-                    is not {
-                        TypeNameHandling: TypeNameHandling.Auto,
-                        TypeNameAssemblyFormatHandling: TypeNameAssemblyFormatHandling.Simple,
-                        PreserveReferencesHandling: PreserveReferencesHandling.Objects,
-                        MetadataPropertyHandling: MetadataPropertyHandling.Default,
-                        NullValueHandling: NullValueHandling.Ignore,
-                        DefaultValueHandling: DefaultValueHandling.Ignore,
-                        MissingMemberHandling: MissingMemberHandling.Ignore,
-                        ObjectCreationHandling: ObjectCreationHandling.Auto,
-                        ConstructorHandling: ConstructorHandling.AllowNonPublicDefaultConstructor,
-                        DateFormatHandling: DateFormatHandling.IsoDateFormat,
-                        DateTimeZoneHandling: DateTimeZoneHandling.RoundtripKind,
-                        DateParseHandling: DateParseHandling.DateTime,
-                        FloatFormatHandling: FloatFormatHandling.String,
-                        FloatParseHandling: FloatParseHandling.Double,
-                    }
-            );
+        settings is not { ReferenceResolverProvider: null, Error: null }
+        || !StateContracts.OnlyNames(settings.ContractResolver!)
+        || JsonSerializer.CreateDefault(settings)
+            is not {
+                TypeNameHandling: TypeNameHandling.Auto,
+                TypeNameAssemblyFormatHandling: TypeNameAssemblyFormatHandling.Simple,
+                PreserveReferencesHandling: PreserveReferencesHandling.Objects,
+                MetadataPropertyHandling: MetadataPropertyHandling.Default,
+                MissingMemberHandling: MissingMemberHandling.Ignore,
+                ConstructorHandling: ConstructorHandling.AllowNonPublicDefaultConstructor,
+                DateParseHandling: DateParseHandling.DateTime,
+                FloatParseHandling: FloatParseHandling.Double,
+            };
 
     /// <inheritdoc/>
     public BinaryData Serialize<T>(T? input)
     {
-        using var text = new StateText();
-        var json = JsonSerializer.CreateDefault(settings);
-        json.MaxDepth = settings.MaxDepth;
-        text.Serialize(json, input, typeof(T));
-        var state = new BinaryData(text.ToUtf8());
-        Deserialize<T>(state);
-        return state;
+        Trial best;
+        try
+        {
+            best = Try(input, Write(input));
+        }
+        catch (Exception)
+        {
+            return TryOwn(input).Json;
+        }
+        try
+        {
+            if (best.Changes is not [] && TryOwn(input) is var other && other.Changes.Count < best.Changes.Count)
+                best = other;
+        }
+        catch (JsonException) when (!best.Changes.Exists(change => change.IsDropped))
+        {
+            // The application's resolver may change values on purpose.
+        }
+        own.Warn<T>(best.Changes);
+        return best.Json;
     }
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input) => JsonConvert.DeserializeObject<T>(input.ToString(), settings);
+    public T? Deserialize<T>(BinaryData input)
+    {
+        // The application's ids may look like the storage's, and stand for objects outside the state.
+        var hasOwnIds = settings.ReferenceResolverProvider is not null;
+        if (!hasOwnIds && StateJson.IsOwn(input))
+            return own.Deserialize<T>(input);
+        var read = Read<T>(input);
+        var (again, changes) = own.ReadAgain(input, read);
+        return changes.Exists(change => change.IsDropped || !hasOwnIds) ? again : read;
+    }
+
+    private Trial TryOwn<T>(T? state)
+    {
+        var json = own.Serialize(state);
+        // With these settings, release 0.6 has only Json.NET.
+        if (setup.MayRollBack())
+            try
+            {
+                Read<T>(json);
+            }
+            catch (JsonException)
+            {
+                throw StateJson.TooEarly("The state");
+            }
+        return Try(state, json);
+    }
+
+    private Trial Try<T>(T? state, BinaryData json) => new(json, own.Compare(state, Deserialize<T>(json)));
+
+    private BinaryData Write<T>(T? state)
+    {
+        using var text = new StateText();
+        var json = JsonSerializer.CreateDefault(settings);
+        json.MaxDepth = settings.MaxDepth;
+        text.Serialize(json, state, typeof(T));
+        return new(text.ToUtf8());
+    }
+
+    private T? Read<T>(BinaryData json) => JsonConvert.DeserializeObject<T>(json.ToString(), settings);
+
+    private sealed record Trial(BinaryData Json, List<MemberChange> Changes);
 }

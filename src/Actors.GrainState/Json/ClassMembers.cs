@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.Serialization;
 using Newtonsoft.Json;
@@ -8,15 +9,19 @@ namespace Actors.GrainState.Json;
 /// <summary>Which members of a class are stored, and which fields are not.</summary>
 internal static class ClassMembers
 {
-    /// <summary>The members of Json.NET in its order, then those that only <c>[Id]</c> marks.</summary>
-    public static List<Member> StoredOf(JsonObjectContract contract)
+    private static readonly ConcurrentDictionary<MemberInfo, bool> IgnoredByAny = new();
+
+    /// <summary>The members of Json.NET in its order, then those that only <c>[Id]</c> marks. These have the same names with any
+    /// resolver, and do not include a public member that a resolver omits.</summary>
+    public static List<Member> StoredOf(JsonObjectContract contract, JsonObjectContract usual)
     {
         var members = contract.Properties.Where(property => !property.Ignored).Select(property => new Member(property, contract)).ToList();
         if (contract.MemberSerialization is not MemberSerialization.OptOut)
             return members;
-        var known = contract.Properties.Select(Member.InfoOf).ToList();
+        var known = contract.Properties.Union(usual.Properties).Select(Member.InfoOf).ToList();
         var taken = contract
-            .Properties.Concat(contract.CreatorParameters)
+            .Properties.Concat(usual.Properties)
+            .Concat(usual.CreatorParameters)
             .Select(property => property.PropertyName!)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
         foreach (var info in ClassesOf(contract.UnderlyingType).SelectMany(type => type.GetMembers(Member.Declared)))
@@ -66,6 +71,21 @@ internal static class ClassMembers
 
     /// <summary>Whether a field, or its property, is public.</summary>
     public static bool IsPublic(FieldInfo field) => field.IsPublic || PropertyOf(field)?.GetMethod?.IsPublic is true;
+
+    /// <summary>Whether an attribute of any serializer, such as <c>[ProtoIgnore]</c>, leaves out a member or the property that shows
+    /// it.</summary>
+    public static bool IsIgnoredByAny(MemberInfo info) =>
+        IgnoredByAny.GetOrAdd(info, static info =>
+            info.DeclaringType!.GetProperties(Member.Declared)
+                .Where(property => IsBehind(Member.NameOf(info), property.Name))
+                .Append(info)
+                .SelectMany(each => each.GetCustomAttributes())
+                .Any(attribute =>
+                    attribute is System.Text.Json.Serialization.JsonIgnoreAttribute ignore
+                        ? ignore.Condition is System.Text.Json.Serialization.JsonIgnoreCondition.Always
+                        : attribute.GetType().Name.Contains("Ignore", StringComparison.Ordinal)
+                )
+        );
 
     public static bool IsOfThreads(Type type) => type.Namespace?.StartsWith("System.Threading") is true;
 

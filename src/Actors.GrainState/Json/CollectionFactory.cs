@@ -59,6 +59,8 @@ internal sealed class CollectionFactory<T>
 
     private static IEnumerable<MethodBase> MethodsOf(Type type)
     {
+        if (type is { Namespace: Shape.FSharpCollections, Name: "FSharpList`1" })
+            return [type.Assembly.GetType($"{type.Namespace}.ListModule")!.GetMethod("OfSeq")!.MakeGenericMethod(typeof(T))];
         var constructors = type.IsAbstract || type.IsArray ? [] : type.GetConstructors(Member.Declared);
         var creators = type is { IsGenericType: true, Namespace: "System.Collections.Immutable" or "System.Collections.Frozen" }
             ? type.Assembly.GetType($"{type.Namespace}.{type.Name.Split('`')[0]}")?.GetMethods() ?? []

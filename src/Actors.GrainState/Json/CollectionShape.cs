@@ -51,11 +51,13 @@ internal abstract class CollectionShape : Shape
     /// <summary>The shape of a collection; null if only Json.NET knows how to make it.</summary>
     public static CollectionShape? Of(JsonContainerContract contract)
     {
-        if (contract.OnSerializingCallbacks.Count + contract.OnDeserializedCallbacks.Count > 0)
+        if (
+            contract.OnSerializingCallbacks.Count + contract.OnDeserializedCallbacks.Count > 0
+            && contract.UnderlyingType.Namespace is not FSharpCollections
+        )
             return null;
         var shape = contract switch
         {
-            { UnderlyingType.Namespace: "Microsoft.FSharp.Collections" } => null,
             JsonArrayContract { OverrideCreator: null } array => typeof(SequenceShape<>).MakeGenericType(
                 array.CollectionItemType ?? typeof(object)
             ),

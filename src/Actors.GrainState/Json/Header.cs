@@ -24,6 +24,9 @@ internal static class Metadata
 /// <param name="Content">The items or the scalar inside.</param>
 internal readonly record struct Header(string? Id, string? TypeName, string? Reference, JsonElement? Content)
 {
+    /// <summary>Whether <see cref="SystemTextJson"/> has written the content.</summary>
+    public bool IsHanded => Id is null && Content is not null && TypeName?.Split(':', 2)[0] is SystemTextJson.Mark;
+
     public static Header Of(JsonElement node)
     {
         if (node.ValueKind is not JsonValueKind.Object)

@@ -54,6 +54,7 @@ internal sealed class Member
     public Member(string name, MemberInfo info, Type type)
     {
         (Name, Owner, Place, Access) = (name, info.DeclaringType!, new(type), Access.Marked);
+        Info = info;
         Default = type.IsValueType && Nullable.GetUnderlyingType(type) is null ? RuntimeHelpers.GetUninitializedObject(type) : null;
         NeedsEscapes = !name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_');
         var (property, field) = (info as PropertyInfo, FieldOf(info));
@@ -72,6 +73,8 @@ internal sealed class Member
 
     /// <summary>Whether its name has a character that JSON may escape.</summary>
     public bool NeedsEscapes { get; }
+
+    public MemberInfo Info { get; }
 
     /// <summary>The class that declares it.</summary>
     public Type Owner { get; }
@@ -116,6 +119,15 @@ internal sealed class Member
     public bool IsWritten(object owner) =>
         _get is not null && Contract?.ShouldSerialize?.Invoke(owner) is not false && Contract?.GetIsSpecified?.Invoke(owner) is not false;
 
+    /// <summary>Whether a resolver has replaced this name, and no attribute.</summary>
+    public bool IsRenamedFrom(string name) => Contract is { HasMemberAttribute: false } && name == Info.Name;
+
+    /// <summary>Whether a name is the member's by another naming strategy, such as snake case, or by System.Text.Json.</summary>
+    public bool IsSpelled(string name) =>
+        IsRenamedFrom(name)
+        || ClassMembers.AreAlike(Joined(name), Joined(Name))
+        || name == Info.GetCustomAttribute<System.Text.Json.Serialization.JsonPropertyNameAttribute>()?.Name;
+
     public object? Get(object owner) => _get!(owner);
 
     /// <summary>Its value; null if there is no owner or no getter, or if the getter throws, as it may for an incomplete owner.</summary>
@@ -146,6 +158,9 @@ internal sealed class Member
 
     /// <summary>The name in the source code: that of the property or parameter, if the compiler has made the field.</summary>
     public static string NameOf(MemberInfo field) => field.Name.StartsWith('<') ? field.Name[1..field.Name.LastIndexOf('>')] : field.Name;
+
+    /// <summary>A name without the separators of its words. A leading one tells a field from its property.</summary>
+    private static string Joined(string name) => string.Concat(name.Where((each, index) => index == 0 || each is not ('_' or '-')));
 
     private static FieldInfo? FieldOf(MemberInfo info) =>
         info as FieldInfo ?? info.DeclaringType!.GetField($"<{info.Name}>k__BackingField", Declared);

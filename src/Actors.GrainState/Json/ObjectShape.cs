@@ -8,6 +8,9 @@ namespace Actors.GrainState.Json;
 /// <summary>A class or struct that is stored member by member.</summary>
 internal sealed class ObjectShape : Shape
 {
+    /// <summary>The flag of F# for a union or record whose cases or fields are private.</summary>
+    private const int NonPublicRepresentation = 32;
+
     private readonly Dictionary<string, Member> _members;
     private readonly ConstructorInfo? _constructor;
     private readonly FieldInfo[] _otherFields;
@@ -15,21 +18,37 @@ internal sealed class ObjectShape : Shape
     private readonly Lazy<object[]> _constants;
     private readonly bool _isPlain;
 
-    public ObjectShape(JsonObjectContract contract)
+    /// <param name="contract">The class as the application's resolver sees it.</param>
+    /// <param name="usual">The class as Json.NET's own resolver sees it.</param>
+    /// <param name="defaults">What the settings say of defaults.</param>
+    public ObjectShape(JsonObjectContract contract, JsonObjectContract usual, DefaultValueHandling defaults)
         : base(contract.UnderlyingType)
     {
-        (Contract, Members) = (contract, [.. ClassMembers.StoredOf(contract)]);
+        (Contract, Members) = (contract, [.. ClassMembers.StoredOf(contract, usual)]);
         _members = Members.ToDictionary(member => member.Name);
         _otherFields = [.. ClassMembers.FieldsOf(Type).Where(field => !Members.Any(member => member.Field == field))];
+        var omitted =
+            contract == usual ? [] : usual.Properties.Select(each => each.UnderlyingName).Except(Members.Select(each => each.Info.Name));
         IsOptIn = contract.MemberSerialization is MemberSerialization.OptIn;
         Unstored = [.. _otherFields.Where(field => ClassMembers.MayHaveData(field) && (!IsOptIn || ClassMembers.HasId(field)))];
+        Unstored = [.. Unstored.Where(field => !omitted.Contains(Member.NameOf(field)))];
         HasPrivateData = !_otherFields.All(ClassMembers.IsTool) || Members.Any(member => member.Access is Access.Marked);
         // Without private data, a computed value is made of the other members. So a reader needs these first.
         if (!HasPrivateData)
             Members = [.. Members.OrderBy(member => member.Access is Access.Computed)];
+        IsProtobuf = Type.GetInterfaces().Any(each => each.FullName is "Google.Protobuf.IMessage");
         HasSetterCode = Members.Any(member => member is { CanSet: true, IsPlain: false });
         _constructor = ConstructorOf(contract);
-        Arguments = [.. _constructor?.GetParameters().Zip(contract.CreatorParameters, ArgumentOf) ?? []];
+        Arguments =
+        [
+            .. _constructor
+                ?.GetParameters()
+                .Zip(contract.CreatorParameters, (parameter, property) => ArgumentOf(parameter, property, defaults))
+                ?? [],
+        ];
+        IsOpaque =
+            Members.All(member => member.IsComputed)
+            && (SystemTextJson.HasConverter(Type) || FSharpMarkOf(Type)?.ConstructorArguments[0].Value is >= NonPublicRepresentation);
         IsChosenConstructor = _constructor?.IsDefined(typeof(JsonConstructorAttribute)) is true;
         NeedsConstructor = _otherFields.Length > 0 || IsChosenConstructor;
         HasCallbacks = contract.OnDeserializingCallbacks.Count + contract.OnDeserializedCallbacks.Count > 0;
@@ -59,6 +78,11 @@ internal sealed class ObjectShape : Shape
     /// <summary>Whether a computed member may return more than the public members tell.</summary>
     public bool HasPrivateData { get; }
 
+    /// <summary>Whether its private fields are known to be its content, which no member restores.</summary>
+    public bool IsOpaque { get; }
+
+    public bool IsProtobuf { get; }
+
     public bool HasSetterCode { get; }
 
     /// <summary>Whether the application has marked the constructor for reading.</summary>
@@ -77,6 +101,11 @@ internal sealed class ObjectShape : Shape
 
     /// <summary>The member with a name, in any case.</summary>
     public Member? Find(string name) => _members.GetValueOrDefault(name) ?? FindAlike(name);
+
+    /// <summary>The member that another resolver or serializer has stored under a name. Extension data takes every name as it is, unless
+    /// it is the member's name in the code.</summary>
+    public Member? FindRespelled(string name) =>
+        Array.Find(Members, member => Contract.ExtensionDataSetter is null ? member.IsSpelled(name) : member.IsRenamedFrom(name));
 
     /// <summary>Whether an object has a value in a field that is not stored.</summary>
     public bool Holds(object owner, object value) => _otherFields.Any(field => field.GetValue(owner) == value);
@@ -143,14 +172,14 @@ internal sealed class ObjectShape : Shape
         }
     }
 
-    private Argument ArgumentOf(ParameterInfo parameter, JsonProperty property)
+    private Argument ArgumentOf(ParameterInfo parameter, JsonProperty property, DefaultValueHandling defaults)
     {
         var member = Find(property.PropertyName!)
             ?? Array.Find(Members, each => ClassMembers.AreAlike(parameter.Name, each.Contract?.UnderlyingName));
         member?.IsArgument = true;
         var type = parameter.ParameterType.IsByRef ? parameter.ParameterType.GetElementType()! : parameter.ParameterType;
         var place = new Place(type, property.Converter ?? Contract.ItemConverter, member?.Place.ItemConverter);
-        var isPopulated = property.DefaultValueHandling?.HasFlag(DefaultValueHandling.Populate) is true;
+        var isPopulated = (property.DefaultValueHandling ?? defaults).HasFlag(DefaultValueHandling.Populate);
         var fallback =
             isPopulated ? property.DefaultValue
             : parameter.HasDefaultValue ? parameter.DefaultValue

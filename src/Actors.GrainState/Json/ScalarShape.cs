@@ -27,6 +27,10 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
     private readonly TypeCode _code = Type.GetTypeCode(type);
     private readonly bool _isEnum = type.IsEnum;
 
+    /// <summary>Times are written in ISO 8601, which loses nothing. Json.NET may have stored them in the format of the settings.</summary>
+    private readonly bool _hasOwnFormat =
+        (type == typeof(DateTime) || type == typeof(DateTimeOffset)) && json.DateFormatString != new JsonSerializer().DateFormatString;
+
     public bool IsText => isText;
 
     /// <summary>Whether each value reads back. Otherwise that depends on a conversion to text.</summary>
@@ -48,7 +52,7 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
         if (value is string text)
             writer.WriteValue(text);
         else if (value is DateTime time)
-            writer.WriteValue(time);
+            writer.WriteValue(InZone(time));
         else if (value is Guid id)
             writer.WriteValue(id);
         else if (_code is TypeCode.Int32)
@@ -65,7 +69,7 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
     }
 
     public object? Read(JsonElement node) =>
-        node.ValueKind is JsonValueKind.String
+        node.ValueKind is JsonValueKind.String && !_hasOwnFormat
             ? ReadCommonText(node) ?? json.Deserialize(new JValue(node.Text()).CreateReader(), Type)
             : ReadCommon(node) ?? json.Deserialize(node.NewReader(json), Type);
 
@@ -75,7 +79,7 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
             (byte[] a, byte[] b) => a.AsSpan().SequenceEqual(b),
             (DateTimeOffset a, DateTimeOffset b) => a.EqualsExact(b),
             // A local time that the clocks skip comes back as the same instant.
-            (DateTime a, DateTime b) => a.Kind == b.Kind && a.ToUniversalTime() == b.ToUniversalTime(),
+            (DateTime a, DateTime b) => InZone(a).Kind == InZone(b).Kind && InZone(a).ToUniversalTime() == InZone(b).ToUniversalTime(),
             _ => one.Equals(other) || (!IsExact && !HasEquality(Type) && one.ToString() == other.ToString()),
         };
 
@@ -84,10 +88,22 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
         ((text.Length >= 19 && text[10] == 'T') || text.StartsWith("/Date(", StringComparison.Ordinal))
         && JToken.Parse(JsonConvert.ToString(text)).Type is JTokenType.Date;
 
+    /// <summary>A time with the kind that the settings demand.</summary>
+    private DateTime InZone(DateTime time) =>
+        (json.DateTimeZoneHandling, time.Kind) switch
+        {
+            (DateTimeZoneHandling.Utc, DateTimeKind.Local) => time.ToUniversalTime(),
+            (DateTimeZoneHandling.Utc, _) => DateTime.SpecifyKind(time, DateTimeKind.Utc),
+            (DateTimeZoneHandling.Local, DateTimeKind.Utc) => time.ToLocalTime(),
+            (DateTimeZoneHandling.Local, DateTimeKind.Unspecified) => DateTime.SpecifyKind(time, DateTimeKind.Local),
+            (DateTimeZoneHandling.Unspecified, _) => DateTime.SpecifyKind(time, DateTimeKind.Unspecified),
+            _ => time,
+        };
+
     /// <summary>Without a reader of Json.NET, which takes several times as long; null for other values.</summary>
     private object? ReadCommonText(JsonElement node) =>
         _code is TypeCode.String ? node.Text()
-        : _code is TypeCode.DateTime && node.TryGetDateTime(out var time) ? time
+        : _code is TypeCode.DateTime && node.TryGetDateTime(out var time) ? InZone(time)
         : Type == typeof(Guid) && node.TryGetGuid(out var id) ? id
         : Type == typeof(DateTimeOffset) && node.TryGetDateTimeOffset(out var moment) ? moment
         : Type == typeof(TimeSpan) && TimeSpan.TryParseExact(node.Text(), "c", CultureInfo.InvariantCulture, out var span) ? span

@@ -113,6 +113,8 @@ internal sealed class DictionaryShape<TKey, TValue>(JsonContainerContract contra
 
     public override bool IsUnordered => true;
 
+    public override bool CanCreate => IsOfFSharp || base.CanCreate;
+
     protected override Type[] Containers => [typeof(List<KeyValuePair<TKey, TValue>>), typeof(Dictionary<TKey, TValue>)];
 
     public object Pair(object? key, object? value) => KeyValuePair.Create((TKey)key!, (TValue)value!);
@@ -132,6 +134,12 @@ internal sealed class DictionaryShape<TKey, TValue>(JsonContainerContract contra
         else
             Replace(((IDictionary)collection).Clear, pair => ((IDictionary)collection)[pair.Key] = pair.Value, items);
     }
+
+    /// <summary>A map of F# takes tuples.</summary>
+    public override object Create(List<object?> items, object? comparer) =>
+        IsOfFSharp
+            ? Activator.CreateInstance(Type, items.Cast<KeyValuePair<TKey, TValue>>().Select(pair => Tuple.Create(pair.Key, pair.Value)))!
+            : base.Create(items, comparer);
 
     protected override bool IsDefault(object comparer) => IsDefaultOf<TKey>(comparer);
 }

@@ -9,9 +9,21 @@ namespace Actors.GrainState.Json;
 /// could read the name of that class, the content is stored without it: the reader makes a collection of its own.
 /// </summary>
 /// <param name="names">Knows which names can be read.</param>
-internal sealed class StateContracts(StateTypeNames names) : DefaultContractResolver
+internal class StateContracts(StateTypeNames names) : DefaultContractResolver
 {
     private static readonly Type[] Sequences = [typeof(IEnumerable<>), typeof(IReadOnlyCollection<>), typeof(IReadOnlyList<>)];
+
+    /// <summary>Whether a resolver differs from Json.NET's own in no more than its naming strategy.</summary>
+    public static bool OnlyNames(IContractResolver resolver) =>
+        resolver
+            is DefaultContractResolver
+            {
+                IgnoreSerializableAttribute: true,
+                IgnoreSerializableInterface: false,
+                IgnoreIsSpecifiedMembers: false,
+                IgnoreShouldSerializeMembers: false
+            }
+        && (resolver is StateContracts || resolver.GetType().Assembly == typeof(DefaultContractResolver).Assembly);
 
     /// <inheritdoc/>
     protected override JsonProperty CreateProperty(MemberInfo member, MemberSerialization memberSerialization)

@@ -15,10 +15,10 @@ internal sealed partial class StateDifference
         var difference = shape.IsUnordered
             ? FindInUnordered([.. Entries(items, map)], [.. Entries(others, map is null ? null : (IDictionaryShape)other)], map, inside)
             : items.Select((item, index) => FindInItem(index, item, others[index], inside)).FirstOrDefault(each => each is not null);
-        if (difference is not null || comparison is Comparison.Stored)
+        if (difference is not null || SkipsFields)
             return difference;
         if (!AreAlike(shape.ComparerOf(written), other.ComparerOf(read)))
-            Excuse(LossKind.NoComparer, shape.Type, null);
+            Note(LossKind.NoComparer, shape.Type);
         if (shape != other)
             return null;
         return shape.OwnFields.FirstOrDefault(field => ClassMembers.IsPublic(field) && IsLost(field, written, read)) is { } lost
@@ -42,7 +42,9 @@ internal sealed partial class StateDifference
         var open = byKey.Values.SelectMany(same => same).OrderByDescending(other => other.Index).ToList();
         foreach (var entry in single)
         {
+            _searches++;
             var at = open.FindLastIndex(other => FindInEntry(entry, other, map, place) is null);
+            _searches--;
             if (at < 0)
                 return FindInEntry(entry, open.Find(other => Equals(other.Key, entry.Key)) ?? open[^1], map, place);
             open.RemoveAt(at);

@@ -16,6 +16,12 @@ internal enum Comparison
 
     /// <summary>Each field.</summary>
     Everything,
+
+    /// <summary>Each field that System.Text.Json is not told to ignore.</summary>
+    Handed,
+
+    /// <summary>As <see cref="Stored"/>, but it notes each <see cref="MemberChange"/> and goes on.</summary>
+    Members,
 }
 
 /// <summary>Compares a state with what was read back from its JSON, member by member.</summary>
@@ -38,7 +44,11 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
     public HashSet<Member> Suspects => field ??= [];
 
     /// <summary>One for the whole state, since each object may have a field that leads back to all the others.</summary>
-    private StateDifference Strict => field ??= comparison is Comparison.Everything ? this : new(shapes, Comparison.Everything, partnerOf);
+    private StateDifference Strict => field ??= IsStrict ? this : new(shapes, Comparison.Everything, partnerOf) { IsHanded = IsHanded };
+
+    private bool IsStrict => comparison is Comparison.Everything or Comparison.Handed;
+
+    private bool SkipsFields => comparison is Comparison.Stored or Comparison.Members;
 
     /// <summary>The first difference, with its path and its remedy; null if there is none.</summary>
     public string? Find(object? written, object? read, Place place)
@@ -49,13 +59,23 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             return JsonConvert.SerializeObject(read) == token.ToString(Formatting.None) ? null : Changed(written, read);
         if (_path.NeedsStack)
             return FindOnNewStack(written, read, place);
+        if (
+            comparison is Comparison.Handed or Comparison.Members
+            && written is not null
+            && read is not null
+            && SystemTextJson.IsText(read.GetType())
+        )
+            return FindInText(written, read, place);
+        if (comparison is not Comparison.Handed && written is not null && !place.IsForeignIn(shapes) && IsHanded(written.GetType()))
+            return FindInHanded(written, read);
         var (shape, other) = (written is null ? null : shapes.Of(written), read is null ? null : shapes.Of(read));
-        if (comparison is not Comparison.Everything && (place.IsForeignIn(shapes) || (shape is ForeignShape && shape == other)))
+        if (!IsStrict && (place.IsForeignIn(shapes) || (shape is ForeignShape && shape == other)))
             return Strict.AreSame(written, read, place) ? null : Excuse(LossKind.Changed, place.Type, Changed(written, read));
         if (written is null || read is null)
             return Changed(written, read);
         if (shape is ScalarShape scalar && shape == other)
-            return !scalar.AreSame(written, read) ? Changed(written, read)
+            return !scalar.AreSame(written, read) && !(written is ValueType && RuntimeHelpers.Equals(written, read))
+                    ? Changed(written, read)
                 : SpellingOf(written) != SpellingOf(read) ? Excuse(LossKind.Changed, shape.Type, Changed(written, read))
                 : null;
         if (written is not ValueType && !_met.TryAdd(new(written, read), true))
@@ -64,6 +84,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             : (shape is ForeignShape || place.IsForeignIn(shapes)) && !shape!.IsRecord && written.Equals(read) ? null
             : shape != other ? Changed(written, read)
             : shape is ObjectShape members ? FindInObject(written, read, members, place)
+            : shape is UnionShape union ? FindInUnion(written, read, union)
             : FindInForeign(written, read, (ForeignShape)shape!);
     }
 
@@ -72,13 +93,20 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
 
     private string? FindOnNewStack(object? written, object? read, Place place) => StatePath.OnNewStack(() => Find(written, read, place));
 
+    private string? FindInUnion(object written, object read, UnionShape shape) =>
+        shape.CaseOf(written) is var chosen && chosen != shape.CaseOf(read)
+            ? Changed(written, read)
+            : chosen
+                .Fields.Select((field, index) => FindInItem(index, field.GetValue(written), field.GetValue(read), chosen.Places[index]))
+                .FirstOrDefault(difference => difference is not null);
+
     private string? FindInObject(object written, object read, ObjectShape shape, Place place)
     {
         if (ClassMembers.IsOfThreads(shape.Type))
             return null;
         foreach (var member in shape.Members)
         {
-            if (!member.IsWritten(written) || (member.IsComputed && !IsFilled(written, shape, member)))
+            if (!member.IsWritten(written) || IsIgnored(member.Info) || (member.IsComputed && !IsFilled(written, shape, member)))
                 continue;
             _path.Enter(member);
             var difference = Try(member.Peek(written), member.Peek(read), place.Inside(member.Place));
@@ -88,23 +116,29 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             if (difference is null)
                 continue;
             Suspects.Add(member);
-            return difference;
+            if (comparison is not Comparison.Members || _searches > 0)
+                return difference;
+            Changes.Add(ChangeOf(member, shape, member.Peek(read)));
         }
-        if (comparison is Comparison.Stored)
+        if (SkipsFields)
             return null;
         // The writer has asked each property, which may have filled a cache.
         foreach (var member in shape.Members.Where(member => member.IsComputed && shape.Unstored is not []))
             member.Peek(read);
-        _isUnstorable = shape.IsFramework && ShowsLoss(written, read, shape);
+        _isUnstorable = shape.IsFramework
+            ? ShowsLoss(written, read, shape)
+            : shape.IsOpaque && shape.Unstored.Any(field => IsLost(field, written, read));
         return _isUnstorable
             ? $"{_path} is a {shape.Type}, whose content is not stored. Use another type, give the member a [JsonConverter], or mark it "
                 + "with [JsonIgnore]."
             : FindInFields(written, read, shape.Type, shape.Unstored, shape.IsOptIn ? LossKind.NotOptedIn : LossKind.NotStored);
     }
 
+    private bool IsIgnored(MemberInfo info) => comparison is Comparison.Handed && ClassMembers.IsIgnoredByAny(info);
+
     /// <summary>Whether a computed member stands for a private field that a reader fills. Other comparisons see that field.</summary>
     private bool IsFilled(object written, ObjectShape shape, Member member) =>
-        comparison is Comparison.Stored && member.Peek(written) is var value && shapes.IsFillable(value) && shape.Holds(written, value!);
+        SkipsFields && member.Peek(written) is var value && shapes.IsFillable(value) && shape.Holds(written, value!);
 
     /// <summary>The application cannot mark the fields of a class of .NET, so a loss that shows is one of the whole value.</summary>
     private bool ShowsLoss(object written, object read, ObjectShape shape) =>
@@ -141,6 +175,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
     /// <summary>An object that only the reader has made is most likely a cache.</summary>
     private bool IsLost(FieldInfo field, object written, object read) =>
         !field.FieldType.IsPointer
+        && !IsIgnored(field)
         && (field.GetValue(written), field.GetValue(read)) is var (one, other)
         && (one is not null || other is string or ValueType)
         && !Strict.AreSame(one, other, new(field.FieldType));
@@ -177,9 +212,12 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             return difference;
         if (kind is LossKind.Changed)
             Suspects.UnionWith(_path.Members);
-        Losses.Add(_path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, ""));
+        Note(kind, type);
         return null;
     }
+
+    private void Note(LossKind kind, Type type) =>
+        Losses.Add(_path.Members.LastOrDefault() is { } member ? new(kind, member.Owner, member.Name) : new(kind, type, ""));
 
     /// <summary>Values stay out of it: the message goes to logs and callers.</summary>
     private string Changed(object? written, object? read) =>

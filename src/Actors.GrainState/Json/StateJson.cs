@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using Microsoft.Extensions.Logging;
+using Actors.Protocol.Node.Identity;
 using Microsoft.Extensions.Logging.Abstractions;
 using Newtonsoft.Json;
 using Orleans.Storage;
@@ -15,7 +15,7 @@ namespace Actors.GrainState.Json;
 /// </summary>
 /// <remarks>The JSON names a class only if it is not the declared one. So a state needs no class that Orleans allows by name, and stays
 /// readable when its class is renamed.</remarks>
-internal sealed class StateJson : IGrainStorageSerializer
+internal sealed partial class StateJson : IGrainStorageSerializer
 {
     private static readonly JsonDocumentOptions Parsing = new()
     {
@@ -23,65 +23,39 @@ internal sealed class StateJson : IGrainStorageSerializer
         CommentHandling = JsonCommentHandling.Skip,
     };
 
-    private static readonly Action<ILogger, string, Type, Exception?> StaleResolver = LoggerMessage.Define<string, Type>(
-        LogLevel.Warning,
-        new(0, nameof(StaleResolver)),
-        "Grain storage '{Storage}' uses the application's {Resolver}, which remembers classes as they were before the hot reload. A "
-            + "member that was added to a state is not stored. Restart the application."
-    );
-
     private readonly JsonSerializerSettings _settings;
     private readonly JsonSerializer _json;
     private readonly Shapes _shapes;
     private readonly StateTypeNames _names;
-    private readonly int _bytesMax;
+    private readonly StateSetup _setup;
     private StateWarnings _warnings;
 
-    private StateJson(JsonSerializerSettings settings, StateTypeNames names, StateWarnings warnings, int bytesMax)
+    public StateJson(JsonSerializerSettings settings, StateTypeNames names, StateWarnings warnings, StateSetup setup)
     {
-        (_settings, _json, _shapes) = (settings, JsonSerializer.CreateDefault(settings), new(settings));
-        (_names, _warnings, _bytesMax) = (names, warnings, bytesMax);
+        (_settings, _json, _shapes) = (settings, JsonSerializer.CreateDefault(settings), new(settings, names, setup.SystemTextJsonTypes));
+        (_names, _warnings, _setup) = (names, warnings, setup);
     }
 
-    /// <summary>The serializer of a storage.</summary>
-    /// <param name="storage">The name of the storage.</param>
-    /// <param name="orleans">Orleans' settings, with the changes of the application.</param>
-    /// <param name="formerNames">The former names of classes.</param>
-    /// <param name="bytesMax">The greatest size of a state.</param>
-    /// <param name="logger">Hears what cannot be stored.</param>
-    public static IGrainStorageSerializer For(
-        string storage,
-        JsonSerializerSettings orleans,
-        IDictionary<string, Type> formerNames,
-        int bytesMax,
-        ILogger logger
-    ) =>
-        new ReloadedJson(isReload =>
-        {
-            if (isReload && orleans.ContractResolver is { } own)
-                StaleResolver(logger, storage, own.GetType(), null);
-            var names = new StateTypeNames(storage, orleans.SerializationBinder!, formerNames);
-            var settings = new JsonSerializerSettings(orleans)
-            {
-                TypeNameHandling = orleans.TypeNameHandling == TypeNameHandling.All ? TypeNameHandling.Auto : orleans.TypeNameHandling,
-                ContractResolver = orleans.ContractResolver ?? new StateContracts(names),
-                SerializationBinder = names,
-            };
-            return ChosenJson.IsChosen(settings)
-                ? new ChosenJson(settings)
-                : new StateJson(settings, names, new(storage, logger), bytesMax);
-        });
+    /// <summary>Refuses what would stand in the way of a rollback.</summary>
+    public static JsonSerializationException TooEarly(string subject) =>
+        new(
+            $"{subject} needs format {FormatRange.Fourth}, because release 0.6 could not read it. Finish the upgrade: 'actors status' "
+                + "shows what the format waits for."
+        );
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state would not read back equal.</exception>
     public BinaryData Serialize<T>(T? input)
     {
-        var draft = Choose(input, isShort: false);
+        var form = new StateForm(_shapes.IsListed);
+        var draft = Choose(input, form);
         // Release 0.4 stored no defaults, and a state that fitted then still does.
-        if (draft.Json.Length > _bytesMax && Choose(input, isShort: true) is { Refusal: null } shorter)
+        if (draft.Json.Length > _setup.BytesMax && Choose(input, form with { IsShort = true }) is { Refusal: null } shorter)
             draft = shorter;
         if (draft.Refusal is not null)
-            throw draft.Refusal;
+            throw Advise(input) ?? draft.Refusal;
+        if (draft.Writer.FirstNewForm is { } member && _setup.MayRollBack())
+            throw TooEarly(member);
         if (draft.Losses.Any())
             _warnings.Say(draft.Losses);
         return new(draft.Json);
@@ -89,7 +63,10 @@ internal sealed class StateJson : IGrainStorageSerializer
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
-    public T? Deserialize<T>(BinaryData input) => Read<T>(input.ToMemory(), out _);
+    public T? Deserialize<T>(BinaryData input) =>
+        Read<T>(input.ToMemory(), out var reader) is var state && reader is not { IsAlien: true }
+            ? state
+            : throw new JsonSerializationException("Another serializer has written the stored JSON, which has no member of the class.");
 
     /// <summary>The same serializer, for states that are not stored: it warns of nothing.</summary>
     public StateJson Quiet()
@@ -110,32 +87,32 @@ internal sealed class StateJson : IGrainStorageSerializer
 
     /// <summary>A class may compute members that release 0.4 did not set, and not stand their stored values. So each such member that
     /// goes wrong is left out, if it then comes back right.</summary>
-    private Draft Choose<T>(T? state, bool isShort)
+    private Draft Choose<T>(T? state, StateForm form)
     {
-        var whole = Write(state, isShort, []);
+        var whole = Write(state, form);
         if (!whole.IsChanged)
             return whole;
         var (best, omitted, tried) = (whole, Array.Empty<Member>(), new HashSet<Member>());
         while (best.Suspects.FirstOrDefault(each => each.Access is Access.Private or Access.Marked && tried.Add(each)) is { } member)
-            if (Write(state, isShort, [.. omitted, member]) is var trial && !trial.Suspects.Contains(member))
+            if (Write(state, form with { Omitted = [.. omitted, member] }) is var trial && !trial.Suspects.Contains(member))
                 (best, omitted) = (trial, [.. omitted, member]);
         return best.Refusal is null && !best.Suspects.Intersect(omitted).Any() ? best : whole;
     }
 
-    private Draft Write<T>(T? state, bool isShort, Member[] omitted)
+    private Draft Write<T>(T? state, StateForm form)
     {
         using var text = new StateText { Formatting = _json.Formatting, StringEscapeHandling = _json.StringEscapeHandling };
-        var writer = new StateWriter(_shapes, _names, text, isShort, omitted);
+        var writer = new StateWriter(_shapes, _names, text, form);
         try
         {
             writer.Write(state, new(typeof(T)));
         }
         catch (Exception exception)
         {
-            throw Failure(writer.Path, "cannot be written", exception);
+            return new(writer, [], Failure(writer.Path, "cannot be written", exception), [], []);
         }
         var json = text.ToUtf8();
-        return writer.IsCertain || json.Length > _bytesMax ? new(json, null, [], []) : Check(state, json, writer);
+        return writer.IsCertain || json.Length > _setup.BytesMax ? new(writer, json, null, [], []) : Check(state, json, writer);
     }
 
     private Draft Check<T>(T? state, byte[] json, StateWriter writer)
@@ -144,8 +121,9 @@ internal sealed class StateJson : IGrainStorageSerializer
         try
         {
             var read = Read<T>(json, out reader);
-            var check = new StateDifference(_shapes, Comparison.Refused, PartnerOf);
+            var check = new StateDifference(_shapes, Comparison.Refused, PartnerOf) { IsHanded = writer.HasHanded };
             return new(
+                writer,
                 json,
                 check.Find(state, read, new(typeof(T))) is { } difference ? new(difference) : null,
                 check.Losses,
@@ -154,7 +132,7 @@ internal sealed class StateJson : IGrainStorageSerializer
         }
         catch (JsonSerializationException refusal)
         {
-            return new(json, refusal, [], reader?.Path.Members ?? []);
+            return new(writer, json, refusal, [], reader?.Path.Members ?? []);
         }
 
         object? PartnerOf(object written) => writer.IdOf(written) is { } id ? reader?.ObjectOf(id) : null;
@@ -204,11 +182,13 @@ internal sealed class StateJson : IGrainStorageSerializer
         );
 
     /// <summary>The JSON of a state, and what reading it back has shown.</summary>
+    /// <param name="Writer">Has written it.</param>
     /// <param name="Json">The JSON.</param>
     /// <param name="Refusal">Why it must not be stored; null if it may.</param>
     /// <param name="Losses">What it loses all the same.</param>
     /// <param name="Suspects">The members on the way to what has failed or changed.</param>
     private readonly record struct Draft(
+        StateWriter Writer,
         byte[] Json,
         JsonSerializationException? Refusal,
         IEnumerable<Loss> Losses,

@@ -24,6 +24,10 @@ internal sealed partial class StateReader
             JsonValueKind.Object or JsonValueKind.Array => node.ToToken(Serializer),
             JsonValueKind.String when node.Text() is var text && !ScalarShape.LooksLikeDate(text) => text,
             JsonValueKind.Number when node.TryGetInt64(out var number) => number,
+            // StateWriter names each type that Json.NET would not guess with its usual settings.
+            _ when !_objects.IsEarlier
+                    && Serializer is not { DateParseHandling: DateParseHandling.DateTime, FloatParseHandling: FloatParseHandling.Double } =>
+                ((JValue)JToken.Parse(node.GetRawText())).Value,
             _ => Serializer.Deserialize(node.NewReader(Serializer)),
         };
 
@@ -64,6 +68,33 @@ internal sealed partial class StateReader
             return Serializer.Deserialize(reader, place.Type);
         Serializer.Populate(reader, present.Value!);
         return present.Value;
+    }
+
+    private object? ReadHanded(Header header, Shape declared, Present present)
+    {
+        var type = header.TypeName!.Split(':', 2) is [_, var name] ? _shapes.FindHanded(name) : declared.Type;
+        if (present.IsFixed)
+            throw new JsonSerializationException($"System.Text.Json makes a new {type}. Give the member a setter.");
+        return declared.Type.IsAssignableFrom(type)
+            ? SystemTextJson.Read(header.Content!.Value, type)
+            : throw Mismatch(header.Content!.Value, declared);
+    }
+
+    private object? ReadUnion(JsonElement node, UnionShape shape)
+    {
+        if (node.ValueKind is not JsonValueKind.Object || Part(shape.CaseName) is not { ValueKind: JsonValueKind.String } name)
+            throw Mismatch(node, shape);
+        JsonElement[] fields = Part(shape.FieldsName) is { ValueKind: JsonValueKind.Array } stored ? [.. stored.EnumerateArray()] : [];
+        var (chosen, values) = (shape.Find(name.Text(), fields.Length), new object?[fields.Length]);
+        foreach (var (index, field) in fields.Index())
+        {
+            Path.Enter(index);
+            values[index] = Read(field, chosen.Places[index]);
+            Path.Leave();
+        }
+        return chosen.Constructor.Invoke(null, values);
+
+        JsonElement Part(string key) => node.EnumerateObject().FirstOrDefault(each => ClassMembers.AreAlike(each.Key(), key)).Value;
     }
 
     private static object? DefaultOf(Type type) => type.IsValueType ? Array.CreateInstance(type, 1).GetValue(0) : null;

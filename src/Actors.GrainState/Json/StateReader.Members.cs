@@ -49,7 +49,7 @@ internal sealed partial class StateReader
     private void Set(Target target, StoredMember stored, Member member, Place place)
     {
         // The member was nullable when it was written.
-        if (stored.Node.ValueKind is JsonValueKind.Null && member.Default is IConvertible)
+        if (stored is { Node.ValueKind: JsonValueKind.Null, IsDefault: false } && member.Default is IConvertible)
             return;
         var isScalar = place.In(_shapes) is ScalarShape && place.Converter is null;
         var before = isScalar && member.IsPlain ? null : member.Peek(target.Value);
@@ -67,7 +67,8 @@ internal sealed partial class StateReader
         }
         // A getter may return a copy, and a setter may refuse the default with which its member begins.
         else if (
-            member.IsDefault(value) ? !member.IsDefault(before) || !member.IsWritten(target.Value) : value != member.Peek(target.Value)
+            target.WasSet(member)
+            || (member.IsDefault(value) ? !member.IsDefault(before) || !member.IsWritten(target.Value) : value != member.Peek(target.Value))
         )
             member.Set(target.Value, value);
     }
@@ -75,7 +76,12 @@ internal sealed partial class StateReader
     private Present PresentOf(Target target, Member member, object before)
     {
         // Json.NET makes a new object here, so a default that an earlier release has left out must not meet this one's values.
-        if (member.IsReplaced || (target.Shape.Arguments is not [] && member.Access is Access.Public) || _filled.Contains(before))
+        if (
+            member.IsReplaced
+            || (_shapes.Replaces && _objects.IsEarlier && member.Access is Access.Public)
+            || (target.Shape.Arguments is not [] && member.Access is Access.Public)
+            || _filled.Contains(before)
+        )
             return new(before);
         var initial = target.Initial.Of(member);
         // A constructor may need real arguments to get this far, so that the samples tell nothing.

@@ -16,6 +16,7 @@ internal sealed partial class StateReader
         var isPresent = present.IsFixed || (present.IsOwn && present.Value!.GetType() == shape.Type && shape.Arguments is []);
         var value = Note(header.Id, isPresent ? present.Value! : shape.Create());
         var target = new Target(value, shape, place, isPresent ? present.Initial : null, StoredMember.AllOf(node, header, shape));
+        Found?.UnionWith(target.Body.Select(stored => stored.Member).OfType<Member>());
         if (!isPresent && shape.Arguments is not [])
             Construct(target);
         Call(shape.Contract.OnDeserializingCallbacks, value);
@@ -24,6 +25,7 @@ internal sealed partial class StateReader
         ReadMissing(target);
         CheckRequired(target);
         ReadUnknown(target);
+        IsAlien |= Path.Depth == 0 && header.Id is null && value is not ValueType && target.HasOnlyUnknown;
         Call(shape.Contract.OnDeserializedCallbacks, value);
         if (late is not null)
             ReadSkipped(target, late);
@@ -40,7 +42,7 @@ internal sealed partial class StateReader
             var argument = shape.Arguments[index];
             if (target.Find(argument) is not { } stored)
             {
-                values[index] = _objects.IsEarlier && !argument.IsPopulated ? null : argument.Default;
+                values[index] = (_objects.IsEarlier || _isInFSharp) && !argument.IsPopulated ? null : argument.Default;
                 continue;
             }
             Path.Enter(argument.Name);
@@ -83,7 +85,7 @@ internal sealed partial class StateReader
     private void ReadMissing(Target target)
     {
         foreach (var member in target.Shape.Members)
-            if (member is { IsPopulated: true, IsArgument: false, CanSet: true } && !target.Has(member))
+            if (member is { IsArgument: false, CanSet: true } && _shapes.IsPopulated(member) && !target.Has(member))
                 member.Set(
                     target.Value,
                     member.Contract!.DefaultValue is IConvertible value ? new JValue(value).ToObject(member.Place.Type) : member.Default
@@ -162,7 +164,21 @@ internal sealed partial class StateReader
 
         public Initial Initial => Given?.Value?.GetType() == Value.GetType() ? Given : Shape.Initial;
 
+        public bool HasOnlyUnknown =>
+            Shape.Contract.ExtensionDataSetter is null
+            && Body.TrueForAll(stored => stored is { Member: null, IsTaken: false })
+            && Body.Exists(stored => stored.Node.HasData());
+
         public bool Has(Member member) => Body.Exists(stored => stored.Member == member);
+
+        /// <summary>Whether a protobuf message had an optional member or a case of a oneof, which counts even with its default.</summary>
+        public bool WasSet(Member member) =>
+            Shape.IsProtobuf
+            && Body.Exists(stored =>
+                stored.Node.ValueKind is JsonValueKind.True
+                && stored.Member is { IsComputed: true } flag
+                && flag.Info.Name == $"Has{member.Info.Name}"
+            );
 
         /// <summary>Whether a required member is stored as its attribute demands.</summary>
         public bool Meets(Member member) =>

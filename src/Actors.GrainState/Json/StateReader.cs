@@ -19,10 +19,19 @@ internal sealed partial class StateReader
     /// <summary>Whether the state names each class, as release 0.3 does.</summary>
     private bool _namesAll;
 
+    /// <summary>Whether the reader is inside a union or collection of F#, where release 0.6 has left out defaults.</summary>
+    private bool _isInFSharp;
+
     public StateReader(Shapes shapes, StateTypeNames names, StateWarnings warnings, JsonElement root) =>
         (_shapes, _names, _warnings, _objects) = (shapes, names, warnings, new(root, node => Read(node, new(typeof(object)))));
 
     public StatePath Path { get; } = new();
+
+    /// <summary>Takes the members that the state has a value for; null if they are not needed.</summary>
+    public HashSet<Member>? Found { get; init; }
+
+    /// <summary>Whether the state has data, but neither an id nor a member of its class, like the envelope of an encryption.</summary>
+    public bool IsAlien { get; private set; }
 
     private JsonSerializer Serializer => field ??= _shapes.NewSerializer(_objects);
 
@@ -44,14 +53,19 @@ internal sealed partial class StateReader
             return ReadNull(node, place);
         if (declared is ScalarShape plain && place.Converter is null && kind is not JsonValueKind.Object)
             return ReadScalar(node, plain, null);
-        return Path.NeedsStack ? ReadOnNewStack(node, place, present)
+        var wasInFSharp = _isInFSharp;
+        _isInFSharp |= declared.IsOfFSharp;
+        var value =
+            Path.NeedsStack ? ReadOnNewStack(node, place, present)
+            : Header.Of(node) is var header && header.IsHanded ? ReadHanded(header, declared, present)
             : place.IsForeignIn(_shapes) ? ReadForeign(node, place, declared, present)
-            : ReadByHeader(node, place, declared, present);
+            : ReadByHeader(node, header, place, declared, present);
+        _isInFSharp = wasInFSharp;
+        return value;
     }
 
-    private object? ReadByHeader(JsonElement node, Place place, Shape declared, Present present)
+    private object? ReadByHeader(JsonElement node, Header header, Place place, Shape declared, Present present)
     {
-        var header = Header.Of(node);
         // Earlier releases gave no id to a dictionary without a setter, so this may be its first key.
         if (declared is IDictionaryShape && header.Id is not (null or [>= '0' and <= '9', ..]))
             header = default;
@@ -69,6 +83,7 @@ internal sealed partial class StateReader
         return (named ?? declared) switch
         {
             ForeignShape foreign => ReadForeign(node, place, foreign, present),
+            UnionShape union => ReadUnion(node, union),
             ScalarShape scalar => ReadScalar(header.Content ?? node, scalar, header.Id),
             CollectionShape collection => ReadCollection(node, header, collection, named is not null, place, present),
             var shape => ReadObject(node, header, (ObjectShape)shape, place, present),

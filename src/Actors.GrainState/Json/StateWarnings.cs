@@ -41,7 +41,8 @@ internal sealed class StateWarnings(string storage, ILogger logger)
         {
             LossKind.NotStored => "Grain storage '{Storage}' does not store {Members} of {Class}, so the next activation does not have "
                 + "this data. Mark such a field with [Id(n)] to store it, or with [NonSerialized] if it need not last. If the class is "
-                + "not yours, give the member that holds it a [JsonConverter] or [JsonIgnore].",
+                + "not yours, add it to the storage's SystemTextJsonTypes, or give the member that holds it a [JsonConverter] or "
+                + "[JsonIgnore].",
             LossKind.NoMember => "A state in grain storage '{Storage}' has {Members}, which {Class} does not have. The grain's next write "
                 + "drops this data. To keep it, declare the class and the names with which it was written.",
             LossKind.NotRead => "Grain storage '{Storage}' cannot read {Members} of {Class} from a state of release 0.3 or 0.4. It keeps "
@@ -53,6 +54,10 @@ internal sealed class StateWarnings(string storage, ILogger logger)
                 + "[JsonProperty] to store it, or [JsonIgnore] if it need not last.",
             LossKind.Required => "A state in grain storage '{Storage}' has no value for {Members}, which {Class} marks as required. It is "
                 + "written and read all the same. Give the member a value, or throw in an [OnDeserialized] method to refuse such states.",
+            LossKind.BySerializer => "The serializer of grain storage '{Storage}' reads {Members} of {Class} back with another value. If "
+                + "that is not intended, correct the serializer, its settings or the member.",
+            LossKind.Untyped => "In grain storage '{Storage}', each object in {Members} of {Class} comes back as a JsonElement, because "
+                + "System.Text.Json does not store its type. Expect a JsonElement there, or declare the type.",
             _ => "In grain storage '{Storage}', {Members} of {Class} comes back changed. A converter, a callback such as [OnDeserialized], "
                 + "or ISerializable decides its value. Correct that code if the change is not intended.",
         };
@@ -83,4 +88,10 @@ internal enum LossKind
 
     /// <summary>A member with <c>[JsonRequired]</c> or the like is missing, or null.</summary>
     Required,
+
+    /// <summary>The application's serializer changes or omits a value, perhaps on purpose.</summary>
+    BySerializer,
+
+    /// <summary>System.Text.Json keeps the JSON of a value, but not its type.</summary>
+    Untyped,
 }

@@ -32,8 +32,8 @@ internal sealed partial class StateWriter
     }
 
     private bool IsOmitted(ObjectShape shape, Member member, Initial? filled) =>
-        (isShort && member.Access is Access.Marked)
-        || (omitted is not [] && omitted.Contains(member) && shapes.IsSkippedByJsonNet(member, filled ?? shape.Initial));
+        (form.IsShort && member.Access is Access.Marked)
+        || (form.Omitted is not [] && form.Omitted.Contains(member) && shapes.IsSkippedByJsonNet(member, filled ?? shape.Initial));
 
     private void WriteMember(object owner, ObjectShape shape, Member member, Place place, Initial? filled)
     {
@@ -50,7 +50,7 @@ internal sealed partial class StateWriter
         var (wasInSkipped, mayBeSkipped) = (_objects.IsInSkipped, member.Access is not Access.Public && !member.IsArgument);
         _objects.IsInSkipped |=
             member.Access is Access.Marked
-            || (mayBeSkipped && !isShort && shape.Arguments is [] && !shapes.IsFilledByJsonNet(initial?.Value));
+            || (mayBeSkipped && !form.IsShort && shape.Arguments is [] && !shapes.IsFilledByJsonNet(initial?.Value));
         json.WritePropertyName(member.Name, member.NeedsEscapes);
         Write(value, place, initial, mayBeSkipped);
         _objects.IsInSkipped = wasInSkipped;
@@ -59,15 +59,16 @@ internal sealed partial class StateWriter
     /// <summary>Writes a default that needs a form of its own, or leaves it out. Returns false if it is written like any value.</summary>
     private bool WriteDefault(ObjectShape shape, Member member, Place place, Initial? filled)
     {
-        // A converter may not take null, and the default of a struct may be unusable.
+        // A converter may not take null, and the default of a struct may be unusable. Json.NET populates a missing member, and
+        // skips a null.
         var isOpaque = member.Default switch
         {
-            null => place.IsForeignIn(shapes),
-            IConvertible => false,
+            null => place.IsForeignIn(shapes) || (shapes.IsPopulated(member) && !IsDefaultIn(shape.Initial)),
+            IConvertible => Hands(place.Type),
             _ => place.Converter is not null || place.In(shapes) is not (ScalarShape { IsExact: true } or ObjectShape { IsPlain: true }),
         };
         // The samples do not tell what a constructor makes of other arguments.
-        var mayOmit = isShort || member.OmitsDefault || (isOpaque && (shape.Arguments is [] || member.IsArgument));
+        var mayOmit = form.IsShort || member.OmitsDefault || (isOpaque && (shape.Arguments is [] || member.IsArgument));
         if (mayOmit && IsDefaultIn(shape.Initial) && IsDefaultIn(filled))
         {
             _isUncertain |= shape.Arguments is not [];

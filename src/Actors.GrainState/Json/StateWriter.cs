@@ -10,22 +10,32 @@ namespace Actors.GrainState.Json;
 /// <param name="shapes">How each type is stored.</param>
 /// <param name="names">The names of classes.</param>
 /// <param name="json">Takes the JSON.</param>
-/// <param name="isShort">Whether to leave out marked members, and defaults that the initializers give.</param>
-/// <param name="omitted">Members to leave out wherever Json.NET would skip them.</param>
-internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, StateText json, bool isShort, Member[] omitted)
+/// <param name="form">What to leave out, and what to hand over.</param>
+internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, StateText json, StateForm form)
 {
     private readonly WrittenObjects _objects = new();
     private bool _isUncertain;
 
+    /// <summary>Whether the writer is inside a union or collection of F#, which release 0.6 leaves to Json.NET.</summary>
+    private bool _isInFSharp;
+
     public StatePath Path { get; } = new();
 
     /// <summary>Whether the types that were met prove that the state reads back equal.</summary>
-    public bool IsCertain => !isShort && omitted is [] && !_isUncertain && !_objects.HasRepeats;
+    public bool IsCertain => form is { IsShort: false, Omitted: [] } && !_isUncertain && !_objects.HasRepeats;
+
+    /// <summary>The types that System.Text.Json has written, each with its first path.</summary>
+    public Dictionary<Type, string> Handed => field ??= [];
+
+    /// <summary>The path of the first value that release 0.6 cannot read; null if there is none.</summary>
+    public string? FirstNewForm { get; private set; }
 
     private JsonSerializer Serializer => field ??= shapes.NewSerializer(_objects);
 
     /// <inheritdoc cref="WrittenObjects.IdOf"/>
     public string? IdOf(object value) => _objects.IdOf(value);
+
+    public bool HasHanded(Type type) => Handed.Count > 0 && Handed.Keys.Any(type.IsAssignableTo);
 
     /// <param name="value">The value.</param>
     /// <param name="place">Where it is.</param>
@@ -42,18 +52,27 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
             return;
         }
         var shape = value.GetType() == declared.Type ? declared : shapes.Of(value);
+        var wasInFSharp = _isInFSharp;
+        _isInFSharp |= shape.IsOfFSharp;
         if (place.IsForeignIn(shapes) || shape is ForeignShape)
             WriteForeign(value, place, declared);
+        else if (Hands(declared.Type))
+            WriteHanded(value, declared.Type, SystemTextJson.Mark);
+        else if (shape != declared && Hands(shape.Type))
+            WriteHanded(value, shape.Type, $"{SystemTextJson.Mark}:{names.NameOf(shape.Type)}");
         else if (shape is ScalarShape scalar)
             WriteScalar(value, scalar, declared);
         else if (Path.NeedsStack)
             WriteOnNewStack(value, place, initial, mayBeSkipped);
+        else if (shape is UnionShape union)
+            WriteUnion(value, union, declared);
         else if (_objects.Find(value, mayBeSkipped) is { } id)
             WriteReference(id);
         else if (shape is CollectionShape collection)
             WriteCollection(value, collection, place, initial?.Value, mayBeSkipped);
         else
             WriteObject(value, (ObjectShape)shape, place, initial, mayBeSkipped);
+        _isInFSharp = wasInFSharp;
     }
 
     private void WriteOnNewStack(object value, Place place, Initial? initial, bool mayBeSkipped) =>
@@ -67,9 +86,45 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     {
         var converter = place.Converter ?? (declared as ForeignShape)?.Converter;
         _isUncertain |= !ForeignShape.IsExact(converter, value);
+        if (converter is ProtobufBytes)
+            FirstNewForm ??= $"{Path}";
         // Json.NET asks no converter of a declared class for a derived one, such as that of IPAddress.Loopback.
         var isAsked = converter is { CanWrite: true } && (place.Converter is not null || ForeignShape.IsExact(converter));
         json.Serialize(Serializer, value, place.Type, isAsked ? converter : null);
+    }
+
+    private bool Hands(Type type) => form.IsHanded(type) && (Handed.ContainsKey(type) || Handed.TryAdd(type, $"{Path}"));
+
+    private void WriteHanded(object value, Type type, string name)
+    {
+        _isUncertain = true;
+        FirstNewForm ??= Handed[type];
+        json.WriteStartObject();
+        WriteProperty(Metadata.Type, name);
+        json.WritePropertyName(Metadata.Value);
+        json.WriteRawValue(SystemTextJson.Write(value, type));
+        json.WriteEndObject();
+    }
+
+    private void WriteUnion(object value, UnionShape shape, Shape declared)
+    {
+        _isUncertain |= declared != shape;
+        var chosen = shape.CaseOf(value);
+        json.WriteStartObject();
+        WriteProperty(shape.CaseName, chosen.Name);
+        if (chosen.Fields is not [])
+        {
+            json.WritePropertyName(shape.FieldsName);
+            json.WriteStartArray();
+            foreach (var (index, field) in chosen.Fields.Index())
+            {
+                Path.Enter(index);
+                Write(field.GetValue(value), chosen.Places[index]);
+                Path.Leave();
+            }
+            json.WriteEndArray();
+        }
+        json.WriteEndObject();
     }
 
     private void WriteScalar(object value, ScalarShape shape, Shape declared)
@@ -111,4 +166,15 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
         json.WritePropertyName(name, escape: false);
         json.WriteValue(value);
     }
+}
+
+/// <summary>One of the ways to write a state.</summary>
+/// <param name="IsHanded">Whether System.Text.Json writes a type.</param>
+internal sealed record StateForm(Func<Type, bool> IsHanded)
+{
+    /// <summary>Whether to leave out marked members, and defaults that the initializers give.</summary>
+    public bool IsShort { get; init; }
+
+    /// <summary>Members to leave out wherever Json.NET would skip them.</summary>
+    public Member[] Omitted { get; init; } = [];
 }

@@ -29,6 +29,13 @@ internal sealed record StoredMember(string Name, Member? Member, JsonElement Nod
                     ? new(next.Name, next, body.Current.Value)
                     : Of(body.Current, shape)
             );
+        for (var index = 0; index < all.Count; index++)
+            if (
+                all[index].Member is null
+                && shape.FindRespelled(all[index].Name) is { } member
+                && !all.Exists(each => each.Member == member)
+            )
+                all[index] = all[index] with { Member = member };
         return all;
     }
 

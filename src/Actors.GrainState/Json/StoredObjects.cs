@@ -13,11 +13,13 @@ internal sealed class StoredObjects(JsonElement root, Func<JsonElement, object?>
     private Dictionary<string, JsonElement>? _nodes;
     private HashSet<string>? _followed;
 
-    /// <summary>Whether release 0.3 or 0.4 may have written the state: they count their objects from 1, and leave defaults out.</summary>
-    public bool IsEarlier { get; } =
-        JsonMarshal.GetRawUtf8Value(root) is var json
-        && json.IndexOf("\"$id\":"u8) is var first
-        && (first < 0 || json[(first + "\"$id\":".Length)..].TrimStart((byte)' ').StartsWith("\"1\""u8));
+    /// <summary>Whether Json.NET may have written the state, as in releases 0.3 and 0.4: it counts objects from 1, and leaves defaults
+    /// out.</summary>
+    public bool IsEarlier { get; } = FromFirstId(JsonMarshal.GetRawUtf8Value(root)) is var id && (id.IsEmpty || id.StartsWith("\"1\""u8));
+
+    /// <summary>The JSON from the value of the first id on; empty if there is no id.</summary>
+    public static ReadOnlySpan<byte> FromFirstId(ReadOnlySpan<byte> json) =>
+        json.IndexOf("\"$id\":"u8) is >= 0 and var first ? json[(first + "\"$id\":".Length)..].TrimStart((byte)' ') : [];
 
     /// <summary>The object with an id; null if it was not read yet.</summary>
     public object? Find(string id) => _made.GetValueOrDefault(FirstOf(id));

@@ -121,7 +121,7 @@ internal sealed class StateCodec(
             problems.Note(new(grainId, stateName, storage), StateProblem.Unreadable, $"{typeof(T)}");
             var failure =
                 $"in storage '{storage}' cannot be read as {typeof(T)}. {cause.Message} The stored state is unchanged: deploy a class "
-                + "and a serializer that read it, such as those that have written it.";
+                + "and a serializer that read it, such as those that have written it. To change the serializer, see docs/state.md.";
             throw new InvalidDataException(Say(StateProblem.Unreadable, stateName, grainId, failure, cause), Sendable(cause));
         }
     }
@@ -136,8 +136,8 @@ internal sealed class StateCodec(
         Say(problem, id.State, id.Grain, $"is nearly too large: it {size}");
     }
 
-    /// <summary>Refuses a class of which the serializer reads nothing back. This is all that can be asked of the application's own
-    /// serializer: once for each class, with the first state that is not empty.</summary>
+    /// <summary>Refuses a class of which the serializer reads nothing back. It asks once for each class, with the first state that
+    /// is not empty.</summary>
     private void RequireReadable<T>(BinaryData written)
     {
         var empty = SerializeEmpty<T>();

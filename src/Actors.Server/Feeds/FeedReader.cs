@@ -79,7 +79,5 @@ internal sealed class FeedReader(GrainLogs logs, StateClasses classes, IOptionsM
     }
 
     private ChangedState? ChangeOf(GrainStateId? named, ReadOnlyMemory<byte>? bytes = null, string? etag = null) =>
-        named is { } id
-            ? new(id with { Grain = classes.Identify(id.Grain) }, bytes, etag, storages.Get(id.Storage).GrainStorageSerializer)
-            : null;
+        named is { } id ? new(id with { Grain = classes.Identify(id.Grain) }, bytes, etag, storages.Get(id.Storage).Guarded?.Value) : null;
 }

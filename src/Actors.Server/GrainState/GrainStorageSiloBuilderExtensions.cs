@@ -83,7 +83,7 @@ public static class GrainStorageSiloBuilderExtensions
         var storage = new WriteOnceGrainStorage(
             name,
             services.GetRequiredService<GrainLogs>(),
-            ActivatorUtilities.CreateInstance<StateCodec>(services, name, options.GrainStorageSerializer, options.StateBytesMax),
+            ActivatorUtilities.CreateInstance<StateCodec>(services, name, options.Guarded!.Value, options.StateBytesMax),
             () => callers.GrainContext?.GetComponent<ActivationFence>(),
             callers
         )

@@ -1,5 +1,7 @@
 using Actors.GrainState;
 using Actors.GrainState.Json;
+using Actors.Infrastructure;
+using Actors.Protocol.Node.Identity;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -9,20 +11,31 @@ using Orleans.Storage;
 
 namespace Actors.Server.GrainState;
 
-/// <summary>Chooses the serializer of a grain storage whose options name none.</summary>
+/// <summary>Chooses the serializer of a grain storage whose options name none, and guards any other one.</summary>
 internal sealed class StateSerializer(IServiceProvider services) : IPostConfigureOptions<WriteOnceGrainStorageOptions>
 {
-    public void PostConfigure(string? name, WriteOnceGrainStorageOptions options) =>
+    public void PostConfigure(string? name, WriteOnceGrainStorageOptions options)
+    {
         options.GrainStorageSerializer ??= services.GetKeyedService<IGrainStorageSerializer>(name) ?? Shared(name!, options);
+        // A later PostConfigure may still replace the serializer.
+        options.Guarded = new(() => SerializersOf(name!, options).Around(options.GrainStorageSerializer));
+    }
 
     /// <summary>The silo's own; where that is Orleans' JSON, it is told what the storage knows.</summary>
     private IGrainStorageSerializer Shared(string name, WriteOnceGrainStorageOptions options)
     {
         var shared = services.GetRequiredService<IGrainStorageSerializer>();
-        if (shared.GetType() != typeof(JsonGrainStorageSerializer))
-            return shared;
-        var settings = services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings;
-        var logger = services.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategories.Json);
-        return StateJson.For(name, settings, options.FormerNames, options.StateBytesMax, logger);
+        return shared.GetType() == typeof(JsonGrainStorageSerializer) ? SerializersOf(name, options).Json() : shared;
     }
+
+    private StateSerializers SerializersOf(string name, WriteOnceGrainStorageOptions options) =>
+        new(
+            new(name, options.FormerNames, options.SystemTextJsonTypes, options.StateBytesMax, MayRollBack),
+            services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings,
+            services.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategories.Json)
+        );
+
+    /// <summary><c>AddWriteOnce</c> alone never leaves the first format, so nothing can wait there.</summary>
+    private bool MayRollBack() =>
+        services.GetService<IRegisters>() is ILogRegisters { Format: > FormatRange.First and < FormatRange.Fourth };
 }

@@ -1,4 +1,3 @@
-using Actors.GrainState.Json;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
@@ -26,6 +25,7 @@ internal static class StorageDeclarations
     {
         var options = services.GetRequiredService<IOptionsMonitor<WriteOnceGrainStorageOptions>>().Get(name);
         var formerNames = Names.Of(options.FormerNames.Select(former => $"{former.Key} = {former.Value.Name}"));
+        var handed = Names.Of(options.SystemTextJsonTypes.Select(type => type.Name));
         return Feature.Of(
             FeatureKinds.Storage,
             name,
@@ -33,11 +33,9 @@ internal static class StorageDeclarations
             (SettingNames.ExpireAfter, options.ExpireAfter),
             (SettingNames.MoveFrom, options.MoveFrom),
             (nameof(options.StateBytesMax), options.StateBytesMax),
-            (
-                nameof(options.GrainStorageSerializer),
-                options.GrainStorageSerializer is StateJson ? "JSON" : options.GrainStorageSerializer.GetType().Name
-            ),
-            (nameof(options.FormerNames), formerNames.Length == 0 ? null : formerNames)
+            (nameof(options.GrainStorageSerializer), options.GrainStorageSerializer.GetType().Name),
+            (nameof(options.FormerNames), formerNames.Length == 0 ? null : formerNames),
+            (nameof(options.SystemTextJsonTypes), handed.Length == 0 ? null : handed)
         );
     }
 }

@@ -17,8 +17,14 @@ public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOpt
     /// <summary>Classes that were renamed or moved since a state was stored: the former name, such as <c>Shop.CartState, Shop</c>, and the
     /// present class. Default: none.</summary>
     /// <remarks>Only states that have the name in their JSON need it: those of earlier builds, and values whose class is another than the
-    /// declared one. The error of such a state tells the name. Another <see cref="GrainStorageSerializer"/> does not use it.</remarks>
+    /// declared one. The error of such a state tells the name. A serializer other than Orleans' JSON does not use it.</remarks>
     public IDictionary<string, Type> FormerNames { get; } = new Dictionary<string, Type>();
+
+    /// <summary>Types in a state that System.Text.Json writes, such as <c>JsonElement</c> or an id with a converter of that library.
+    /// Default: none.</summary>
+    /// <remarks>A type stands for its derived types too. A write is refused if System.Text.Json would lose data of such a value. States
+    /// that were stored before a type was added stay readable.</remarks>
+    public ISet<Type> SystemTextJsonTypes { get; } = new HashSet<Type>();
 
     /// <summary>The name of another grain storage that the states move from: <c>docs/move.md</c> has the steps. Default: null, no
     /// move.</summary>
@@ -30,4 +36,8 @@ public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOpt
     /// <remarks>It may be cleared later, never earlier. Reading a state does not extend its life. States that exist when the option is
     /// first set count from then. It cannot be combined with <see cref="MoveFrom"/>.</remarks>
     public TimeSpan? ExpireAfter { get; set; }
+
+    /// <summary>The <see cref="GrainStorageSerializer"/> as the storage, its feeds and <see cref="IGrainStates"/> use it; null in a silo
+    /// without our grain storage.</summary>
+    internal Lazy<IGrainStorageSerializer>? Guarded { get; set; }
 }

@@ -156,7 +156,7 @@ internal sealed partial class GrainStates(
     }
 
     private IGrainStorageSerializer SerializerOf(GrainStateId id) =>
-        storages.Get(id.Storage).GrainStorageSerializer
+        storages.Get(id.Storage).Guarded?.Value
         ?? throw new ArgumentException($"This silo has no grain storage '{id.Storage}'. Add it with AddWriteOnceGrainStorage.", nameof(id));
 
     [LoggerMessage(

@@ -129,14 +129,13 @@ public sealed class StateEvolutionTests(StateReleases releases) : IClassFixture<
 
         var camel = silos.WithJson(json => json.ContractResolver = new CamelCasePropertyNamesContractResolver());
         await WriteAsync(camel, new Line("a", 0), "camel");
-        Assert.Equal("""{"$id":"1","sku":"a"}""", silos.Stored("camel"));
+        Assert.Equal("""{"$id":"0","sku":"a","quantity":0}""", silos.Stored("camel"));
 
         var bare = silos.WithJson(json => json.PreserveReferencesHandling = PreserveReferencesHandling.None);
         await WriteAsync(bare, Hold(new Dictionary<string, string> { ["a"] = "b" }), "bare");
         Assert.Equal("""{"Value":{"a":"b"}}""", silos.Stored("bare"));
-        await Assert.ThrowsAsync<ArgumentException>(() =>
-            WriteAsync(bare, Hold(new Dictionary<string, string> { ["$type"] = "b" }), "bare")
-        );
+        await WriteAsync(bare, Hold(new Dictionary<string, string> { ["$type"] = "b" }), "bare");
+        Assert.Equal("b", (await ReadAsync<Holder<Dictionary<string, string>>>(bare, "bare")).Value!["$type"]);
         await WriteAsync(bare, Hold<IReadOnlyList<byte>>(new byte[] { 1 }), "bytes");
         Assert.Equal([1], (await ReadAsync<Holder<IReadOnlyList<byte>>>(bare, "bytes")).Value!);
     }

@@ -1,0 +1,53 @@
+namespace Actors.GrainState.Json;
+
+// Values that another serializer has read.
+internal sealed partial class StateDifference
+{
+    /// <summary>How many sets are looking for the partners of their items. A difference then only rules out a partner.</summary>
+    private int _searches;
+
+    /// <summary>What <see cref="Comparison.Members"/> has found.</summary>
+    public HashSet<MemberChange> Changes => field ??= [];
+
+    /// <summary>Whether System.Text.Json has written a value. By default, also any value whose members show nothing.</summary>
+    public Func<Type, bool> IsHanded { get; init; } = type => shapes.IsListed(type) || shapes.Of(type) is ObjectShape { IsOpaque: true };
+
+    private string? FindInHanded(object written, object? read)
+    {
+        var (check, type) = (new StateDifference(shapes, Comparison.Handed), written.GetType());
+        if (!check.AreSame(written, read, new(type)))
+        {
+            _isUnstorable = true;
+            var lost = check.Suspects.FirstOrDefault() is { } member ? $"'{member.Name}'" : "data";
+            return $"{_path} is a {type}, of which System.Text.Json would lose {lost}. Make System.Text.Json keep the data, as by "
+                + "[JsonInclude] or [JsonDerivedType], or give the type a converter of Json.NET.";
+        }
+        Losses.UnionWith(check.Losses);
+        return null;
+    }
+
+    /// <summary>System.Text.Json makes a <c>JsonElement</c> of each value in a place of <c>object</c>.</summary>
+    private string? FindInText(object written, object read, Place place)
+    {
+        if (!SystemTextJson.AreSame(written, read))
+            return Changed(written, read);
+        if (!SystemTextJson.IsText(written.GetType()))
+            Note(LossKind.Untyped, place.Type);
+        return null;
+    }
+
+    private MemberChange ChangeOf(Member member, ObjectShape shape, object? read)
+    {
+        var isUnset = member.IsDefault(read) || Strict.AreSame(shape.Initial.Of(member).Value, read, member.Place);
+        return new(member, isUnset && !shape.HasCallbacks && member.Place.Converter is null, member.Place.In(shapes) is ScalarShape);
+    }
+}
+
+/// <summary>A member that another serializer gives another value.</summary>
+/// <param name="Member">The member; null for the state as a whole.</param>
+/// <param name="IsDropped">Whether the member has its default or its initializer, without a callback or converter that intends so.</param>
+/// <param name="IsScalar">Whether the member is a number, a text or the like.</param>
+internal sealed record MemberChange(Member? Member, bool IsDropped, bool IsScalar)
+{
+    public override string ToString() => Member is null ? "the content of the state" : $"'{Member.Name}' of {Member.Owner}";
+}

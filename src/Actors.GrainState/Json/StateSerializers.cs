@@ -1,0 +1,65 @@
+using Microsoft.Extensions.Logging;
+using Newtonsoft.Json;
+using Orleans.Storage;
+
+namespace Actors.GrainState.Json;
+
+/// <summary>Puts together the serializer of a storage.</summary>
+/// <param name="setup">The options of the storage.</param>
+/// <param name="orleans">Orleans' settings, with the changes of the application.</param>
+/// <param name="logger">Hears what cannot be stored.</param>
+internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings orleans, ILogger logger)
+{
+    private static readonly Action<ILogger, string, Type, Exception?> StaleResolver = LoggerMessage.Define<string, Type>(
+        LogLevel.Warning,
+        new(0, nameof(StaleResolver)),
+        "Grain storage '{Storage}' uses the application's {Resolver}, which remembers classes as they were before the hot reload. A "
+            + "member that was added to a state is not stored. Restart the application."
+    );
+
+    /// <summary>The serializer in the place of Orleans' JSON.</summary>
+    public IGrainStorageSerializer Json() => new ReloadedJson(isReload => Create(orleans, isReload).Serializer);
+
+    /// <summary>The application's serializer, guarded against losses. Orleans' binary serializer stores each <c>[Id]</c> member and reads
+    /// no JSON, so it needs no guard.</summary>
+    public IGrainStorageSerializer Around(IGrainStorageSerializer chosen) =>
+        chosen is ReloadedJson or OrleansGrainStorageSerializer
+            ? chosen
+            : new ReloadedJson(isReload =>
+            {
+                // Unlike Json(), Orleans' serializer takes the default resolver of the process, and has stored states by its names.
+                var resolver = orleans.ContractResolver ?? JsonConvert.DefaultSettings?.Invoke()?.ContractResolver;
+                var (json, own) = Create(new(orleans) { ContractResolver = resolver }, isReload);
+                return new DecoratedJson(new(chosen, own), JsonDetour.In(orleans), json);
+            });
+
+    private (IGrainStorageSerializer Serializer, StateJson Own) Create(JsonSerializerSettings given, bool isReload)
+    {
+        if (isReload && given.ContractResolver is { } resolver)
+            StaleResolver(logger, setup.Storage, resolver.GetType(), null);
+        var names = new StateTypeNames(setup.Storage, given.SerializationBinder!, setup.FormerNames);
+        var settings = new JsonSerializerSettings(given)
+        {
+            TypeNameHandling = given.TypeNameHandling == TypeNameHandling.All ? TypeNameHandling.Auto : given.TypeNameHandling,
+            ContractResolver = given.ContractResolver ?? new StateContracts(names),
+            SerializationBinder = names,
+            Converters = [.. given.Converters.Where(converter => converter is not JsonDetour)],
+        };
+        var own = new StateJson(settings, names, new(setup.Storage, logger), setup);
+        return (ChosenJson.IsChosen(settings) ? new ChosenJson(settings, own, setup) : own, own);
+    }
+}
+
+/// <summary>What the JSON of a storage depends on, beside the settings of Json.NET.</summary>
+/// <param name="Storage">The name of the storage.</param>
+/// <param name="FormerNames">The former names of classes.</param>
+/// <param name="SystemTextJsonTypes">The types that System.Text.Json writes.</param>
+/// <param name="BytesMax">The greatest size of a state.</param>
+/// <param name="MayRollBack">Whether a silo of release 0.6 may yet have to read what is written now.</param>
+internal sealed record StateSetup(
+    string Storage,
+    IDictionary<string, Type> FormerNames,
+    ICollection<Type> SystemTextJsonTypes,
+    int BytesMax,
+    Func<bool> MayRollBack
+);
