@@ -5,7 +5,7 @@ using Actors.Protocol.Register;
 namespace Actors.Testing;
 
 /// <summary>An application's wrapper of its registers, with only the members that 0.4 had. It shows proposals for slots.</summary>
-internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
+internal class WrappedRegisters(ILogRegisters real) : ILogRegisters
 {
     public Action<SystemKey>? OnKey { get; init; }
 

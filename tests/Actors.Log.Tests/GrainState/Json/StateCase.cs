@@ -22,6 +22,8 @@ public sealed class StateReleases : IDisposable
 
     public IGrainStorageSerializer Of04 { get; }
 
+    public IGrainStorageSerializer Of06 => field ??= Silos.SerializerOf(silos => silos.Release06());
+
     internal StateSilos Silos { get; } = new();
 
     public void Dispose() => Silos.Dispose();

@@ -2,11 +2,14 @@ using System.IO.Compression;
 using System.Reflection;
 using System.Runtime.Loader;
 using System.Text;
+using Actors.GrainState.Storage;
+using Actors.GrainState.Versions;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Orleans.Serialization;
 using Orleans.Storage;
@@ -16,17 +19,10 @@ namespace Actors.Log.Tests;
 /// <summary>The grain storages of silos of several releases, on the same registers. No silo is started.</summary>
 internal sealed class StateSilos : IDisposable
 {
-    private static readonly Lazy<Assembly> Log04 = new(() =>
-    {
-        using var release = ZipFile.OpenRead(Path.Combine(AppContext.BaseDirectory, "Golden", "actors-0.4.zip"));
-        using var bytes = new MemoryStream();
-        release.GetEntry("Actors.Log.dll")!.Open().CopyTo(bytes);
-        bytes.Position = 0;
-        // With attributes of its own, Orleans does not take it for a part of the silos.
-        var context = new AssemblyLoadContext("0.4");
-        context.LoadFromAssemblyPath(typeof(ApplicationPartAttribute).Assembly.Location);
-        return context.LoadFromStream(bytes);
-    });
+    private const int BytesMax = 1024 * 1024;
+
+    private static readonly Lazy<Assembly> Log04 = new(() => Load("0.4", "Actors.Log.dll")),
+        GrainState06 = new(() => Load("0.6", "Actors.GrainState.dll"));
 
     private readonly MemoryRegisters _registers = new();
     private readonly List<IHost> _silos = [];
@@ -48,16 +44,25 @@ internal sealed class StateSilos : IDisposable
         Build(services => services.Configure<OrleansJsonSerializerOptions>(options => configure(options.JsonSerializerSettings)));
 
     /// <summary>It has Orleans' own serializer.</summary>
-    public IGrainStorage Release03() =>
-        Build(services => services.AddKeyedSingleton<IGrainStorageSerializer, JsonGrainStorageSerializer>("Default"));
+    public IGrainStorage Release03() => Released(null, services => services.GetRequiredService<IGrainStorageSerializer>());
 
     /// <summary>It has the serializer from the assembly of the release.</summary>
-    public IGrainStorage Release04() => Build(services => services.AddKeyedSingleton("Default", (provider, _) =>
-            {
-                var settings = provider.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings;
-                var names = Create("StateTypeNames", settings.SerializationBinder!, new Dictionary<string, Type>());
-                return (IGrainStorageSerializer)Create("StateJson", settings, names);
-            }));
+    public IGrainStorage Release04() => Released(null, services =>
+        {
+            var settings = SettingsOf(services);
+            var names = Create("StateTypeNames", settings.SerializationBinder!, new Dictionary<string, Type>());
+            return (IGrainStorageSerializer)Create("StateJson", settings, names);
+        });
+
+    /// <summary>The serializer that release 0.6 chooses among these services, from the assembly of the release.</summary>
+    public IGrainStorage Release06(Action<IServiceCollection>? add = null) => Released(add, services =>
+        {
+            if (services.GetRequiredService<IGrainStorageSerializer>() is var shared and not JsonGrainStorageSerializer)
+                return shared;
+            var create = GrainState06.Value.GetType("Actors.GrainState.Json.StateJson", throwOnError: true)!.GetMethod("For")!;
+            object[] arguments = ["Default", SettingsOf(services), new Dictionary<string, Type>(), BytesMax, NullLogger.Instance];
+            return (IGrainStorageSerializer)create.Invoke(null, arguments)!;
+        });
 
     /// <summary>The JSON that was last written under a name.</summary>
     public string Stored(string name = "state") => Encoding.UTF8.GetString(Last(name).Value.Value.Bytes.Span);
@@ -100,6 +105,18 @@ internal sealed class StateSilos : IDisposable
 
     public void Dispose() => _silos.ForEach(static silo => silo.Dispose());
 
+    private static Assembly Load(string version, string file)
+    {
+        using var release = ZipFile.OpenRead(Path.Combine(AppContext.BaseDirectory, "Golden", $"actors-{version}.zip"));
+        using var bytes = new MemoryStream();
+        release.GetEntry(file)!.Open().CopyTo(bytes);
+        bytes.Position = 0;
+        // With attributes of its own, Orleans does not take it for a part of the silos.
+        var context = new AssemblyLoadContext(version);
+        context.LoadFromAssemblyPath(typeof(ApplicationPartAttribute).Assembly.Location);
+        return context.LoadFromStream(bytes);
+    }
+
     private static object Create(string type, params object[] arguments) =>
         Activator.CreateInstance(Log04.Value.GetType($"Actors.Log.GrainStorage.{type}", throwOnError: true)!, ["Default", .. arguments])!;
 
@@ -108,7 +125,29 @@ internal sealed class StateSilos : IDisposable
             .Decided.Where(register => register.Key.Value.Contains($"/{Uri.EscapeDataString(name)}/", StringComparison.Ordinal))
             .MaxBy(register => register.Key.Value, StringComparer.Ordinal);
 
-    private IGrainStorage Build(Action<IServiceCollection> add, Action<WriteOnceGrainStorageOptions>? configure = null)
+    private static Newtonsoft.Json.JsonSerializerSettings SettingsOf(IServiceProvider services) =>
+        services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings;
+
+    /// <summary>A storage that uses a serializer without the checks of the present release.</summary>
+    private WriteOnceGrainStorage Released(Action<IServiceCollection>? add, Func<IServiceProvider, IGrainStorageSerializer> create)
+    {
+        Build(each =>
+        {
+            add?.Invoke(each);
+            each.AddKeyedSingleton("Default", (provider, _) => create(provider));
+        });
+        var services = _silos[^1].Services;
+        var codec = ActivatorUtilities.CreateInstance<StateCodec>(services, "Default", create(services), BytesMax);
+        return new(
+            "Default",
+            services.GetRequiredService<GrainLogs>(),
+            codec,
+            () => null,
+            services.GetRequiredService<IGrainContextAccessor>()
+        );
+    }
+
+    public IGrainStorage Build(Action<IServiceCollection> add, Action<WriteOnceGrainStorageOptions>? configure = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.AddProvider(Log);
