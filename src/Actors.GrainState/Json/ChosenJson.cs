@@ -59,7 +59,9 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
         if (!hasOwnIds && StateJson.IsOwn(input))
             return own.Deserialize<T>(input);
         var read = Read<T>(input);
-        var (again, changes) = own.ReadAgain(input, read);
+        var (again, changes, isAlien) = own.ReadAgain(input, read);
+        if (isAlien)
+            throw AlienJson.Refusal();
         return changes.Exists(change => change.IsDropped || !hasOwnIds) ? again : read;
     }
 

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Newtonsoft.Json;
+using Newtonsoft.Json.Linq;
 using Orleans.Storage;
 
 namespace Actors.GrainState.Json;
@@ -23,11 +24,37 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
     /// <exception cref="JsonSerializationException">The state lacks data that its JSON has.</exception>
     public void OnRead<T>(BinaryData stored, T? read)
     {
-        var isOwn = StateJson.IsOwn(stored);
-        Refuse(
-            own.ReadAgain(stored, read)
-                .Changes.FindAll(each => IsUnintended(each) && (isOwn ? each.IsDropped || !each.IsScalar : IsLostData(each)))
-        );
+        var (again, changes, isAlien) = own.ReadAgain(stored, read);
+        if (isAlien && Ignores(stored, read))
+            throw AlienJson.Refusal();
+        changes = changes.FindAll(IsUnintended);
+        if (StateJson.IsOwn(stored))
+            Refuse(changes.FindAll(each => each is not { IsDropped: false, IsScalar: true, Member.Access: Access.Public }));
+        else if (changes.Exists(IsLostData))
+        {
+            // A converter may store a default as another value. Nothing is lost if the next write stores that value again.
+            var lasting = own.Compare(again, own.ReadAgain(serializer.Serialize(read), read).State);
+            Refuse(changes.FindAll(each => IsLostData(each) && lasting.Exists(other => other.Member == each.Member)));
+        }
+    }
+
+    /// <summary>Whether the serializer writes none of the stored names, and reads the same state without the stored values.</summary>
+    private bool Ignores<T>(BinaryData stored, T? read)
+    {
+        try
+        {
+            var (next, blank) = (serializer.Serialize(read), JObject.Parse(stored.ToString()));
+            if (JObject.Parse(next.ToString()).Properties().Any(each => each.Name is not ['$', ..] && blank.ContainsKey(each.Name)))
+                return false;
+            foreach (var property in blank.Properties().Where(each => each.Name is not ['$', ..]))
+                property.Value = "?";
+            return serializer.Serialize(serializer.Deserialize<T>(new(blank.ToString(Formatting.None)))).ToString() == next.ToString();
+        }
+        catch (Exception)
+        {
+            // The serializer needs the values, or writes no JSON.
+            return false;
+        }
     }
 
     private static bool IsUnintended(MemberChange change) => change.Member is null || !ClassMembers.IsIgnoredByAny(change.Member.Info);
@@ -43,8 +70,8 @@ internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJ
         if (lost is not [])
             throw new JsonSerializationException(
                 $"The serializer {serializer.GetType()} loses {string.Join(", ", lost)}. Remove the serializer, so that the storage uses "
-                    + "its own JSON. Or make the serializer keep the member, as by a public setter or [JsonInclude]. If the member need "
-                    + "not last, mark it with [JsonIgnore]."
+                    + "its own JSON. Or make the serializer keep the member, for example with a public setter or [JsonInclude]. If the "
+                    + "member need not be stored, mark it with [JsonIgnore]."
             );
     }
 }

@@ -1,3 +1,6 @@
+using System.Collections;
+using System.Text.Json.Serialization;
+
 namespace Actors.GrainState.Json;
 
 // Values that another serializer has read.
@@ -19,7 +22,7 @@ internal sealed partial class StateDifference
         {
             _isUnstorable = true;
             var lost = check.Suspects.FirstOrDefault() is { } member ? $"'{member.Name}'" : "data";
-            return $"{_path} is a {type}, of which System.Text.Json would lose {lost}. Make System.Text.Json keep the data, as by "
+            return $"{_path} is a {type}, of which System.Text.Json would lose {lost}. Make System.Text.Json keep the data with "
                 + "[JsonInclude] or [JsonDerivedType], or give the type a converter of Json.NET.";
         }
         Losses.UnionWith(check.Losses);
@@ -36,10 +39,19 @@ internal sealed partial class StateDifference
         return null;
     }
 
-    private MemberChange ChangeOf(Member member, ObjectShape shape, object? read)
+    private MemberChange ChangeOf(Member member, ObjectShape shape, object? written, object? read)
     {
         var isUnset = member.IsDefault(read) || Strict.AreSame(shape.Initial.Of(member).Value, read, member.Place);
-        return new(member, isUnset && !shape.HasCallbacks && member.Place.Converter is null, member.Place.In(shapes) is ScalarShape);
+        var mayBeIntended =
+            shape.HasCallbacks
+            || (member.Access is Access.Public && shape.Type.IsAssignableTo(typeof(IJsonOnDeserialized)))
+            || member.Place.Converter is not null
+            || (IsEmpty(written) && IsEmpty(read));
+        return new(member, isUnset && !mayBeIntended, member.Place.In(shapes) is ScalarShape);
+
+        // Many encodings do not tell null from empty.
+        static bool IsEmpty(object? value) =>
+            value is null || (value is not ValueType && value is IEnumerable items && !items.Cast<object>().Any());
     }
 }
 

@@ -118,7 +118,7 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
             Suspects.Add(member);
             if (comparison is not Comparison.Members || _searches > 0)
                 return difference;
-            Changes.Add(ChangeOf(member, shape, member.Peek(read)));
+            Changes.Add(ChangeOf(member, shape, member.Peek(written), member.Peek(read)));
         }
         if (SkipsFields)
             return null;

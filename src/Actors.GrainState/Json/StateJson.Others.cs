@@ -26,20 +26,21 @@ internal sealed partial class StateJson
 
     /// <summary>Reads a state that another serializer has read, and names the stored members that differ. None does if only the other
     /// serializer understands the bytes.</summary>
-    public (T? State, List<MemberChange> Changes) ReadAgain<T>(BinaryData stored, T? read)
+    public (T? State, List<MemberChange> Changes, bool IsAlien) ReadAgain<T>(BinaryData stored, T? read)
     {
         if (stored.ToMemory().Span is not [(byte)'{' or (byte)'[', ..])
-            return (read, []);
+            return (read, [], false);
         try
         {
             using var document = JsonDocument.Parse(stored.ToMemory(), Parsing);
             var reader = new StateReader(_shapes, _names, Quiet()._warnings, document.RootElement) { Found = [] };
             var again = (T?)reader.ReadState(document.RootElement, new(typeof(T)));
-            return (again, Compare(again, read).FindAll(change => change.Member is null || reader.Found.Contains(change.Member)));
+            var changes = Compare(again, read).FindAll(change => change.Member is null || reader.Found.Contains(change.Member));
+            return (again, changes, reader.IsAlien);
         }
         catch (Exception)
         {
-            return (read, []);
+            return (read, [], false);
         }
     }
 

@@ -64,9 +64,7 @@ internal sealed partial class StateJson : IGrainStorageSerializer
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
     public T? Deserialize<T>(BinaryData input) =>
-        Read<T>(input.ToMemory(), out var reader) is var state && reader is not { IsAlien: true }
-            ? state
-            : throw new JsonSerializationException("Another serializer has written the stored JSON, which has no member of the class.");
+        Read<T>(input.ToMemory(), out var reader) is var state && reader is not { IsAlien: true } ? state : throw AlienJson.Refusal();
 
     /// <summary>The same serializer, for states that are not stored: it warns of nothing.</summary>
     public StateJson Quiet()

@@ -25,7 +25,7 @@ internal sealed partial class StateReader
         ReadMissing(target);
         CheckRequired(target);
         ReadUnknown(target);
-        IsAlien |= Path.Depth == 0 && header.Id is null && value is not ValueType && target.HasOnlyUnknown;
+        IsAlien |= Path.Depth == 0 && value is not ValueType && AlienJson.Is(header, shape, target.Body);
         Call(shape.Contract.OnDeserializedCallbacks, value);
         if (late is not null)
             ReadSkipped(target, late);
@@ -163,11 +163,6 @@ internal sealed partial class StateReader
         public bool IsUnsettled { get; set; } = Shape.Arguments is not [] || Shape.HasSetterCode;
 
         public Initial Initial => Given?.Value?.GetType() == Value.GetType() ? Given : Shape.Initial;
-
-        public bool HasOnlyUnknown =>
-            Shape.Contract.ExtensionDataSetter is null
-            && Body.TrueForAll(stored => stored is { Member: null, IsTaken: false })
-            && Body.Exists(stored => stored.Node.HasData());
 
         public bool Has(Member member) => Body.Exists(stored => stored.Member == member);
 

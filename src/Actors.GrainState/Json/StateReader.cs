@@ -30,7 +30,7 @@ internal sealed partial class StateReader
     /// <summary>Takes the members that the state has a value for; null if they are not needed.</summary>
     public HashSet<Member>? Found { get; init; }
 
-    /// <summary>Whether the state has data, but neither an id nor a member of its class, like the envelope of an encryption.</summary>
+    /// <summary>Whether the state is <see cref="AlienJson"/>.</summary>
     public bool IsAlien { get; private set; }
 
     private JsonSerializer Serializer => field ??= _shapes.NewSerializer(_objects);
@@ -144,6 +144,10 @@ internal sealed partial class StateReader
     {
         if (realType is not null && node.ValueKind is not JsonValueKind.Object)
             shape = _shapes.Of(_names.Find(realType)) as ScalarShape ?? shape;
+        if (_objects.HasIdsOfJsonNet && shape.GuessesDates && AlienJson.IsAmbiguousDate(node))
+            throw new JsonSerializationException(
+                "The stored date may begin with the day or with the month. Set Json.NET's DateFormatString to the format of the date."
+            );
         try
         {
             return shape.Read(node);
