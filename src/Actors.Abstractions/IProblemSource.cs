@@ -59,6 +59,8 @@ internal static class ProblemNames
         SiloRefused = "silo-refused",
         SiloOutdated = "silo-outdated",
         PurgeWaiting = "purge-waiting",
+        ProviderReplaced = "provider-replaced",
+        ProviderUnused = "provider-unused",
         OrleansChanged = "orleans-changed",
         ClassMissing = "class-missing",
         DataStranded = "data-stranded",
@@ -71,5 +73,13 @@ internal static class ProblemNames
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
     public static bool IsNotice(string name) =>
-        name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or EarlierRelease or ClassMissing or BackupMissing;
+        name
+            is SilosDiffer
+                or LayoutFragile
+                or ZonesUneven
+                or SingleNode
+                or EarlierRelease
+                or ClassMissing
+                or BackupMissing
+                or ProviderUnused;
 }

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization.Metadata;
 using Actors.Journaling;
 using Actors.Log.Machines;
 using Actors.Protocol.Declarations;
+using Actors.Providers;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Journaling;
 using Orleans.Journaling.Json;
@@ -13,6 +14,17 @@ namespace Orleans.Hosting;
 /// <summary>Journals in write-once registers.</summary>
 public static class JournalStorageSiloBuilderExtensions
 {
+    private static readonly ProviderKind Kind = new(
+        "journal storage",
+        typeof(IJournalStorageProvider),
+        nameof(AddWriteOnceJournalStorage),
+        "Journals do not move. To begin with empty journals in WriteOnce, remove the other provider.",
+        static type => type == typeof(VolatileJournalStorageProvider)
+    )
+    {
+        MayBeWrapped = true,
+    };
+
     /// <summary>
     /// Keeps the journals of durable grains and durable jobs in the registers of the silos themselves. There they survive the death of any
     /// silo, without an external store. Needs <c>UseWriteOnce</c> in the same silo. Every silo has the list of all journals in memory.
@@ -37,6 +49,13 @@ public static class JournalStorageSiloBuilderExtensions
         builder.Services.AddSingleton<FeatureSource>(_ =>
             [Feature.Of(FeatureKinds.Journals, name, (nameof(MachineQuota.Bytes), bytes), (nameof(MachineQuota.Keys), keys))]
         );
+        // Orleans refuses two storages of one name, but lets a service without a name take the place of the default one.
+        if (name == ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME)
+            ProviderClaim.Make(builder.Services, Kind, null, Demand.Ours, _ =>
+                builder.Services.AddSingleton<IJournalStorageProvider>(static all =>
+                    all.GetRequiredService<WriteOnceJournalStorageProvider>()
+                )
+            );
         return builder.AddJournalStorage(name, services => new WriteOnceJournalStorageProvider(name, quota, services));
     }
 

@@ -1,6 +1,7 @@
 using Actors;
 using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
+using Actors.Providers;
 using Actors.Server.Declarations;
 using Actors.Server.Node.Start;
 using Actors.Server.Sharing;
@@ -23,6 +24,14 @@ namespace Orleans.Hosting;
 /// <summary>Persistent streams whose events the silos keep.</summary>
 public static class WriteOnceStreamsExtensions
 {
+    private static readonly ProviderKind Kind = new(
+        "stream provider",
+        typeof(IQueueAdapterFactory),
+        nameof(AddWriteOnceStreams),
+        "Events do not move. To change to WriteOnce, let the other provider deliver its events, and then remove that provider.",
+        static type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(MemoryAdapterFactory<>)
+    );
+
     /// <summary>
     /// Adds a stream provider whose events the silos themselves keep, without a queue or a database beside them. An event is on the disks
     /// of a majority when <c>OnNextAsync</c> returns. Each subscription gets it at least once, in the order of its stream, whatever silo
@@ -33,7 +42,7 @@ public static class WriteOnceStreamsExtensions
     /// </code>
     /// </summary>
     /// <remarks>Subscriptions are stored in the registers too, unless the application has a grain storage named
-    /// <c>PubSubStore</c>.</remarks>
+    /// <c>PubSubStore</c>. The call replaces an earlier memory storage of that name, and earlier memory streams of its own name.</remarks>
     /// <param name="builder">The silo.</param>
     /// <param name="name">The name of the provider.</param>
     /// <param name="configure">Changes the defaults. A second call adds its options to those of the first.</param>
@@ -43,28 +52,13 @@ public static class WriteOnceStreamsExtensions
         ArgumentException.ThrowIfNullOrEmpty(name);
         if (configure is not null)
             builder.Services.Configure(name, configure);
-        if (builder.Services.HasKeyed<IQueueAdapterFactory>(name))
+        if (!ProviderClaim.Make(builder.Services, Kind, name, Demand.Ours, claim => Register(builder, name, claim)).IsMet)
             return builder;
-        if (!builder.Services.HasKeyed<IGrainStorage>(name))
-            builder.AddWriteOnceGrainStorage(ProviderConstants.DEFAULT_PUBSUB_PROVIDER_NAME);
-        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
-        builder.Services.AddSingleton<IConfigurationValidator>(services =>
-            ActivatorUtilities.CreateInstance<WriteOnceStreamOptionsValidator>(services, name)
-        );
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new QueuesCheck(services, name));
-        builder.Services.AddKeyedSingleton<IStreamFailures>(name, static (services, name) => FailuresOf(services, name));
-        builder.Services.AddSingleton<IFailedDeliveries>(services => FailuresOf(services, name));
-        builder.Services.AddSingleton<IProblemSource>(services => new StreamProblems(StreamAdapterFactory.Of(services, name), services));
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => new LagGauge(services, name));
-        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
-        OrleansCheck.Add(builder.Services, Reliances.OfStreams);
-        builder.Services.Declare(services => [StreamFeature.Of(services, name)]);
-        AddBalancer(builder.Services, name);
-        // The queue itself waits for events. The agent's timer only delays what comes between two waits.
-        builder.Services.Configure<StreamPullingAgentOptions>(name, static options =>
-            options.GetQueueMsgsTimerPeriod = TimeSpan.FromMilliseconds(10)
-        );
-        return builder.AddPersistentStreams(name, static (services, name) => new StreamAdapterFactory(services, name), static _ => { });
+        // Orleans keeps the subscriptions in the storage with the provider's name, if there is one.
+        ProviderClaim.Watch(builder.Services, GrainStorageSiloBuilderExtensions.Kind, name, Demand.Durable);
+        if (!builder.Services.Any(service => service.ServiceType == typeof(IGrainStorage) && name.Equals(service.ServiceKey)))
+            builder.ClaimGrainStorage(ProviderConstants.DEFAULT_PUBSUB_PROVIDER_NAME, Demand.Durable);
+        return builder;
     }
 
     /// <summary>Adds a stream provider of the silos to an Orleans client, under the same name. The client stays connected to all
@@ -75,8 +69,42 @@ public static class WriteOnceStreamsExtensions
     public static IClientBuilder AddWriteOnceStreams(this IClientBuilder builder, string name)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        if (builder.Services.HasKeyed<IQueueAdapterFactory>(name))
-            return builder;
+        ProviderClaim.Make(builder.Services, Kind, name, Demand.Ours, _ => Register(builder, name));
+        return builder;
+    }
+
+    /// <summary>If a later provider takes the name, the parts that need our queues do nothing.</summary>
+    private static void Register(ISiloBuilder builder, string name, ProviderClaim claim)
+    {
+        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
+        builder.Services.AddSingleton<IConfigurationValidator>(services =>
+            ActivatorUtilities.CreateInstance<WriteOnceStreamOptionsValidator>(services, name)
+        );
+        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services =>
+            claim.IsMet ? new QueuesCheck(services, name) : new IdleParticipant<ISiloLifecycle>()
+        );
+        builder.Services.AddKeyedSingleton<IStreamFailures>(name, static (services, name) => FailuresOf(services, name));
+        builder.Services.AddKeyedSingleton<IFailedDeliveries>(name, static (services, name) => FailuresOf(services, name));
+        builder.Services.AddSingleton<IProblemSource>(services =>
+            claim.IsMet ? new StreamProblems(StreamAdapterFactory.Of(services, name), services) : new NoProblems()
+        );
+        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services =>
+            claim.IsMet ? new LagGauge(services, name) : new IdleParticipant<ISiloLifecycle>()
+        );
+        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, AgentCalls>());
+        OrleansCheck.Add(builder.Services, Reliances.OfStreams);
+        builder.Services.Declare(services => claim.IsMet ? [StreamFeature.Of(services, name)] : []);
+        AddBalancer(builder.Services, name, claim);
+        // The queue itself waits for events. The agent's timer only delays what comes between two waits.
+        builder.Services.Configure<StreamPullingAgentOptions>(name, static options =>
+            options.GetQueueMsgsTimerPeriod = TimeSpan.FromMilliseconds(10)
+        );
+        builder.AddPersistentStreams(name, static (services, name) => new StreamAdapterFactory(services, name), static _ => { });
+        ProviderLifecycle.StartOnce<ISiloLifecycle>(builder.Services, name);
+    }
+
+    private static void Register(IClientBuilder builder, string name)
+    {
         builder.StayConnected();
         OrleansCheck.Add(builder.Services, Reliances.OfStreamClient);
         builder.Services.AddSingleton<ILifecycleParticipant<IClusterClientLifecycle>>(services =>
@@ -84,7 +112,7 @@ public static class WriteOnceStreamsExtensions
         );
         builder.Services.AddSingleton<IClusterConnectionStatusObserver>(services => services.GetRequiredKeyedService<Resubscriber>(name));
         builder.Services.AddKeyedSingleton(name, static (services, name) => new Resubscriber((string)name!, services));
-        return builder.AddPersistentStreams(
+        builder.AddPersistentStreams(
             name,
             static (services, name) =>
                 new ClientAdapterFactory(
@@ -96,9 +124,10 @@ public static class WriteOnceStreamsExtensions
                 ),
             static _ => { }
         );
+        ProviderLifecycle.StartOnce<IClusterClientLifecycle>(builder.Services, name);
     }
 
-    private static void AddBalancer(IServiceCollection services, string name)
+    private static void AddBalancer(IServiceCollection services, string name, ProviderClaim claim)
     {
         services.TryAddSingleton<KnownSilos>();
         services.TryAddSingleton<SubscriberClasses>();
@@ -112,12 +141,17 @@ public static class WriteOnceStreamsExtensions
             services.Insert(0, ServiceDescriptor.Singleton<IStreamNamespacePredicateProvider, AbsentPredicates>());
         services.AddSingleton<IGrainPropertiesProvider>(new ProviderProperties(name));
         services.AddKeyedSingleton(name, (all, _) => ActivatorUtilities.CreateInstance<QueueBalancer>(all, name));
-        services.TryAddKeyedSingleton(name, QueueBalancer.For);
+        services.TryAddKeyedSingleton(name, (all, _) =>
+            claim.IsMet ? QueueBalancer.For(all, name) : all.GetRequiredService<IStreamQueueBalancer>()
+        );
     }
 
     private static FailureLog FailuresOf(IServiceProvider services, object? provider) =>
         StreamAdapterFactory.Of(services, provider).Failures;
 
-    private static bool HasKeyed<T>(this IServiceCollection services, string name) =>
-        services.Any(service => service.ServiceType == typeof(T) && name.Equals(service.ServiceKey));
+    private sealed class NoProblems : IProblemSource
+    {
+        public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
+            Task.FromResult<IReadOnlyList<Finding>>([]);
+    }
 }

@@ -140,7 +140,7 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
         Assert.Equal(GrainId.Create("refuser", _id), failure.Subscriber);
         Assert.Equal("System.InvalidOperationException: Not yet.", failure.Exception);
         // As operators see and steer it.
-        var board = Cluster.Services("n2").GetServices<IFailedDeliveries>().Single(board => board.Provider == Impatient);
+        var board = Cluster.Services("n2").GetRequiredKeyedService<IFailedDeliveries>(Impatient);
         var shown = Assert.Single(await board.ListAsync(Token), shown => shown.Stream == $"{stream.StreamId}");
         Assert.Equal((failure.Subscription, 1), (shown.Subscription, shown.Events));
         Assert.Equal(($"refuser/{_id}", failure.Exception, "Int32 1"), (shown.Subscriber, shown.Exception, shown.Event));

@@ -97,6 +97,13 @@ internal static class Reliances
             "Orleans.Runtime.ReminderService.LocalReminderService",
             "Orleans.Runtime.ReminderService.ReminderRegistry"
         ),
+        new(
+            "RemindersSiloBuilderExtensions",
+            GuardsData: false,
+            "a reminder table in memory is taken for a durable one",
+            "Orleans.Reminders",
+            "Orleans.Runtime.ReminderService.InMemoryReminderTable"
+        ),
     ];
 
     public static Reliance[] OfGrainStorage { get; } =

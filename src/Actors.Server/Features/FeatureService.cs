@@ -61,6 +61,5 @@ internal sealed class FeatureService(GrainId id, Silo silo, ILoggerFactory logge
     public Task<bool> EndFailureAsync(string provider, long id, bool sendsAgain) =>
         Task.Run(() => sendsAgain ? FailuresOf(provider).SendAgainAsync(id, default) : FailuresOf(provider).RemoveAsync(id, default));
 
-    private IFailedDeliveries FailuresOf(string provider) =>
-        services.GetServices<IFailedDeliveries>().First(each => each.Provider == provider);
+    private IFailedDeliveries FailuresOf(string provider) => services.GetRequiredKeyedService<IFailedDeliveries>(provider);
 }

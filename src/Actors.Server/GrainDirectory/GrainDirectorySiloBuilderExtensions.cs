@@ -1,3 +1,4 @@
+using Actors.Providers;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Node.Start;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,6 +11,15 @@ namespace Orleans.Hosting;
 /// <summary>A grain directory in write-once registers.</summary>
 public static class GrainDirectorySiloBuilderExtensions
 {
+    // Even a directory in memory stays: in a rolling update, two directories of one name would each activate a grain.
+    private static readonly ProviderKind Kind = new(
+        "grain directory",
+        typeof(IGrainDirectory),
+        nameof(AddWriteOnceGrainDirectory),
+        "To change to WriteOnce, stop all silos, and start them without the other directory.",
+        static _ => false
+    );
+
     /// <summary>
     /// Adds a grain directory that keeps a single activation of each grain, even while silos are paused or cut off: once a new activation
     /// can be called, no call begins on an old one. A call that began earlier may still run. Includes <c>UseSiloLease</c>, and needs
@@ -33,14 +43,23 @@ public static class GrainDirectorySiloBuilderExtensions
         ArgumentException.ThrowIfNullOrEmpty(name);
         if (name == GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY)
             throw new ArgumentException("Orleans' own grains use the default directory. Choose another name.", nameof(name));
-        if (builder.Services.Any(service => service.ServiceType == typeof(IGrainDirectory) && name.Equals(service.ServiceKey)))
-            return builder;
+        ProviderClaim.Make(builder.Services, Kind, name, Demand.Ours, _ => Register(builder, name));
+        return builder;
+    }
+
+    private static void Register(ISiloBuilder builder, string name)
+    {
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
         MachineStart.Add(builder.Services, services =>
-            ((WriteOnceGrainDirectory)services.GetRequiredKeyedService<IGrainDirectory>(name)).ReadAsync
+            services.GetRequiredKeyedService<IGrainDirectory>(name) is WriteOnceGrainDirectory ours
+                ? ours.ReadAsync
+                : _ => Task.CompletedTask
         );
-        return builder
-            .UseSiloLease()
-            .AddGrainDirectory(name, static (services, name) => ActivatorUtilities.CreateInstance<WriteOnceGrainDirectory>(services, name));
+        builder.UseSiloLease();
+        var directory = new ServiceCollection().AddGrainDirectory(name, static (services, name) =>
+            ActivatorUtilities.CreateInstance<WriteOnceGrainDirectory>(services, name)
+        );
+        // Our directory has no lifecycle, and Orleans' participant would start a later directory of this name a second time.
+        builder.Services.Add(directory.RemoveAll<ILifecycleParticipant<ISiloLifecycle>>());
     }
 }

@@ -3,6 +3,7 @@ using Actors.GrainState.Fences;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
 using Actors.Log.Moves;
+using Actors.Providers;
 using Actors.Server.GrainState;
 using Actors.Server.Hosting;
 using Actors.Server.Node.Start;
@@ -18,6 +19,19 @@ namespace Orleans.Hosting;
 /// <summary>Grain state in write-once registers.</summary>
 public static class GrainStorageSiloBuilderExtensions
 {
+    internal static ProviderKind Kind { get; } =
+        new(
+            "grain storage",
+            typeof(IGrainStorage),
+            nameof(AddWriteOnceGrainStorage),
+            "To move the states to WriteOnce, add the other provider under a new name, and set MoveFrom to that name: see docs/move.md.",
+            static type => type == typeof(MemoryGrainStorage) || type == typeof(MemoryGrainStorageWithLatency)
+        )
+        {
+            MayBeWrapped = true,
+            IsLazyWrapper = static type => type.Name == "MultitenantStorage",
+        };
+
     /// <summary>
     /// Keeps grain state in the registers of the silos themselves, so that it outlives any of them, without a database. A stale write
     /// throws <see cref="InconsistentStateException"/>. Needs <c>AddWriteOnce</c>.
@@ -26,14 +40,23 @@ public static class GrainStorageSiloBuilderExtensions
     /// class Cart([PersistentState("cart", "registers")] IPersistentState&lt;CartState&gt; cart) : Grain, ICart;
     /// </code>
     /// </summary>
+    /// <remarks>Replaces an earlier memory storage of this name. Any other earlier provider stays, and a later one replaces this storage:
+    /// the log and the status report both.</remarks>
     /// <param name="builder">The silo.</param>
     /// <param name="name">The name that grains use. <c>Default</c> is the storage of <see cref="Grain{TGrainState}"/> and of
     /// states without a name.</param>
     public static ISiloBuilder AddWriteOnceGrainStorage(this ISiloBuilder builder, string name)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        if (builder.Services.Any(service => service.ServiceType == typeof(IGrainStorage) && name.Equals(service.ServiceKey)))
-            return builder;
+        builder.ClaimGrainStorage(name, Demand.Ours);
+        return builder;
+    }
+
+    internal static void ClaimGrainStorage(this ISiloBuilder builder, string name, Demand demand) =>
+        ProviderClaim.Make(builder.Services, Kind, name, demand, _ => Register(builder, name));
+
+    private static void Register(ISiloBuilder builder, string name)
+    {
         builder.Services.AddGrainLogs();
         OrleansCheck.Add(builder.Services, Reliances.OfGrainStorage);
         builder.Services.AddSingleton(new StorageName(name));
@@ -47,7 +70,6 @@ public static class GrainStorageSiloBuilderExtensions
         builder.Services.AddKeyedSingleton(name, static (services, name) => new OwnStorage(Create(services, (string)name!)));
         builder.Services.AddGrainStorage(name, static (services, name) => services.GetRequiredKeyedService<OwnStorage>(name).Storage);
         builder.Services.AddKeyedSingleton(name, static (services, name) => MoveOf(services, (string)name!));
-        return builder;
     }
 
     /// <param name="builder">The silo.</param>

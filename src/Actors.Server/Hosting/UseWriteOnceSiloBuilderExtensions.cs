@@ -1,5 +1,6 @@
 using Actors;
 using Actors.ClusterClient.Orleans10;
+using Actors.Providers;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Settings;
@@ -9,6 +10,7 @@ using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Orleans.Providers;
 
 namespace Orleans.Hosting;
 
@@ -54,7 +56,7 @@ public static class UseWriteOnceSiloBuilderExtensions
         builder.UseWriteOnceClustering(static _ => { });
         services.AddSingleton(OpenStore);
         builder.AddWriteOnce(static (OptionsBuilder<WriteOnceOptions> _) => { });
-        builder.AddWriteOnceGrainStorageAsDefault();
+        builder.ClaimGrainStorage(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, Demand.Any);
         services.AddKeyedRegisters();
         LeaderElection.Add(services);
         MapSettingsFeed.Add(services, static services => services.GetRequiredService<IOptions<WriteOnceNodeOptions>>().Value.Nodes.Values);

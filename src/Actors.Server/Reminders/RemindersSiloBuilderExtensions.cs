@@ -1,3 +1,4 @@
+using Actors.Providers;
 using Actors.Server.Node;
 using Actors.Server.Node.Start;
 using Actors.Server.Reminders;
@@ -10,6 +11,18 @@ namespace Orleans.Hosting;
 /// <summary>Reminders in write-once registers.</summary>
 public static class RemindersSiloBuilderExtensions
 {
+    private static readonly ProviderKind Kind = new(
+        "reminder table",
+        typeof(IReminderTable),
+        nameof(UseWriteOnceReminders),
+        "To move the reminders to WriteOnce, add the other table first, copy its reminders, and then remove that table: see docs/move.md.",
+        static type => type.FullName == "Orleans.Runtime.ReminderService.InMemoryReminderTable"
+    )
+    {
+        MayBeWrapped = true,
+        TakesOver = true,
+    };
+
     /// <summary>
     /// Keeps the reminders of grains in the registers of the silos themselves, so that they outlive any of them, without a database. Needs
     /// <c>UseWriteOnce</c> or <c>AddWriteOnce</c> in the same silo. Every silo has the whole table in memory, about 1 KB for each reminder.
@@ -25,16 +38,18 @@ public static class RemindersSiloBuilderExtensions
     {
         builder.AddReminders();
         builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IConfigurationValidator, RegistersValidator>());
-        if (builder.Services.Any(service => service.ServiceType == typeof(WriteOnceReminderTable)))
-            return builder;
+        ProviderClaim.Make(builder.Services, Kind, null, Demand.Ours, _ => Register(builder));
+        return builder;
+    }
+
+    private static void Register(ISiloBuilder builder)
+    {
         SteadyClock.Add(builder.Services, ReminderTimeProviderNames.Reminders);
         builder.Services.AddSingleton<WriteOnceReminderTable>();
-        // The last table counts, so that another one can be added before it, to copy its reminders.
         builder.Services.AddSingleton<IReminderTable>(services => services.GetRequiredService<WriteOnceReminderTable>());
         ReminderFeature.Share(builder.Services);
         MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().ReadAsync);
         builder.AddOutgoingGrainCallFilter<TickDelivery>();
         builder.AddIncomingGrainCallFilter<TickDelivery>();
-        return builder;
     }
 }

@@ -4,13 +4,10 @@ using Actors.Operations;
 namespace Actors.Server.Streaming;
 
 /// <summary>The events of a stream provider that subscriptions did not take, as operators see them. The package <c>Actors.Streaming</c>
-/// adds one for each of its providers.</summary>
+/// adds one for each of its providers, with the name as its key.</summary>
 /// <remarks>All calls throw a <see cref="RegisterException"/> if no quorum answers.</remarks>
 internal interface IFailedDeliveries
 {
-    /// <summary>The name of the provider.</summary>
-    string Provider { get; }
-
     /// <summary>The failures that are neither sent again nor removed, the oldest first.</summary>
     Task<IReadOnlyList<StreamFailureStatus>> ListAsync(CancellationToken cancellationToken);
 

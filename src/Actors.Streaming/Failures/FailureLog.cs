@@ -56,8 +56,6 @@ internal sealed class FailureLog(
 
     private long _trimAt;
 
-    public string Provider => provider;
-
     /// <summary>Whether events of a stream may be recorded.</summary>
     /// <param name="stream">Their stream.</param>
     /// <param name="wasOffered">Whether the subscriber has had its time for these very events. Such failures come slowly.</param>
