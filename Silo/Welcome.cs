@@ -18,6 +18,8 @@ internal static class Welcome
         var lines = nodes.Zip(problems).Where(each => each.Second is not null).Select(each => $"Not ready: {each.Second}");
         if (ready.Length > 0)
             lines = lines.Prepend($"Ready: {string.Join(", ", ready)}");
+        if (settings.HasOrdersInGrains)
+            lines = lines.Append("  /orders    is decided by the grains of PaxosGrains.cs; the order desk has other orders");
         var url = HttpAddress.ToVisit(urls);
         Console.WriteLine(
             $"""

@@ -31,6 +31,13 @@ internal sealed class SiloCommand : SettingsCommand
             "Wait until the cluster adds this node: 'client cluster add'. Only with an empty --data; later it has no effect."
         );
         Add("--data", "DIR", SiloSettings.DataKey, $"Where the nodes keep their stores. [default: {SiloSettings.DefaultData}]");
+        Add(
+            "--orders",
+            "registers|grains",
+            SiloSettings.OrdersKey,
+            "What decides /orders: the product's registers, or the three plain grains of PaxosGrains.cs. "
+                + "Each has its own orders. [default: registers]"
+        );
         Add("--urls", "URL", HttpSettings.UrlsKey, $"Where HTTP is served. [default: {HttpSettings.DefaultUrls}]");
         Add(
             "--allowed-hosts",

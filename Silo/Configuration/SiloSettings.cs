@@ -25,6 +25,7 @@ namespace Actors.Silo.Configuration;
 /// <param name="Users">The first users on the list of users.</param>
 /// <param name="MapQuota">The quota of <c>/kv</c>.</param>
 /// <param name="LockQuota">The quota of <c>/locks</c>.</param>
+/// <param name="HasOrdersInGrains">Whether the three plain grains decide <c>/orders</c>.</param>
 internal sealed record SiloSettings(
     string Data,
     HttpSettings Http,
@@ -40,7 +41,8 @@ internal sealed record SiloSettings(
     ConnectionSettings Connections,
     IReadOnlyList<string> Users,
     MachineQuota MapQuota,
-    MachineQuota LockQuota
+    MachineQuota LockQuota,
+    bool HasOrdersInGrains
 )
 {
     public const string DataKey = "Actors:Data",
@@ -54,6 +56,7 @@ internal sealed record SiloSettings(
         TlsCertificateKey = "Actors:Tls:CertificateFile",
         TlsKeyKey = "Actors:Tls:KeyFile",
         InsecureKey = "Actors:Insecure",
+        OrdersKey = "Actors:Orders",
         UsersKey = "Users",
         MapQuotaKey = "Quotas:Map",
         LockQuotaKey = "Quotas:Locks";
@@ -90,7 +93,8 @@ internal sealed record SiloSettings(
             ConnectionSettings.From(configuration, configuration[NodeKey] is null ? nodes.Count : 1, Descriptors.Limit()),
             configuration.GetSection(UsersKey).Get<string[]>() ?? [],
             Quota(configuration, MapQuotaKey),
-            Quota(configuration, LockQuotaKey)
+            Quota(configuration, LockQuotaKey),
+            IsGrains(configuration[OrdersKey])
         );
         settings.Validate();
         return settings;
@@ -106,6 +110,11 @@ internal sealed record SiloSettings(
         text is "1" or "3" or "5"
             ? text[0] - '0'
             : throw new SettingsException($"--acceptors must be 3 or 5; it is '{text}'. Only a cluster of one node has 1.");
+
+    private static bool IsGrains(string? engine) =>
+        engine is null or "registers" or "grains"
+            ? engine == "grains"
+            : throw new SettingsException($"--orders must be registers or grains; it is '{engine}'.");
 
     private static IPAddress? Address(string? text) =>
         text is null ? null

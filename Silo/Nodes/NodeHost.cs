@@ -1,8 +1,10 @@
 using Actors.Pages.Tracing;
+using Actors.Rungs;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.Configuration;
 using Orleans.Dashboard;
+using Orleans.Storage;
 
 namespace Actors.Silo.Nodes;
 
@@ -44,9 +46,24 @@ internal static class NodeHost
         {
             SiloClustering.Configure(silo, address, settings);
             silo.AddRounds();
+            ConfigureRungs(silo, settings.HasOrdersInGrains);
             silo.AddDashboard(options => options.CounterUpdateIntervalMs = DashboardIntervalMs);
             silo.Configure<GrainDirectoryOptions>(options => options.CacheSize = DirectoryCacheSize);
         });
         return builder.Build();
+    }
+
+    private static void ConfigureRungs(ISiloBuilder silo, bool hasOrdersInGrains)
+    {
+        // Orleans hosts every grain class that the program references.
+        silo.Services.PostConfigure<GrainTypeOptions>(grains =>
+            grains.Classes.RemoveWhere(grain =>
+                grain.Assembly == typeof(PaxosRegisters).Assembly && (!hasOrdersInGrains || grain.IsAssignableTo(typeof(ICoordinatorGrain)))
+            )
+        );
+        if (!hasOrdersInGrains)
+            return;
+        silo.AddWriteOnceGrainStorage(PaxosRegisters.Storage);
+        silo.Services.AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>(PaxosRegisters.Storage);
     }
 }

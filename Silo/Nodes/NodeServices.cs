@@ -8,6 +8,7 @@ namespace Actors.Silo.Nodes;
 /// <summary>The interfaces of a node, from one start to its stop.</summary>
 /// <param name="Grains">The grains, as this silo calls them.</param>
 /// <param name="Registers">The registers.</param>
+/// <param name="States">The stored states of grains.</param>
 /// <param name="Inspector">Shows the state of the nodes and their acceptors.</param>
 /// <param name="Rounds">Shows the messages about registers.</param>
 /// <param name="Figures">Shows the figures of the nodes.</param>
@@ -16,6 +17,7 @@ namespace Actors.Silo.Nodes;
 internal sealed record NodeServices(
     IGrainFactory Grains,
     ILogRegisters Registers,
+    IGrainStates States,
     IClusterInspector Inspector,
     IRoundWatch Rounds,
     IClusterFigures Figures,
@@ -27,6 +29,7 @@ internal sealed record NodeServices(
         new(
             services.GetRequiredService<IGrainFactory>(),
             (ILogRegisters)services.GetRequiredService<IRegisters>(),
+            services.GetRequiredService<IGrainStates>(),
             services.GetRequiredService<IClusterInspector>(),
             services.GetRequiredService<IRoundWatch>(),
             services.GetRequiredService<IClusterFigures>(),

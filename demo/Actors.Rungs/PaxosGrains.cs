@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Actors.Protocol.Register;
 using Orleans.Concurrency;
 
@@ -40,7 +41,9 @@ internal interface IPaxosAcceptorGrain : IGrainWithStringKey
 /// <summary>Begins with nothing promised and nothing accepted: the state without a record. It is not reentrant, so no message is answered
 /// while the state of another is being written.</summary>
 [GrainType("rungs-acceptor")]
-internal sealed class AcceptorGrain([PersistentState("acceptor")] IPersistentState<AcceptorState> storage) : Grain, IPaxosAcceptorGrain
+internal sealed class PaxosAcceptorGrain([PersistentState("acceptor", PaxosRegisters.Storage)] IPersistentState<AcceptorState> storage)
+    : Grain,
+        IPaxosAcceptorGrain
 {
     private bool _isStored;
 
@@ -82,7 +85,9 @@ internal interface IPaxosProposerGrain : IGrainWithStringKey
 
 /// <summary>A ballot is (round, incarnation, sequence). Each activation has an incarnation of its own, and counts its ballots.</summary>
 [GrainType("rungs-proposer")]
-internal sealed class ProposerGrain([PersistentState("incarnation")] IPersistentState<long> storage) : Grain, IPaxosProposerGrain
+internal sealed class PaxosProposerGrain([PersistentState("incarnation", PaxosRegisters.Storage)] IPersistentState<long> storage)
+    : Grain,
+        IPaxosProposerGrain
 {
     private long _incarnation;
     private long _sequence;
@@ -105,7 +110,7 @@ internal sealed class ProposerGrain([PersistentState("incarnation")] IPersistent
 /// <summary>Has a value chosen, and learns it. It remembers nothing between calls, so any number of activations and calls may run at
 /// once.</summary>
 [GrainType("rungs-write-once"), StatelessWorker, Reentrant]
-internal sealed class WriteOnceGrain : Grain, IPaxosGrain
+internal sealed class PaxosGrain : Grain, IPaxosGrain
 {
     private const int Acceptors = 3,
         Majority = Acceptors / 2 + 1,
@@ -125,6 +130,7 @@ internal sealed class WriteOnceGrain : Grain, IPaxosGrain
             // Phase 1: a majority promises to accept nothing below this ballot, and says what it has accepted. Any two majorities share an
             // acceptor. So if a value was chosen at a lower ballot, at least one of these promises has it.
             var prepare = await GrainFactory.GetGrain<IPaxosProposerGrain>(key).PrepareAsync(++round);
+            var began = Stopwatch.GetTimestamp();
             var replies = await AskAsync(key, prepare);
             if (replies.OfType<Chosen>().FirstOrDefault() is { } known)
                 return new Outcome(OutcomeKind.Decided, known.Proposal, replies.Count, rounds);
@@ -150,10 +156,10 @@ internal sealed class WriteOnceGrain : Grain, IPaxosGrain
             }
 
             // Another proposer is ahead, or acceptors are silent. The next round is above all that was promised. The pause is random, since
-            // two proposers in step could overtake each other without end.
+            // two proposers in step could overtake each other without end. It grows with the time of a round, which is the storage's.
             answered = replies.Count;
             round = replies.OfType<Nack>().Select(nack => nack.Promised.Round).Append(round).Max();
-            await Task.Delay(Random.Shared.Next(10 * rounds));
+            await Task.Delay(Random.Shared.Next((int)Math.Clamp(Stopwatch.GetElapsedTime(began).TotalMilliseconds, 10, 1000) * rounds));
         }
         // The last accept request may still reach a majority. So neither result says that the proposal has lost.
         return new Outcome(answered < Majority ? OutcomeKind.NoQuorum : OutcomeKind.Unknown, null, answered, RoundsMax);

@@ -15,9 +15,12 @@ public sealed class Database
     /// <summary>What happens to the next write of a grain.</summary>
     public Func<GrainId, WriteFault> Fault { get; set; } = _ => WriteFault.None;
 
-    /// <summary>Makes this the default storage of a silo.</summary>
+    /// <summary>How long a write takes.</summary>
+    public TimeSpan Latency { get; set; }
+
+    /// <summary>Makes this the storage of the Paxos grains in a silo.</summary>
     public void AddTo(ISiloBuilder silo) =>
-        silo.Services.AddGrainStorage("Default", (services, _) =>
+        silo.Services.AddGrainStorage(PaxosRegisters.Storage, (services, _) =>
             new Connection(
                 this,
                 new OrleansGrainStorageSerializer(services.GetRequiredService<Serializer>()),
@@ -40,6 +43,7 @@ public sealed class Database
             var (key, next) = ((stateName, grainId), (serializer.Serialize(grainState.State), Guid.NewGuid().ToString()));
             var fault = database.Fault(grainId);
             await Task.Yield();
+            await Task.Delay(database.Latency);
             if (fault == WriteFault.Before)
                 throw new IOException("The write failed before it took effect.");
             if (!(grainState.ETag is { } etag ? TryReplace(key, etag, next) : database._rows.TryAdd(key, next)))

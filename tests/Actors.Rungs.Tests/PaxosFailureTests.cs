@@ -13,7 +13,18 @@ public sealed class PaxosFailureTests(PaxosFixture fixture) : IDisposable
 
     private readonly string _key = $"failure/{Guid.NewGuid():N}";
 
-    public void Dispose() => fixture.Database.Fault = _ => WriteFault.None;
+    public void Dispose() => (fixture.Database.Fault, fixture.Database.Latency) = (_ => WriteFault.None, TimeSpan.Zero);
+
+    [Fact]
+    public async Task Eight_proposers_on_a_slow_storage_stop_overtaking_each_other()
+    {
+        fixture.Database.Latency = TimeSpan.FromMilliseconds(80);
+        var registers = new PaxosRegisters(fixture.Here);
+        var outcomes = await Task.WhenAll(
+            Enumerable.Range(0, 80).Select(caller => registers.ProposeAsync(new RegisterKey($"{_key}/{caller / 8}"), New($"{caller}")))
+        );
+        Assert.All(outcomes, outcome => Assert.Equal(OutcomeKind.Decided, outcome.Kind));
+    }
 
     [Fact]
     public async Task A_vote_that_was_never_stored_is_never_given()
@@ -128,15 +139,8 @@ public sealed class PaxosFailureTests(PaxosFixture fixture) : IDisposable
         Outcome? outcome = null;
         await Eventually.IsAsync("an outcome that is known", async () =>
         {
-            try
-            {
-                outcome = await call();
-                return outcome.Kind is OutcomeKind.Decided or OutcomeKind.Undecided;
-            }
-            catch (Exception exception) when (exception is TimeoutException or OrleansException)
-            {
-                return false;
-            }
+            outcome = await call();
+            return outcome.Kind is OutcomeKind.Decided or OutcomeKind.Undecided;
         });
         return outcome!;
     }

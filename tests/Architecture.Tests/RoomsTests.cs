@@ -60,6 +60,7 @@ public sealed class RoomsTests
             "Actors.Log",
             "Actors.Node",
             "Actors.Pages",
+            "Actors.Rungs",
             "Actors.Server",
         ],
         ["Client"] =

@@ -5,6 +5,7 @@ using Actors.Node.Http;
 using Actors.Server.Http;
 using Actors.Silo.Http.Login;
 using Actors.Silo.Http.Problems;
+using Actors.Silo.Nodes;
 
 namespace Actors.Silo.Http.Orders;
 
@@ -26,7 +27,7 @@ internal static class OrderListEndpoints
         [Description("pending, shipped or cancelled; all if absent.")] string? state,
         [Description("Only orders after this id; from the first if absent.")] string? after,
         [Description("The most orders, 1 to 1000; 100 if absent.")] int? limit,
-        IRegisters registers,
+        IOrderDesks desks,
         HttpContext context,
         CancellationToken cancellationToken
     )
@@ -47,7 +48,7 @@ internal static class OrderListEndpoints
             throw Malformed($"limit is 1 to {LimitMax}, not {limit}.");
         try
         {
-            var page = await new OrderList(registers).ListAsync(StateOf(state), after, most, cancellationToken);
+            var page = await desks.ListAsync(StateOf(state), after, most, cancellationToken);
             var next = $"/orders?{(state is null ? "" : $"state={state}&")}limit={most}&after={Uri.EscapeDataString(page.Next ?? "")}";
             return new([.. page.Orders.Select(OrderModel.Of)], page.Next is null ? null : next);
         }

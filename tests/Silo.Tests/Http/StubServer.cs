@@ -100,6 +100,9 @@ internal sealed class StubServer : IAsyncDisposable
     /// <summary>Asks two desks for each answer, as if the node of the first one had stopped in between.</summary>
     private sealed class Desks(IRegisters registers, TimeProvider time, OrderHistory history) : IOrderDesks
     {
+        public Task<OrderPage> ListAsync(OrderState? state, string? after, int limit, CancellationToken cancellationToken) =>
+            new OrderList(registers).ListAsync(state, after, limit, cancellationToken);
+
         public async Task<T> AskAsync<T>(Func<OrderDesk, CancellationToken, Task<T>> ask, CancellationToken cancellationToken)
         {
             await ask(new OrderDesk(registers, time, history), cancellationToken);

@@ -2,10 +2,10 @@ using System.Net;
 
 namespace Actors.Silo.Tests;
 
-[Collection(SharedSiloCollection.Name)]
-public sealed class OrderEndpointTests(SharedSilo silo)
+/// <summary>What <c>/orders</c> does on either engine.</summary>
+public abstract class OrderContract
 {
-    private HttpClient Client => silo.Client;
+    protected abstract HttpClient Client { get; }
 
     [Fact]
     public async Task An_order_is_placed_once()
@@ -152,16 +152,6 @@ public sealed class OrderEndpointTests(SharedSilo silo)
     }
 
     [Fact]
-    public async Task An_order_is_nothing_but_registers()
-    {
-        var id = Answers.NewKey();
-        (await PlaceAsync(id)).Dispose();
-        (await Client.PostAsync($"/orders/{id}/ship", null)).Dispose();
-        using var outcome = await Client.GetAsync($"/registers/orders/{id}/outcome");
-        Assert.Equal("Shipped", (await outcome.JsonAsync()).GetProperty("state").GetString());
-    }
-
-    [Fact]
     public async Task Orders_are_listed_by_state_page_by_page()
     {
         var id = Answers.NewKey();
@@ -199,6 +189,6 @@ public sealed class OrderEndpointTests(SharedSilo silo)
         await answer.RequireProblemAsync(HttpStatusCode.BadRequest, "malformed-request");
     }
 
-    private Task<HttpResponseMessage> PlaceAsync(string id, string customer = "Ada") =>
+    protected Task<HttpResponseMessage> PlaceAsync(string id, string customer = "Ada") =>
         Client.PostAsync("/orders", Answers.Json($$"""{"id":"{{id}}","customer":"{{customer}}","items":[{"sku":"A-100","quantity":2}]}"""));
 }
