@@ -1,4 +1,3 @@
-using Actors;
 using Bank;
 using Orleans.Configuration;
 
@@ -35,48 +34,7 @@ builder.Services.AddClusterSingleton<Auditor>("auditor");
 builder.Services.AddSingleton<Teller>();
 
 var app = builder.Build();
-
-// Until the others notice that a node has died, calls of its grains fail, and transactions with them. Nothing is wrong with the request.
-app.Use(
-    async (http, next) =>
-    {
-        try
-        {
-            await next(http);
-        }
-        catch (Exception exception) when (exception is OrleansException or TimeoutException or RegisterException)
-        {
-            app.Logger.LogWarning("{Path} answers 503: {Problem}", http.Request.Path, exception.GetBaseException().Message.Split('\n')[0]);
-            http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
-            http.Response.Headers.RetryAfter = "1";
-            await http.Response.WriteAsync("A node may just have died. Ask again: a payment is made once.\n");
-        }
-    }
-);
-
-// A payment may be repeated under its id, at any node: it is made once.
-var payments = app.MapGroup("/payments/{id}")
-    .AddEndpointFilter(
-        async (call, next) =>
-            call.GetArgument<Payment>(0).IsPossible()
-                ? await next(call)
-                : Results.BadRequest($"Customers: {string.Join(", ", Teller.Customers)}")
-    );
-payments.MapPut("/", ([AsParameters] Payment payment, Teller teller) => teller.PayAsync(payment));
-payments.MapPut("/later", ([AsParameters] Payment payment, IGrainFactory grains) =>
-    grains.GetGrain<ILaterPayment>(payment.Id).SetAsync(payment)
-);
-payments.MapPut("/often", ([AsParameters] Payment payment, IGrainFactory grains) =>
-    grains.GetGrain<IStandingOrder>(payment.Id).SetAsync(payment)
-);
-
-app.MapGet("/accounts/{customer}", (string customer, IGrainFactory grains) => grains.GetGrain<IAccount>(customer).ReadAsync());
-app.MapGet("/inboxes/{customer}", (string customer, IGrainFactory grains) => grains.GetGrain<IInbox>(customer).ReadAsync());
-app.MapPost("/receipts/{text}", (string text, IGrainFactory grains) => grains.GetGrain<IPrinter>("lobby").PrintAsync(text));
-app.MapGet("/sum", (Teller teller) => teller.SumAsync());
-app.MapGet("/auditor", async (ILeaderElection election, CancellationToken closed) =>
-    await election.WatchAsync("auditor", closed).FirstAsync(closed)
-);
+app.MapBank();
 
 // Registers, the map and locks for other programs. This asks for no login, so it is for a closed network.
 if (app.Configuration.GetValue<bool>("AnonymousApi"))
