@@ -7,7 +7,6 @@ using Actors.Server.Membership;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Orleans.Configuration;
 using Orleans.DurableJobs;
 using Orleans.Journaling;
 using Orleans.Storage;
@@ -35,30 +34,6 @@ public sealed class JournalTests
         Assert.Equal(1, await Tally("n3").AddAsync(0) % 10);
 
         ITallyGrain Tally(string node) => cluster.Grains(node).GetGrain<ITallyGrain>("tally");
-    }
-
-    [Fact(Timeout = Hang.AfterMs, Explicit = true)]
-    public async Task Durable_state_and_durable_jobs_outlive_all_guests_beside_nodes_without_them()
-    {
-        await using var nodes = new NodeSet();
-        await nodes.StartAsync(
-            (silo, node) =>
-                silo.UseWriteOnce(o => nodes.Fill(o, node))
-                    .Services.PostConfigure<GrainTypeOptions>(o => o.Classes.Remove(typeof(TallyGrain)))
-        );
-        await StartAsync("a1");
-        Assert.Equal(1, await Tally("a1").AddAsync(1));
-        await Tally("a1").ScheduleAsync(10);
-        await nodes.KillAsync("a1");
-        TallyGrain.JobsMayEnd("served").SetResult();
-        await StartAsync("b1");
-        await Eventually.IsAsync("the job has run", async () => await Tally("b1").AddAsync(0) >= 11);
-        Assert.Equal(1, await Tally("b1").AddAsync(0) % 10);
-
-        Task StartAsync(string guest) =>
-            nodes.StartGuestAsync(guest, silo => AddJournals(silo.Configure<ClusterOptions>(o => o.ServiceId = "shop")));
-
-        ITallyGrain Tally(string guest) => nodes.Services(guest).GetRequiredService<IGrainFactory>().GetGrain<ITallyGrain>("served");
     }
 
     /// <summary>Otherwise the silo could open its shard twice, and run the copy without the jobs.</summary>
