@@ -30,7 +30,7 @@ public sealed partial class DashboardTests(Application application)
         Assert.Matches("(?s)survives the loss of zone zone-n3, but of no node elsewhere.*2 of 3 nodes are in theirs", page);
         Assert.Matches("(?s)data-zone=\"zone-n1\".*>n1<.*>50 %<.*>n2 moves to b<.*data-zone=\"zone-n3\".*tone-bad\">n3 silent<", page);
         Assert.Contains("data-epoch=\"7\"", page, StringComparison.Ordinal);
-        Assert.Contains("The way back to 0.5 is closed", page, StringComparison.Ordinal);
+        Assert.Contains("The way back to 0.6 is closed", page, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert", page, StringComparison.Ordinal);
     }
 

@@ -52,7 +52,7 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
                     },
                 ],
                 Epoch = 7,
-                Format = 11,
+                Format = 15,
                 Decides = true,
                 Survives = new() { Zones = ["zone-n3"] },
                 Nodes =

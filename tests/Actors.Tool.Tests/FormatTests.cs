@@ -10,7 +10,7 @@ public sealed class FormatTests : FakeNodeTests
     {
         Name = "n2",
         State = NodeState.Voting,
-        LatestFormat = 11,
+        LatestFormat = 14,
     };
 
     private static readonly ClusterStatus Due = new()
@@ -27,7 +27,7 @@ public sealed class FormatTests : FakeNodeTests
     public async Task Begin_waits_for_a_format_that_is_due(string despiteClients, params string[] options)
     {
         var (asked, looks) = ("", 0);
-        Node.Answers["GET cluster"] = context => context.Response.WriteAsJsonAsync(++looks < 3 ? Due : Due with { Format = 11 });
+        Node.Answers["GET cluster"] = context => context.Response.WriteAsJsonAsync(++looks < 3 ? Due : Due with { Format = 14 });
         Node.Answers["POST cluster/format/begin"] = context =>
         {
             asked = context.Request.Query["despiteClients"].ToString();
@@ -35,7 +35,7 @@ public sealed class FormatTests : FakeNodeTests
         };
         Assert.Equal(0, await Tool.RunAsync(["format", "begin", .. options]));
         Assert.Equal(despiteClients, asked);
-        Assert.StartsWith("The cluster works in format 11.", Tool.Output, StringComparison.Ordinal);
+        Assert.StartsWith("The cluster works in format 14.", Tool.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class FormatTests : FakeNodeTests
         upgraded.Status = Due with { Nodes = nodes, FormatHeld = true };
         upgraded.Answers["POST cluster/format/hold"] = Accept;
         Assert.Equal(0, await Tool.RunAsync(command));
-        Assert.Contains("format 11 is held back", Tool.Output, StringComparison.Ordinal);
+        Assert.Contains("format 14 is held back", Tool.Output, StringComparison.Ordinal);
     }
 
     [Fact]

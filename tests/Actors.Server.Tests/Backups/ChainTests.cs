@@ -71,13 +71,13 @@ public sealed class ChainTests : IAsyncDisposable, IProgress<BackupEvent>
     public async Task It_waits_for_its_format_and_begins_anew_when_notes_overflow()
     {
         await _nodes.StartInFormatAsync(FormatRange.Second);
-        await WriteAsync("ada", "of format 12");
+        await WriteAsync("ada", "of format 10");
         using var node = Follow();
-        await SaysAsync("need format 13");
+        await SaysAsync("need format 14");
         var stores = _nodes.Nodes.Keys.Select(name => _nodes.Services(name).GetRequiredService<RegisterHost>().Node).ToList();
         Assert.All(stores, store => Assert.Null(store.Inspect(NodeKeys.OwnChanges).Chosen));
         await _nodes.UpgradeAsync();
-        Assert.Equal(["of format 12"], await ReadAsync(await NextMomentAsync()));
+        Assert.Equal(["of format 10"], await ReadAsync(await NextMomentAsync()));
 
         await LimitAsync(1);
         await Eventually.IsAsync("the notes overflow", async () =>

@@ -25,7 +25,7 @@ public sealed class FeedStoryTests
         var feeds = node.GetRequiredService<IStateFeeds>();
         await _mirror.SetAsync(node, "a", 1);
         await Eventually.IsAsync("it says why it waits", async () =>
-            await feeds.ListAsync(End) is [{ Phase: FeedPhase.Waiting, Detail: { } why }] && why.Contains("format 13")
+            await feeds.ListAsync(End) is [{ Phase: FeedPhase.Waiting, Detail: { } why }] && why.Contains("format 10")
         );
         await Assert.ThrowsAsync<InvalidOperationException>(() => feeds.PauseAsync(_mirror.Name, End));
         await nodes.UpgradeAsync();

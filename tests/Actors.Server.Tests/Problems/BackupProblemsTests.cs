@@ -39,7 +39,7 @@ public sealed class BackupProblemsTests
         await using var nodes = new NodeSet();
         await nodes.StartInFormatAsync(FormatRange.Second);
         await Get<IRegisters>("n1").WriteOnce<int>("data").TryInitializeAsync(1, cancellationToken: Token);
-        Assert.Contains("from format 13 on", await Own("n1").ExpectAsync(null), StringComparison.Ordinal);
+        Assert.Contains("from format 14 on", await Own("n1").ExpectAsync(null), StringComparison.Ordinal);
         Assert.Null(await UntilAsync("n1", problem: null));
 
         await nodes.UpgradeAsync();

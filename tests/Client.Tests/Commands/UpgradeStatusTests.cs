@@ -36,15 +36,15 @@ public sealed class UpgradeStatusTests
     {
         var status = new ClusterStatus
         {
-            Format = 10,
-            Nodes = [new() { Name = "n1", LatestFormat = 11 }],
+            Format = 14,
+            Nodes = [new() { Name = "n1", LatestFormat = 15 }],
             EarlierGuests = ["web"],
         };
-        Assert.Equal("The way back to 0.5 is open.", status.WayBack);
+        Assert.Equal("The way back to 0.6 is open.", status.WayBack);
         Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
-        Assert.Equal("The way back to 0.5 is closed: it does not read format 11.", (status with { Format = 11 }).WayBack);
+        Assert.Equal("The way back to 0.6 is closed: it does not read format 15.", (status with { Format = 15 }).WayBack);
         Assert.Empty((status with { BeganWithThisRelease = true }).WayBack);
-        Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 10 }] }).WayBack);
+        Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 14 }] }).WayBack);
     }
 
     [Theory]
