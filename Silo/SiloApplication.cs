@@ -69,7 +69,7 @@ internal static class SiloApplication
                     $"Warning: this process may open {limit} descriptors, and {count} nodes "
                         + $"need {ConnectionSettings.Kept(count)} or more. Raise ulimit -n."
                 );
-            await application.StartHttpAsync(settings.Http, stop.Told);
+            await HttpHosting.StartAsync(application.StartAsync, settings.Http, stop.Told);
             OpenAddresses.RefuseHttp(settings, application.Urls);
             await nodes.StartAsync(application.Lifetime.ApplicationStopping);
             await application.Services.GetRequiredService<ServedMachines>().ReadAsync().WaitAsync(application.Lifetime.ApplicationStopping);
@@ -80,7 +80,7 @@ internal static class SiloApplication
         finally
         {
             stop.Begin(exitCode: stop.Told.IsCancellationRequested ? 0 : 1);
-            await application.StopHttpAsync();
+            await HttpHosting.StopAsync(application.StopAsync);
             await nodes.StopAsync();
         }
     }

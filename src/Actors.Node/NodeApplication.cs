@@ -21,6 +21,7 @@ internal static class NodeApplication
             foreach (var key in NodeSettings.UnknownKeys(builder.Configuration))
                 await Console.Error.WriteLineAsync($"Warning: the setting {key} is unknown, and has no effect. --help lists the settings.");
             builder.AddNodeHttp(settings);
+            HttpServer.TakeFromHost(builder);
             NodeSilo.AddTo(builder);
             await using var application = builder.Build();
             await RunAsync(application, settings, stop);
@@ -43,11 +44,13 @@ internal static class NodeApplication
     {
         var (node, silo) = (ReadNode(application.Services), application.Services.GetRequiredService<NodeSilo>());
         application.UseNodeHttp(settings);
-        silo.Starting += () => NodeHttp.RefuseOpen(settings, application.Urls);
+        var http = HttpServer.Of(application);
         using var told = stop.Told.Register(application.Lifetime.StopApplication);
         try
         {
-            await application.StartHttpAsync(settings.Http, stop.Told);
+            await HttpHosting.StartAsync(http.StartAsync, settings.Http, stop.Told);
+            NodeHttp.RefuseOpen(settings, application.Urls);
+            await silo.JoinAsync(application, stop.Told);
             var cluster = application.Services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId;
             var problem = await silo.ProblemAsync(WriteOnceHealthChecksBuilderExtensions.Node);
             Console.WriteLine(Welcome.Of(node, cluster, problem, HttpAddress.ToVisit(application.Urls), settings.Api));
@@ -56,9 +59,10 @@ internal static class NodeApplication
         finally
         {
             stop.Begin(exitCode: stop.Told.IsCancellationRequested ? 0 : 1);
-            await application.StopHttpAsync();
+            application.Lifetime.StopApplication();
+            await HttpHosting.StopAsync(http.StopAsync);
             if (application.Lifetime.ApplicationStarted.IsCancellationRequested)
-                await silo.LeaveAsync();
+                await silo.LeaveAsync(application);
         }
     }
 

@@ -18,18 +18,17 @@ internal static class HttpHosting
         builder.WebHost.ConfigureKestrel(kestrel =>
             (kestrel.AddServerHeader, kestrel.Limits.MaxRequestBodySize) = (false, RegisterValue.MaxBytes)
         );
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = StopWithin);
         builder.Services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = true);
         // The setting of this name is read by RequestHosts.
         builder.Services.Configure<HostFilteringOptions>(hosts => hosts.AllowedHosts = [HttpSettings.AnyHost]);
         builder.Services.AddMetricsExport();
     }
 
-    public static async Task StartHttpAsync(this WebApplication application, HttpSettings settings, CancellationToken cancellationToken)
+    public static async Task StartAsync(Func<CancellationToken, Task> start, HttpSettings settings, CancellationToken cancellationToken)
     {
         try
         {
-            await application.StartAsync(cancellationToken);
+            await start(cancellationToken);
         }
         catch (Exception exception)
             when (exception is InvalidOperationException or CryptographicException && settings.Urls.Any(HttpAddress.IsHttps))
@@ -46,11 +45,12 @@ internal static class HttpHosting
         }
     }
 
-    public static async Task StopHttpAsync(this WebApplication application)
+    public static async Task StopAsync(Func<CancellationToken, Task> stop)
     {
+        using var late = new CancellationTokenSource(StopWithin);
         try
         {
-            await application.StopAsync();
+            await stop(late.Token);
         }
         catch (Exception exception) when (exception is OperationCanceledException or AggregateException)
         {

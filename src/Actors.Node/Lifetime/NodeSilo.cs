@@ -8,31 +8,21 @@ using Orleans.Configuration;
 
 namespace Actors.Node.Lifetime;
 
-/// <summary>The silo of the node. A host would make and start it before HTTP, and no probe would be answered while the node waits for its
-/// address or its peers. So this starts it after HTTP, and stops it after HTTP.</summary>
-internal sealed partial class NodeSilo(IServiceProvider services, ILogger<NodeSilo> logger) : IHostedLifecycleService
+/// <summary>The silo of the node. The host starts and stops all its services, as in an application.</summary>
+internal sealed partial class NodeSilo(IServiceProvider services, ILogger<NodeSilo> logger) : IHostedService
 {
     /// <summary>Together with the time that HTTP takes before, it is less than <see cref="StopSignal.Limit"/>.</summary>
     private static readonly TimeSpan GoodbyeWithin = TimeSpan.FromSeconds(6.5);
 
-    private volatile IHostedService[]? _parts;
-
-    /// <summary>Runs once HTTP listens, and may refuse the start.</summary>
-    public event Action? Starting;
-
     /// <summary>Whether the services of the silo can be asked for without a wait.</summary>
-    public bool IsMade => _parts is not null;
+    private volatile bool _isMade;
 
     public static void AddTo(WebApplicationBuilder builder)
     {
-        var (services, others) = (builder.Services, builder.Services.ToHashSet());
-        builder.UseOrleans(silo => silo.UseWriteOnceLocalhost());
-        foreach (var part in services.Except(others).Where(service => service.ServiceType == typeof(IHostedService)).ToList())
-        {
-            services.Remove(part);
-            services.AddKeyedSingleton(nameof(NodeSilo), (provider, _) => Make(provider, part));
-        }
+        var services = builder.Services;
         services.AddSingleton<NodeSilo>().AddHostedService(provider => provider.GetRequiredService<NodeSilo>());
+        builder.UseOrleans(silo => silo.UseWriteOnceLocalhost());
+        services.Configure<HostOptions>(host => host.ShutdownTimeout = GoodbyeWithin);
         services.AddSingleton<IFatalErrorHandler, RestartOfProcess>();
         // Orleans places a grain on any silo that has its class, and its packages bring some for applications, such as storage in memory.
         services.PostConfigure<GrainTypeOptions>(grains =>
@@ -43,21 +33,18 @@ internal sealed partial class NodeSilo(IServiceProvider services, ILogger<NodeSi
     /// <summary>Why a health check fails; null if it does not.</summary>
     public async Task<string?> ProblemAsync(string check)
     {
-        if (!IsMade)
+        if (!_isMade)
             return "The node is resolving its address and opening its stores.";
         var entry = (await services.GetRequiredService<HealthCheckService>().CheckHealthAsync(each => each.Name == check)).Entries[check];
         return entry.Status == HealthStatus.Healthy ? null : entry.Description;
     }
 
-    public async Task StartedAsync(CancellationToken cancellationToken)
+    public async Task JoinAsync(IHost host, CancellationToken cancellationToken)
     {
-        Starting?.Invoke();
         try
         {
             RequireFreePorts();
-            _parts = [.. services.GetKeyedServices<IHostedService>(nameof(NodeSilo))];
-            foreach (var part in _parts)
-                await part.StartAsync(cancellationToken);
+            await host.StartAsync(cancellationToken);
         }
         catch (OrleansConfigurationException exception)
         {
@@ -71,7 +58,7 @@ internal sealed partial class NodeSilo(IServiceProvider services, ILogger<NodeSi
     }
 
     /// <summary>Says goodbye to the other silos. Without a majority, Orleans would try that for minutes.</summary>
-    public async Task LeaveAsync()
+    public async Task LeaveAsync(IHost host)
     {
         using var late = new CancellationTokenSource(GoodbyeWithin);
         if (await ProblemAsync(WriteOnceHealthChecksBuilderExtensions.Quorum) is not null)
@@ -79,26 +66,17 @@ internal sealed partial class NodeSilo(IServiceProvider services, ILogger<NodeSi
             LogNoGoodbye();
             await late.CancelAsync();
         }
-        foreach (var part in Enumerable.Reverse(_parts!))
-            await part.StopAsync(late.Token).WaitAsync(late.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await host.StopAsync(late.Token).WaitAsync(late.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    /// <summary>The host constructs all hosted services before it starts the first one.</summary>
+    Task IHostedService.StartAsync(CancellationToken cancellationToken)
+    {
+        _isMade = true;
+        return Task.CompletedTask;
+    }
 
-    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    private static IHostedService Make(IServiceProvider services, ServiceDescriptor part) =>
-        (IHostedService)(
-            part.ImplementationInstance
-            ?? part.ImplementationFactory?.Invoke(services)
-            ?? ActivatorUtilities.CreateInstance(services, part.ImplementationType!)
-        );
+    Task IHostedService.StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     private void RequireFreePorts()
     {
