@@ -49,15 +49,15 @@ internal sealed class ClusterProposer : IDisposable
         (Cluster, Format) = (ClusterOf(handshake), handshake.Format);
         // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
         var ids = new ProposerIds(_name, incarnation: 1, Random.Shared);
-        var engine = new ProposerEngine(layout, ids, new ProposerOptions(), Random.Shared, _decided);
         _proposer = new ProposerLoop(
             _name,
-            engine,
+            () => new ProposerEngine(layout, ids, new ProposerOptions(), Random.Shared, _decided),
             (node, request, token) => _routes!.SendAsync(node, request, token),
             MessageTimeout,
             time,
             suspicion => _routes!.OnSuspicion(suspicion),
-            _ => _isBroken = true
+            // The routes remember what the failed engine suspected, so calls go on with the next proposer.
+            _ => End()
         );
         // Last, because it looks for nodes at once, and ends the proposer when a node has another fingerprint.
         _routes = new Routes(routes, layout, endpoint, handshake, time, Dispose);

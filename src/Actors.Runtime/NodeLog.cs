@@ -19,8 +19,11 @@ internal static partial class NodeLog
     [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} does not vote: {Problem}")]
     public static partial void Refuses(this ILogger logger, string node, string problem);
 
-    [LoggerMessage(Level = LogLevel.Critical, Message = "Node {Node} does not vote: {Problem}")]
-    public static partial void Fails(this ILogger logger, Exception exception, string node, string problem);
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "A proposer of node {Node} failed, and has been restarted. Its open calls end with an unknown outcome."
+    )]
+    public static partial void ProposerRestarted(this ILogger logger, Exception exception, string node);
 
     [LoggerMessage(
         Level = LogLevel.Error,

@@ -53,12 +53,12 @@ internal sealed class NodeProposers : IDisposable
         {
             var proposer = new ProposerLoop(
                 _settings.Node,
-                new ProposerEngine(_rules.Layout, _ids, _settings.Proposer, Random.Shared, _decided, _rules.Marks),
+                NewEngine,
                 _ask,
                 _settings.MessageTimeout,
                 _settings.Time,
                 OnSuspicion,
-                OnBroken,
+                failure => _logger.ProposerRestarted(failure, _settings.Node),
                 _metrics?.Calls
             );
             _all = [.. _all, proposer];
@@ -115,12 +115,10 @@ internal sealed class NodeProposers : IDisposable
         Stop();
     }
 
-    private void OnBroken(Exception exception)
+    private ProposerEngine NewEngine()
     {
-        var reason = $"Its proposer failed: {exception.Message} This is a bug. The proposer has stopped; restart the node.";
-        _rules.Stop(reason);
-        _logger.Fails(exception, _settings.Node, reason);
-        Stop();
+        var marks = _rules.Marks;
+        return new(marks.Layout, _ids, _settings.Proposer, Random.Shared, _decided, marks);
     }
 
     private void OnSuspicion(Suspicion suspicion)

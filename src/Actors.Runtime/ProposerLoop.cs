@@ -8,20 +8,28 @@ namespace Actors.Runtime;
 
 /// <summary>Runs the <see cref="ProposerEngine"/> of a node or client: calls it under a lock, one call at a time, and then does what it
 /// asks for. The engine makes all decisions; this class has only the clock, the lock and the sending.</summary>
+/// <remarks>After an exception, such as a lack of memory, the engine may be in any state, so a new one takes its place. That is as safe as
+/// a crash of the proposer: ids are never reused, and open calls end with an unknown outcome.</remarks>
 internal sealed class ProposerLoop : IDisposable
 {
+    private static readonly TimeSpan RestartPause = TimeSpan.FromMilliseconds(100),
+        TimeoutMax = TimeSpan.MaxValue / 2;
+
     private readonly Lock _lock = new();
-    private readonly ProposerEngine _engine;
+    private readonly Func<ProposerEngine> _newEngine;
     private readonly string _node;
     private readonly Send _send;
     private readonly TimeSpan _messageTimeout;
     private readonly TimeProvider _time;
     private readonly Action<Suspicion> _onSuspicion;
-    private readonly Action<Exception> _onBroken;
+    private readonly Action<Exception> _onRestarted;
     private readonly CallMetrics? _metrics;
     private readonly long _started;
     private readonly ITimer _timer;
     private readonly CancellationTokenSource _stopping = new();
+    private ProposerEngine _engine;
+    private volatile CancellationTokenSource _engineEnds;
+    private Exception? _failure;
     private TimeSpan _timerDue = TimeSpan.MaxValue;
 
     /// <summary>See <see cref="IAcceptorTransport.SendAsync"/>. Also reaches this node's own acceptors. The node is an index into
@@ -29,27 +37,28 @@ internal sealed class ProposerLoop : IDisposable
     public delegate Task<AcceptorAnswer> Send(int node, AcceptorRequest request, CancellationToken cancellationToken);
 
     /// <param name="node">The node that proposes.</param>
-    /// <param name="engine">Used by this loop only.</param>
+    /// <param name="newEngine">Makes an engine that only this loop uses.</param>
     /// <param name="send">Sends a batch to acceptors.</param>
     /// <param name="messageTimeout">How long a small batch may take before it counts as lost. A large one may take
     /// <see cref="Batch.Travel"/> longer.</param>
     /// <param name="time">The clock.</param>
     /// <param name="onSuspicion">Called when it suspects a node or trusts it again.</param>
-    /// <param name="onBroken">Called if the engine itself fails, which no message should cause. The loop is then disposed.</param>
+    /// <param name="onRestarted">Called when an engine has failed and been replaced. No message should cause that.</param>
     /// <param name="metrics">Counts how calls end; null to count nothing.</param>
     public ProposerLoop(
         string node,
-        ProposerEngine engine,
+        Func<ProposerEngine> newEngine,
         Send send,
         TimeSpan messageTimeout,
         TimeProvider time,
         Action<Suspicion> onSuspicion,
-        Action<Exception> onBroken,
+        Action<Exception> onRestarted,
         CallMetrics? metrics = null
     )
     {
-        (_node, _engine, _send, _messageTimeout, _time) = (node, engine, send, messageTimeout, time);
-        (_onSuspicion, _onBroken, _metrics) = (onSuspicion, onBroken, metrics);
+        (_engine, _engineEnds) = (newEngine(), CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token));
+        (_node, _newEngine, _send, _messageTimeout, _time) = (node, newEngine, send, messageTimeout, time);
+        (_onSuspicion, _onRestarted, _metrics) = (onSuspicion, onRestarted, metrics);
         _started = time.GetTimestamp();
         _timer = time.CreateTimer(_ => OnTimer(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -65,7 +74,7 @@ internal sealed class ProposerLoop : IDisposable
         SystemKey? slot = null
     )
     {
-        var caller = NewCaller(CallKind.Propose);
+        var caller = NewCaller(CallKind.Propose, timeout);
         Run((engine, now) => engine.Propose(caller, key, proposal, timeout, now, slot));
         return caller.Task.WaitAsync(cancellationToken);
     }
@@ -75,7 +84,7 @@ internal sealed class ProposerLoop : IDisposable
     /// <exception cref="InvariantException">The acceptors contradict each other, so the value of the register is unknown.</exception>
     public Task<Outcome> ReadAsync(RegisterKey key, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var caller = NewCaller(CallKind.Read);
+        var caller = NewCaller(CallKind.Read, timeout);
         Run((engine, now) => engine.Read(caller, key, timeout, now));
         return caller.Task.WaitAsync(cancellationToken);
     }
@@ -93,23 +102,27 @@ internal sealed class ProposerLoop : IDisposable
     /// <exception cref="NodeStoppedException">The loop is disposed.</exception>
     public async Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken)
     {
-        var caller = NewCaller(CallKind.Wait);
-        Run((engine, now) => engine.Wait(caller, key, now));
-        try
+        while (true)
         {
-            return (await caller.Task.WaitAsync(cancellationToken).ConfigureAwait(false)).Proposal!;
-        }
-        catch (OperationCanceledException)
-        {
-            Run((engine, _) => engine.StopWaiting(caller, key));
-            caller.Leave();
-            throw;
+            var caller = NewCaller(CallKind.Wait);
+            Run((engine, now) => engine.Wait(caller, key, now));
+            try
+            {
+                if ((await caller.Task.WaitAsync(cancellationToken).ConfigureAwait(false)).Proposal is { } winner)
+                    return winner;
+            }
+            catch (OperationCanceledException)
+            {
+                Run((engine, _) => engine.StopWaiting(caller, key));
+                caller.Leave();
+                throw;
+            }
         }
     }
 
     /// <inheritdoc cref="ProposerEngine.OnChosen"/>
     public void OnChosen(IReadOnlyList<KeyValuePair<RegisterKey, Proposal>> chosen) =>
-        Hear(
+        Run(
             (engine, now) =>
             {
                 foreach (var (key, proposal) in chosen)
@@ -118,26 +131,26 @@ internal sealed class ProposerLoop : IDisposable
         );
 
     /// <inheritdoc cref="ProposerEngine.Trim"/>
-    public void Trim(SlotKey below) => Hear((engine, now) => engine.Trim(below, now));
+    public void Trim(SlotKey below) => Run((engine, now) => engine.Trim(below, now));
 
     /// <inheritdoc cref="ProposerEngine.TrimRecent"/>
-    public void TrimRecent(SlotKey below, int slots) => Hear((engine, now) => engine.TrimRecent(below, slots, now));
+    public void TrimRecent(SlotKey below, int slots) => Run((engine, now) => engine.TrimRecent(below, slots, now));
 
     /// <inheritdoc cref="ProposerEngine.Move"/>
-    public void Move(ClusterLayout next, StoreMarks marks) => Hear((engine, now) => engine.Move(next, marks, now));
+    public void Move(ClusterLayout next, StoreMarks marks) => Run((engine, now) => engine.Move(next, marks, now));
 
     /// <inheritdoc cref="ProposerEngine.Suspects"/>
     public bool Suspects(string node)
     {
         lock (_lock)
-            return _engine.Suspects(node);
+            return _failure is null && _engine.Suspects(node);
     }
 
     /// <inheritdoc cref="ProposerEngine.OnAlive"/>
     public void OnAlive(string node)
     {
         if (Suspects(node))
-            Hear((engine, now) => engine.OnAlive(node, now));
+            Run((engine, now) => engine.OnAlive(node, now));
     }
 
     /// <summary>Tells all present and later callers to ask another node.</summary>
@@ -147,44 +160,95 @@ internal sealed class ProposerLoop : IDisposable
         _stopping.Cancel();
     }
 
-    private TaskCaller NewCaller(CallKind kind) => new(_node, kind, _time.GetTimestamp(), _stopping.Token);
+    private TaskCaller NewCaller(CallKind kind, TimeSpan timeout = default)
+    {
+        // An overflow inside the engine would end the calls of all others.
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, TimeoutMax);
+        return new(_node, kind, _time.GetTimestamp(), _engineEnds.Token, _stopping.Token);
+    }
 
     private void OnTimer()
     {
         lock (_lock)
             _timerDue = TimeSpan.MaxValue;
-        Hear((engine, now) => engine.OnTimer(now));
+        if (TryRestart() is var (failure, ended))
+            // If the callers cannot be told, the exception of this timer ends the process. They would wait without end.
+            using (ended)
+            {
+                _onRestarted(failure);
+                ended.Cancel();
+            }
+        Run((engine, now) => engine.OnTimer(now));
     }
 
-    /// <summary>Like <see cref="Run"/>, for events without a caller. No code would catch their exceptions, and one from a timer would
-    /// end the process.</summary>
-    private void Hear(Action<ProposerEngine, TimeSpan> call)
+    private (Exception Failure, CancellationTokenSource Ended)? TryRestart()
     {
-        try
+        lock (_lock)
         {
-            Run(call);
-        }
-        catch (Exception exception)
-        {
-            Dispose();
-            _onBroken(exception);
+            if (_failure is not { } failure)
+                return null;
+            var ended = _engineEnds;
+            try
+            {
+                (_engine, _engineEnds, _failure) = (_newEngine(), CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token), null);
+                return (failure, ended);
+            }
+            catch (OutOfMemoryException)
+            {
+                _timer.Change(RestartPause, Timeout.InfiniteTimeSpan);
+                return null;
+            }
         }
     }
 
-    private void Run(Action<ProposerEngine, TimeSpan> call)
+    /// <summary>Allocates nothing, and leaves the rest to the timer.</summary>
+    private void Fail(ProposerEngine engine, Exception exception)
     {
-        // Callers learn by themselves that the loop has stopped.
-        if (_stopping.IsCancellationRequested)
-            return;
+        lock (_lock)
+            if (engine == _engine && _failure is null)
+            {
+                _failure = exception;
+                _timer.Change(RestartPause, Timeout.InfiniteTimeSpan);
+            }
+    }
+
+    /// <param name="call">What has happened.</param>
+    /// <param name="sender">For the end of a batch, the only engine that knows the batch.</param>
+    private void Run(Action<ProposerEngine, TimeSpan> call, ProposerEngine? sender = null)
+    {
+        ProposerEngine engine;
         Effects? effects;
         lock (_lock)
         {
-            call(_engine, Now);
-            effects = _engine.TakeEffects();
-            SetTimer();
+            engine = sender ?? _engine;
+            // Callers learn by themselves that their engine has ended.
+            if (engine != _engine || _failure is not null || _stopping.IsCancellationRequested)
+                return;
+            try
+            {
+                call(engine, Now);
+                effects = engine.TakeEffects();
+                SetTimer();
+            }
+            catch (Exception exception)
+            {
+                Fail(engine, exception);
+                return;
+            }
         }
-        if (effects is null)
-            return;
+        try
+        {
+            if (effects is not null)
+                CarryOut(engine, effects);
+        }
+        catch (Exception exception)
+        {
+            Fail(engine, exception);
+        }
+    }
+
+    private void CarryOut(ProposerEngine engine, Effects effects)
+    {
         foreach (var suspicion in effects.Suspicions)
             _onSuspicion(suspicion);
         _metrics?.OnCompleted(effects.Completions);
@@ -194,7 +258,7 @@ internal sealed class ProposerLoop : IDisposable
         foreach (var (caller, exception) in effects.Failures)
             caller.Fail(exception);
         foreach (var batch in effects.Batches)
-            _ = DeliverAsync(batch);
+            _ = DeliverAsync(engine, batch);
     }
 
     private TimeSpan Now => _time.GetElapsedTime(_started);
@@ -210,23 +274,35 @@ internal sealed class ProposerLoop : IDisposable
         _timer.Change(TimeSpan.FromMilliseconds(Math.Max(1, Math.Ceiling(delay.TotalMilliseconds))), Timeout.InfiniteTimeSpan);
     }
 
-    private async Task DeliverAsync(Batch batch)
+    private async Task DeliverAsync(ProposerEngine sender, Batch batch)
     {
-        AcceptorAnswer answer;
-        using var deadline = new CancellationTokenSource(_messageTimeout + batch.Travel, _time);
+        AcceptorAnswer? answer = null;
         try
         {
+            using var deadline = new CancellationTokenSource(_messageTimeout + batch.Travel, _time);
             var request = new AcceptorRequest(_node, batch.Seen, batch.Heard, batch.Messages) { Epoch = batch.Epoch };
             answer = await _send(batch.NodeIndex, request, deadline.Token).WaitAsync(deadline.Token).ConfigureAwait(false);
-            if (answer.Replies.Count == 0 || answer.Replies.Count > batch.Messages.Count)
-                throw new InvalidDataException($"{answer.Replies.Count} replies to {batch.Messages.Count} messages.");
         }
         catch (Exception)
         {
             // Whatever the cause, the node may have processed the batch: a missing vote, never a refusal.
-            Hear((engine, now) => engine.OnFailure(batch, now));
-            return;
         }
-        Hear((engine, now) => engine.OnReplies(batch, answer.Replies, answer.Mark, now));
+        try
+        {
+            OnDelivered(sender, batch, answer);
+        }
+        catch (Exception exception)
+        {
+            // The engine would wait for this batch without end.
+            Fail(sender, exception);
+        }
+    }
+
+    private void OnDelivered(ProposerEngine sender, Batch batch, AcceptorAnswer? answer)
+    {
+        if (answer is { Replies: { Count: > 0 } replies, Mark: var mark } && replies.Count <= batch.Messages.Count)
+            Run((engine, now) => engine.OnReplies(batch, replies, mark, now), sender);
+        else
+            Run((engine, now) => engine.OnFailure(batch, now), sender);
     }
 }

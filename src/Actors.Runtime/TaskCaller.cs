@@ -3,19 +3,23 @@ using Actors.Runtime.Metrics;
 
 namespace Actors.Runtime;
 
-/// <summary>A caller of a <see cref="ProposerLoop"/> that awaits its outcome. It fails when the loop stops: a stopped engine has no timer
-/// and no acceptors, so it would never complete a caller.</summary>
+/// <summary>A caller of a <see cref="ProposerLoop"/> that awaits its outcome. It ends with the loop's engine: a stopped or failed
+/// engine would never complete a caller.</summary>
 internal sealed class TaskCaller : MeasuredCaller
 {
+    /// <summary>The failed engine may have sent the proposal.</summary>
+    private static readonly Outcome Interrupted = new(OutcomeKind.Unknown, null, 0, 0) { WentOn = true };
+
     private readonly TaskCompletionSource<Outcome> _source = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly string _node;
+    private readonly CancellationToken _stopping;
     private readonly CancellationTokenRegistration _stop;
 
-    public TaskCaller(string node, CallKind kind, long started, CancellationToken stopping)
+    public TaskCaller(string node, CallKind kind, long started, CancellationToken engineEnds, CancellationToken stopping)
         : base(kind, started)
     {
-        _node = node;
-        _stop = stopping.UnsafeRegister(static caller => ((TaskCaller)caller!).Abandon(), this);
+        (_node, _stopping) = (node, stopping);
+        _stop = engineEnds.UnsafeRegister(static caller => ((TaskCaller)caller!).Abandon(), this);
     }
 
     public Task<Outcome> Task => _source.Task;
@@ -35,5 +39,11 @@ internal sealed class TaskCaller : MeasuredCaller
     /// <summary>It no longer waits, so the loop need not keep it.</summary>
     public void Leave() => _stop.Unregister();
 
-    private void Abandon() => _source.TrySetException(new NodeStoppedException(_node));
+    private void Abandon()
+    {
+        if (_stopping.IsCancellationRequested)
+            _source.TrySetException(new NodeStoppedException(_node));
+        else
+            _source.TrySetResult(Interrupted);
+    }
 }

@@ -91,6 +91,14 @@ public sealed class AcceptorLoopTests : IDisposable
         return [.. _store.Writes.Skip(1)];
     }
 
+    [Fact]
+    public async Task A_lack_of_memory_ends_the_request_and_not_the_thread()
+    {
+        await Assert.ThrowsAsync<InsufficientMemoryException>(() => _loop.DoAsync(_ => throw new InsufficientMemoryException()));
+        var read = new AcceptorRequest("n2", default, [new RegisterMessage(TestNodes.Key(), new Read())]);
+        Assert.IsType<Report>(Assert.Single((await _loop.ProcessAsync(read)).Replies));
+    }
+
     private Task SendAsync(int bytes)
     {
         var messages = new List<RegisterMessage>();

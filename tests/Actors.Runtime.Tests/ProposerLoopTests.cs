@@ -75,23 +75,29 @@ public sealed class ProposerLoopTests
         Assert.Empty(_broken);
     }
 
-    /// <summary>The engine is at fault then, and what it knows may be wrong: it stops, in order.</summary>
     [Fact]
-    public async Task What_the_engine_itself_throws_stops_the_proposer_and_is_told()
+    public async Task An_engine_that_throws_is_replaced_and_its_calls_end_as_unknown()
     {
-        using var loop = Start(item => new Accepted(Ballot.Fast));
+        var time = new FakeTimeProvider();
+        using var loop = Start(_ => new NotReady(), time);
+        var open = loop.ProposeAsync(Bad, Proposal(), Limit, TestContext.Current.CancellationToken);
+        var waiting = loop.WaitAsync(Good, TestContext.Current.CancellationToken);
+
         loop.OnChosen(null!);
-        Assert.Single(_broken);
-        await Assert.ThrowsAsync<NodeStoppedException>(() =>
-            loop.ProposeAsync(Good, Proposal(), Limit, TestContext.Current.CancellationToken)
-        );
+        time.Advance(TimeSpan.FromMilliseconds(100));
+
+        Assert.True(await open is { Kind: OutcomeKind.Unknown, WentOn: true });
+        Assert.IsType<NullReferenceException>(Assert.Single(_broken));
+        var own = Proposal();
+        Assert.Equal(own, (await loop.ProposeAsync(Good, own, Limit, TestContext.Current.CancellationToken)).Proposal);
+        Assert.Equal(own, await waiting);
     }
 
     [Fact]
     public async Task What_a_caller_asks_for_that_cannot_be_is_the_callers_to_hear()
     {
         using var loop = Start(item => new Accepted(Ballot.Fast));
-        await Assert.ThrowsAsync<OverflowException>(() =>
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() =>
             loop.ProposeAsync(Bad, Proposal(), TimeSpan.MaxValue, TestContext.Current.CancellationToken)
         );
         await GoesOnAsync(loop);
@@ -125,7 +131,7 @@ public sealed class ProposerLoopTests
     private ProposerLoop Start(Func<AcceptorMessage, AcceptorReply> say, TimeProvider? time = null) =>
         new(
             "n1",
-            new ProposerEngine(Layout, new ProposerIds("n1", 1, new Random(1)), new ProposerOptions(), new Random(1)),
+            () => new ProposerEngine(Layout, new ProposerIds("n1", 1, new Random(1)), new ProposerOptions(), new Random(1)),
             (_, request, _) =>
                 Task.FromResult(
                     new AcceptorAnswer(
@@ -145,6 +151,7 @@ public sealed class ProposerLoopTests
         {
             Accept accept => new Accepted(accept.Ballot),
             Prepare prepare => new Promise(prepare.Ballot, null),
+            Read => Acceptor.Handle(AcceptorState.Initial, message).Reply,
             _ => new Learned(),
         };
 

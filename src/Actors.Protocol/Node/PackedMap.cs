@@ -40,6 +40,10 @@ internal sealed class PackedMap
         var name = NameOf(key);
         var hash = key.GetHashCode();
         var index = IndexOf(name, hash);
+        // Memory first: if an allocation fails, no entry may point beyond the contents.
+        var needed = _length + name.Length + value.Length;
+        if (needed > _contents.Length)
+            Array.Resize(ref _contents, Math.Max(needed, 2 * _contents.Length));
         if (index < 0)
         {
             if (_count == _entries.Length)
@@ -51,10 +55,7 @@ internal sealed class PackedMap
         ref var entry = ref _entries[index];
         if (entry.ValueLength < value.Length)
         {
-            entry.Start = _length;
-            _length += name.Length + value.Length;
-            if (_length > _contents.Length)
-                Array.Resize(ref _contents, Math.Max(_length, 2 * _contents.Length));
+            (entry.Start, _length) = (_length, needed);
             name.CopyTo(_contents.AsSpan(entry.Start));
         }
         entry.ValueLength = value.Length;

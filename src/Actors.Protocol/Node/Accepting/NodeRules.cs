@@ -136,9 +136,6 @@ internal sealed class NodeRules
             + "back too. It stops here, and does not go on until it is started again.";
     }
 
-    /// <summary>The node answers nothing any more until it is started again.</summary>
-    public void Stop(string reason) => _stopped = reason;
-
     /// <summary>Another store takes the place of this node's. What was found out about the lost one does not hold for it.</summary>
     public void Renew() => _startedBehind = false;
 

@@ -96,7 +96,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         {
             step = reply is null ? operation.Proposer.GoOn() : operation.Proposer.Handle(acceptor, reply);
         }
-        catch (Exception exception)
+        catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             operation.Failure = new InvariantException($"Register '{operation.Key}': {exception.Message}", exception);
             End(operation);
