@@ -44,6 +44,7 @@ internal static class ProblemNames
         StateRefused = "state-refused",
         StateUnreadable = "state-unreadable",
         SweepBehind = "sweep-behind",
+        BackgroundStopped = "background-stopped",
         MachineStopped = "machine-stopped",
         MachineWithoutSnapshots = "machine-without-snapshots",
         NodeNotVoting = "node-not-voting",

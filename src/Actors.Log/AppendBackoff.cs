@@ -37,8 +37,14 @@ internal sealed class AppendBackoff(TimeProvider time, CancellationToken stoppin
 
     private async Task PauseAsync(TimeSpan pause, Action then)
     {
-        await Task.Delay(pause < PauseMax ? pause : PauseMax, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        Volatile.Write(ref _active, 0);
+        try
+        {
+            await Task.Delay(pause < PauseMax ? pause : PauseMax, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        finally
+        {
+            Volatile.Write(ref _active, 0);
+        }
         then();
     }
 }

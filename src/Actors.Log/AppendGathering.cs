@@ -30,8 +30,14 @@ internal sealed class AppendGathering(Action lookAgain)
 
     private async Task LookAgainAsync(TimeSpan wait)
     {
-        await Task.Delay((int)Math.Ceiling(wait.TotalMilliseconds)).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        Volatile.Write(ref _isTimerSet, 0);
+        try
+        {
+            await Task.Delay((int)Math.Ceiling(wait.TotalMilliseconds)).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        }
+        finally
+        {
+            Volatile.Write(ref _isTimerSet, 0);
+        }
         lookAgain();
     }
 }

@@ -8,7 +8,7 @@ namespace Actors.Log;
 /// Runs a <see cref="LogReplica"/>: calls it under a lock, one call at a time, and then does what it asks for. It repeats every proposal
 /// until its slot is decided, so a living appender leaves no gaps, and it follows what other nodes append. The replica has all rules.
 /// </summary>
-/// <remarks>If the log is trimmed beyond this driver, the driver ends, and its owner makes a new one.</remarks>
+/// <remarks>If the log is trimmed beyond this driver, or a step throws, the driver ends, and its owner makes a new one.</remarks>
 internal sealed class LogDriver : IAsyncDisposable
 {
     /// <summary>The most that may wait to be proposed: 32 MiB, some 500 full slots.</summary>
@@ -27,6 +27,9 @@ internal sealed class LogDriver : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private TaskCompletionSource? _moved;
     private Task _following = Task.CompletedTask;
+
+    /// <summary>Behind the replica only if a slot has failed while it was applied. A reader must not take that slot for applied.</summary>
+    private long _next;
     private long _ownMoveAt;
     private readonly AppendBackoff _backoff;
     private readonly AppendGathering _gathering;
@@ -40,6 +43,7 @@ internal sealed class LogDriver : IAsyncDisposable
     public LogDriver(LogSlots slots, LogReplica replica, LogOptions options, TimeProvider time, Action<AppliedSlot>? apply = null)
     {
         (_slots, _replica, _options, _time, _apply) = (slots, replica, options, time, apply);
+        _next = replica.Next;
         _proposed = new OwnProposals(slots.Name);
         _backoff = new AppendBackoff(time, _stopping.Token);
         _gathering = new AppendGathering(Pump);
@@ -102,7 +106,7 @@ internal sealed class LogDriver : IAsyncDisposable
         get
         {
             lock (_lock)
-                return _replica.Next;
+                return _next;
         }
     }
 
@@ -120,7 +124,8 @@ internal sealed class LogDriver : IAsyncDisposable
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         await ReachEndAsync(cancellationToken).ConfigureAwait(false);
-        _following = new LogFollower(_slots, this, _options, _time).RunAsync(_stopping.Token);
+        var follower = new LogFollower(_slots, this, _options, _time);
+        _following = RestartingLoop.RunAsync(() => follower.RunAsync(_stopping.Token), onFailure: null, _stopping.Token);
     }
 
     /// <summary>Completes when the turn of the entry has come. If a caller stops waiting, its entry is withdrawn, unless it is under way or
@@ -142,7 +147,7 @@ internal sealed class LogDriver : IAsyncDisposable
             Task moved;
             lock (_lock)
             {
-                if (_replica.Next >= next)
+                if (_next >= next)
                     return;
                 if (Broken is not null)
                     throw new LogTrimmedException(_slots.Name, _replica.Next, Broken);
@@ -157,19 +162,13 @@ internal sealed class LogDriver : IAsyncDisposable
     {
         lock (_lock)
         {
-            var wasProposed = _proposed.Close(slot, winner, out var won);
-            if (Broken is not null)
-                return;
-            if (winner == TrimmedSlot.Proposal)
-                Break(slot < _replica.Next ? null : new LogTrimmedException(_slots.Name, slot));
-            else
+            try
             {
-                _latest.Add(slot, winner);
-                _peer.OnDecided(slot, winner.Id);
-                _replica.OnDecided(slot, won ?? SlotBatch.Decode(winner.Value));
-                if (wasProposed)
-                    _ownMoveAt = _time.GetTimestamp();
-                Advance();
+                Learn(slot, winner);
+            }
+            catch (Exception exception)
+            {
+                Break(exception);
             }
         }
         Pump();
@@ -182,7 +181,7 @@ internal sealed class LogDriver : IAsyncDisposable
         lock (_lock)
             filler = _replica.FillGap();
         if (filler is not null)
-            _ = ProposeAsync(filler);
+            _ = StopOnFailureAsync(ProposeAsync(filler));
     }
 
     /// <summary>The time since the last decision for which this driver had proposed.</summary>
@@ -297,21 +296,33 @@ internal sealed class LogDriver : IAsyncDisposable
             throw broken;
     }
 
+    private void Learn(long slot, Proposal winner)
+    {
+        var wasProposed = _proposed.Close(slot, winner, out var won);
+        if (Broken is not null)
+            return;
+        if (winner == TrimmedSlot.Proposal)
+        {
+            Break(slot < _replica.Next ? null : new LogTrimmedException(_slots.Name, slot));
+            return;
+        }
+        _latest.Add(slot, winner);
+        _peer.OnDecided(slot, winner.Id);
+        _replica.OnDecided(slot, won ?? SlotBatch.Decode(winner.Value));
+        if (wasProposed)
+            _ownMoveAt = _time.GetTimestamp();
+        Advance();
+    }
+
     private void Advance()
     {
         var (before, open) = (_replica.Next, _appends.Count);
-        try
+        while (_replica.TakeApplied() is { } applied)
         {
-            while (_replica.TakeApplied() is { } applied)
-            {
-                _apply?.Invoke(applied);
-                foreach (var entry in applied.Entries)
-                    _appends.Complete(entry);
-            }
-        }
-        catch (Exception exception)
-        {
-            Break(exception);
+            _apply?.Invoke(applied);
+            _next = _replica.Next;
+            foreach (var entry in applied.Entries)
+                _appends.Complete(entry);
         }
         if (_appends.Count < open)
             _gathering.OnAnswered(open - _appends.Count, _appends.Count);
@@ -353,20 +364,37 @@ internal sealed class LogDriver : IAsyncDisposable
 
     private void Pump()
     {
-        // The hint may end with each step.
-        while (true)
-            if (_peer.Other is { } node)
-            {
-                if (TakeForward() is not { } batch)
-                    return;
-                _ = ForwardAsync(node, batch);
-            }
-            else
-            {
-                if (TakeProposal() is not { } proposal)
-                    return;
-                _ = ProposeAsync(proposal);
-            }
+        try
+        {
+            while (SendNext() is { } sending)
+                _ = StopOnFailureAsync(sending);
+        }
+        catch (Exception exception)
+        {
+            Stop(exception);
+        }
+    }
+
+    /// <summary>Forwards or proposes the next batch; null if none is due.</summary>
+    private Task? SendNext()
+    {
+        if (_peer.Other is { } node)
+            return TakeForward() is { } batch ? ForwardAsync(node, batch) : null;
+        return TakeProposal() is { } proposal ? ProposeAsync(proposal) : null;
+    }
+
+    /// <summary>After a failure, a slot may count as under way and never be decided here, so all later slots would wait without
+    /// end.</summary>
+    private async Task StopOnFailureAsync(Task work)
+    {
+        try
+        {
+            await work.ConfigureAwait(false);
+        }
+        catch (Exception exception)
+        {
+            Stop(exception);
+        }
     }
 
     private SlotBatch? TakeForward()
@@ -385,26 +413,18 @@ internal sealed class LogDriver : IAsyncDisposable
 
     private async Task ProposeAsync(SlotProposal wanted)
     {
-        if (TryEncode(wanted.Batch) is not { } own)
-            return;
+        var own = new Proposal(_peer.NewId(), wanted.Batch.Encode());
         var started = _time.GetTimestamp();
         SystemKey key;
         lock (_lock)
             key = _proposed.Add(wanted, own);
-        try
-        {
-            // The node that was asked may be gone. Proposing again finds out what became of the proposal.
-            var outcome = await RegisterRetry.UntilKnownAsync(AskAsync, _time, _stopping.Token, static _ => true).ConfigureAwait(false);
-            var winner = outcome.Proposal!;
-            // The winner need not leave slots to other nodes, because they forward their entries to it.
-            if (!_peer.IsOthers(winner.Id))
-                _backoff.OnDecided(winner == own, outcome.IsContested, _time.GetElapsedTime(started), Pump);
-            OnDecided(wanted.Slot, winner);
-        }
-        catch (OperationCanceledException)
-        {
-            // The driver has ended, and has told its callers.
-        }
+        // The node that was asked may be gone. Proposing again finds out what became of the proposal.
+        var outcome = await RegisterRetry.UntilKnownAsync(AskAsync, _time, _stopping.Token, static _ => true).ConfigureAwait(false);
+        var winner = outcome.Proposal!;
+        // The winner need not leave slots to other nodes, because they forward their entries to it.
+        if (!_peer.IsOthers(winner.Id))
+            _backoff.OnDecided(winner == own, outcome.IsContested, _time.GetElapsedTime(started), Pump);
+        OnDecided(wanted.Slot, winner);
 
         async Task<Outcome> AskAsync(CancellationToken cancellationToken)
         {
@@ -413,20 +433,6 @@ internal sealed class LogDriver : IAsyncDisposable
                 Fail(wanted, outcome.Answered);
             _ = outcome.Winner(key.Key);
             return outcome;
-        }
-    }
-
-    private Proposal? TryEncode(SlotBatch batch)
-    {
-        try
-        {
-            return new Proposal(_peer.NewId(), batch.Encode());
-        }
-        catch (Exception exception)
-        {
-            // The slot counts as under way but would never be proposed, so all later slots would wait without end.
-            Stop(exception);
-            return null;
         }
     }
 

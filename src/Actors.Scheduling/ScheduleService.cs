@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Scheduling;
 using Actors.Runtime;
 using Actors.Server.Background;
@@ -19,7 +20,7 @@ internal sealed partial class ScheduleService(
     IOptionsMonitor<ScheduleOptions> options,
     JobHost host,
     ILoggerFactory loggers
-) : ServingWork(host)
+) : ServingWork(host, "schedules")
 {
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
 
@@ -39,6 +40,13 @@ internal sealed partial class ScheduleService(
 
     private async Task RunAsync(AddedJob job, CancellationToken stopping)
     {
+        var open = new Dictionary<TimeSpan, Task>();
+        await RestartingLoop.RunAsync(() => FollowAsync(job, open, stopping), _logger.RestartsOf($"schedule {job.Name}"), stopping);
+        await Task.WhenAll(open.Values);
+    }
+
+    private async Task FollowAsync(AddedJob job, Dictionary<TimeSpan, Task> open, CancellationToken stopping)
+    {
         var (value, failed) = (options.Get(job.Name), new LogThrottle(store.Time));
         var calendar = new CronCalendar(value.Expression, value.TimeZone);
         var node = new ScheduleNode(job.Name, store.Nodes.Own, calendar, value.Missed, value.MayOverlap);
@@ -50,7 +58,6 @@ internal sealed partial class ScheduleService(
             store,
             logger
         );
-        var open = new Dictionary<TimeSpan, Task>();
         long? outvotedAt = null;
         while (!stopping.IsCancellationRequested)
         {
@@ -96,7 +103,6 @@ internal sealed partial class ScheduleService(
                 // This node stops.
             }
         }
-        await Task.WhenAll(open.Values);
     }
 
     private ScheduleSilos SilosOf(AddedJob job, ScheduleOptions own) =>

@@ -72,17 +72,32 @@ internal sealed class StoreVerification : IDisposable
         Running.Wait();
     }
 
+    /// <summary>A lack of memory is no damage, so the page is read again.</summary>
+    private bool TryVerify(ref RegisterKey? after)
+    {
+        try
+        {
+            after = _database.ReadPage(after, PageBytes).Upto;
+            return true;
+        }
+        catch (OutOfMemoryException)
+        {
+            return false;
+        }
+    }
+
     private async Task RunAsync()
     {
         RegisterKey? after = null;
+        bool isOver;
         try
         {
             do
             {
                 var began = Stopwatch.GetTimestamp();
-                after = _database.ReadPage(after, PageBytes).Upto;
+                isOver = TryVerify(ref after) && after is null;
                 await Task.Delay(PauseMin + (PauseFactor * Stopwatch.GetElapsedTime(began)), _stopping.Token).ConfigureAwait(false);
-            } while (after is not null);
+            } while (!isOver);
         }
         catch (OperationCanceledException)
         {

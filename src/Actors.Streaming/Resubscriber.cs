@@ -14,7 +14,9 @@ namespace Actors.Streaming;
 /// the client looks for its subscriptions after it has lost a connection.</summary>
 /// <param name="provider">The stream provider.</param>
 /// <param name="services">Those of the client.</param>
-internal sealed partial class Resubscriber(string provider, IServiceProvider services) : ClientLoop, IClusterConnectionStatusObserver
+internal sealed partial class Resubscriber(string provider, IServiceProvider services)
+    : ClientLoop(services.GetRequiredService<ILogger<Resubscriber>>()),
+        IClusterConnectionStatusObserver
 {
     /// <summary>The pauses before the looks: an agent may remove a subscription a while after the client is back.</summary>
     private static readonly TimeSpan[] Pauses = [.. new[] { 0.5, 0.5, 4, 16, 64 }.Select(TimeSpan.FromSeconds)];
@@ -60,9 +62,11 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
                 _toWake.Clear();
             }
         }
-        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        catch
         {
-            LogGivenUp(provider, exception);
+            // The restarted loop repeats the interrupted check.
+            _changes.Writer.TryWrite(true);
+            throw;
         }
     }
 
@@ -161,11 +165,4 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
         Message = "Stream {Provider}/{Stream}: the silos did not answer for a subscription. Asking again."
     )]
     private partial void LogNoAnswer(string provider, StreamId stream, Exception exception);
-
-    [LoggerMessage(
-        Level = LogLevel.Error,
-        Message = "Stream provider '{Provider}': this client cannot check its subscriptions with this version of Orleans, and may lose "
-            + "them in an outage. Upgrade the packages of Actors."
-    )]
-    private partial void LogGivenUp(string provider, Exception exception);
 }

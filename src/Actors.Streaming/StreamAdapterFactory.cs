@@ -176,10 +176,13 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             logger
         );
         var overdue = new OverdueEvents(log, cache, Failures, agents.MaxEventDeliveryTime, _serializer, _time, logger);
-        _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time);
+        _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time, logger);
         var agent = PullingAgent.TakeOver(_services, Name, cache);
         if (queueId == _mapper.GetAllQueues().First())
-            ActivatorUtilities.CreateInstance<DeadAgents>(_services, agent).RunAsync(cache.Ended).Ignore();
+        {
+            var dead = ActivatorUtilities.CreateInstance<DeadAgents>(_services, agent);
+            _ = RestartingLoop.RunAsync(() => dead.RunAsync(cache.Ended), logger.RestartsOf($"dead agents of {Name}"), cache.Ended);
+        }
         return cache;
     }
 

@@ -38,7 +38,7 @@ internal sealed class QueueAgent : IAsyncDisposable
             NullLogger.Instance
         );
         var overdue = new OverdueEvents(Log, cache, Failures, TimeSpan.FromMinutes(1), Serializer, waitsBy, NullLogger.Instance);
-        Queue = new StreamQueue(Log, recorder, cache, overdue, Serializer, waitsBy);
+        Queue = new StreamQueue(Log, recorder, cache, overdue, Serializer, waitsBy, NullLogger.Instance);
     }
 
     public static StreamId A { get; } = StreamId.Create("tests", "a");

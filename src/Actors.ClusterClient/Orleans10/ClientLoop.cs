@@ -1,7 +1,10 @@
+using Actors.Infrastructure;
+using Microsoft.Extensions.Logging;
+
 namespace Actors.ClusterClient.Orleans10;
 
 /// <summary>Work that runs while an Orleans client is started.</summary>
-internal abstract class ClientLoop : ILifecycleParticipant<IClusterClientLifecycle>, ILifecycleObserver, IDisposable
+internal abstract class ClientLoop(ILogger logger) : ILifecycleParticipant<IClusterClientLifecycle>, ILifecycleObserver, IDisposable
 {
     private readonly CancellationTokenSource _stopping = new();
     private Task _running = Task.CompletedTask;
@@ -10,7 +13,10 @@ internal abstract class ClientLoop : ILifecycleParticipant<IClusterClientLifecyc
 
     public Task OnStart(CancellationToken cancellationToken = default)
     {
-        _running = Task.Run(() => RunAsync(_stopping.Token), CancellationToken.None);
+        _running = Task.Run(
+            () => RestartingLoop.RunAsync(() => RunAsync(_stopping.Token), logger.RestartsOf(GetType().Name), _stopping.Token),
+            CancellationToken.None
+        );
         return Task.CompletedTask;
     }
 

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.ClusterClient.Orleans10;
 
@@ -8,7 +9,7 @@ namespace Actors.ClusterClient.Orleans10;
 /// <remarks>Silos reach a client only over connections that it has opened. Orleans opens them at the start and when it sends, so a client
 /// that only listens has none left after a rolling restart. The silos then remove its subscriptions. Orleans has no public way to
 /// connect.</remarks>
-internal sealed class GatewayConnections(IServiceProvider services) : ClientLoop
+internal sealed class GatewayConnections(IServiceProvider services) : ClientLoop(services.GetRequiredService<ILogger<GatewayConnections>>())
 {
     /// <summary>Orleans logs each attempt that fails. So they become rarer, down to one in this many rounds.</summary>
     private const int RoundsBetweenMax = 32;
@@ -32,9 +33,9 @@ internal sealed class GatewayConnections(IServiceProvider services) : ClientLoop
             services.GetRequiredService(connect.DeclaringType!)
         );
         var attempts = new Dictionary<SiloAddress, Attempt>();
-        using var rounds = new PeriodicTimer(Round, services.OwnClock());
-        while (await rounds.WaitForNextTickAsync(stopping).ConfigureAwait(false))
+        while (true)
         {
+            await Task.Delay(Round, services.OwnClock(), stopping).ConfigureAwait(false);
             // Without any connection, the client is deaf: then it tries in each round.
             var isDeaf = !attempts.Values.Any(static attempt => attempt.Connecting.IsCompletedSuccessfully);
             attempts = ((IEnumerable<SiloAddress>)known.GetValue(gateways)!)

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
@@ -40,7 +41,7 @@ internal sealed class RelayListener(
         lock (_lock)
         {
             if (!_isRunning)
-                Detached.Run(RunAsync);
+                Detached.Run(() => RestartingLoop.RunAsync(RunAsync, onFailure: null, CancellationToken.None));
             _isRunning = true;
         }
         return winner;

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Log.Machines;
 
 namespace Actors.Log.KeyValues;
@@ -35,7 +36,7 @@ internal sealed class KeyValueKeeper : IAsyncDisposable
     )
     {
         (_machine, _expiry, _time, _ended, _list) = (machine, expiry, time, ended, list);
-        _running = new(() => Task.Run(() => RunAsync(_stopping.Token)));
+        _running = new(() => Task.Run(() => RestartingLoop.RunAsync(() => RunAsync(_stopping.Token), onFailure: null, _stopping.Token)));
         expiry.Begins = Begin;
     }
 

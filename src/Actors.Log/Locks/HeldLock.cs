@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Log.Locks.Leases;
 
 namespace Actors.Log.Locks;
@@ -21,7 +22,7 @@ public sealed class HeldLock : IAsyncDisposable
         Rely(askedAt);
         // In a restored cluster all locks are free at once.
         _ended = locks.Ended.Register(Lose);
-        _keeping = locks.Keeper.KeepAsync(this, askedAt);
+        _keeping = RestartingLoop.RunAsync(() => locks.Keeper.KeepAsync(this, askedAt), onFailure: null, Lost);
     }
 
     /// <summary>The lock.</summary>

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Log.Locks.Leases;
 
 namespace Actors.Log.Locks;
@@ -89,7 +90,7 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
             if (!_groups.TryGetValue(held.Lease, out var group))
             {
                 _groups.Add(held.Lease, group = new Group(held.Token, held.Lease) { Locks = { held }, AskedAt = askedAt });
-                _ = KeepAsync(group);
+                _ = RestartingLoop.RunAsync(() => KeepAsync(group), onFailure: null, CancellationToken.None);
             }
             else if (group.Locks.Add(held) && askedAt < group.AskedAt)
             {

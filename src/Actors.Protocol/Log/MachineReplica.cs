@@ -61,7 +61,8 @@ internal sealed class MachineReplica<TState, TResult>(
             (State, var result) = apply(State, entry.Payload, Version.Present);
             return new CommandOutcome<TResult>(result, null, digest);
         }
-        catch (Exception exception)
+        // Memory runs out in one process only. If that process skipped the command, it could grant a lock that another owner holds.
+        catch (Exception exception) when (exception.GetBaseException() is not OutOfMemoryException)
         {
             // The command fails on every node alike, and changes nothing.
             return new CommandOutcome<TResult>(default, exception.Message, digest);

@@ -19,6 +19,9 @@ internal sealed partial class JobHost(IOptions<HostOptions> options, ILoggerFact
     /// <summary>Cancelled when the host begins to stop.</summary>
     public CancellationToken Stopping => _stopping.Token;
 
+    /// <summary>Whether each <see cref="ServingWork"/> of the host runs.</summary>
+    public WorkStates Work { get; } = new(loggers.CreateLogger<ServingWork>(), time ?? TimeProvider.System);
+
     private TimeSpan Share => options.Value.ShutdownTimeout is var all && all == Timeout.InfiniteTimeSpan ? all : all / 2;
 
     /// <summary>Runs code of the application. It may block its thread, also in what it registers with its token: so it begins on a thread

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using static Actors.Server.Background.PassResult;
 
 namespace Actors.Server.Background;
@@ -28,6 +29,17 @@ internal sealed class Runner(TimeProvider time, CancellationToken stopping)
 
     private async Task RepeatAsync(Routine routine)
     {
+        await RestartingLoop.RunAsync(
+            () => PaceAsync(routine),
+            failure => routine.Failures.Add(routine.Subject, failure.Message),
+            stopping,
+            keepsScheduler: true
+        );
+        routine.Failures.Forget(routine.Subject);
+    }
+
+    private async Task PaceAsync(Routine routine)
+    {
         var (pause, ended) = (routine.First, time.GetTimestamp());
         while (await TryAsync(routine, time.GetElapsedTime(ended), pause) is var result and not Finished)
         {
@@ -40,7 +52,6 @@ internal sealed class Runner(TimeProvider time, CancellationToken stopping)
                 : left;
             await Task.Delay(delay, time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-        routine.Failures.Forget(routine.Subject);
     }
 
     /// <returns>Null if no pass is due.</returns>

@@ -15,7 +15,7 @@ internal sealed partial class RosterKeeper(
     [OwnClock] TimeProvider time,
     ILogger<RosterKeeper> logger,
     JobHost host
-) : ServingWork(host)
+) : ServingWork(host, "the roster of silos")
 {
     /// <summary>A restore changes the roster, and not the membership.</summary>
     private static readonly TimeSpan AgeMax = TimeSpan.FromMinutes(1);

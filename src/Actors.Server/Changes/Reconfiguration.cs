@@ -148,45 +148,34 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
         _moving.Release();
     }
 
+    private PaxosNode Clustering => Stores.Require(StoreIds.Clustering);
+
+    /// <summary>The register that decides the next configuration tells of it also when the node that asked for it has told
+    /// no other.</summary>
+    public async Task WatchAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            for (var next = _present.Epoch + 1; ; next++)
+            {
+                OnConfiguration(
+                    ClusterConfiguration.Decode((await Clustering.WaitAsync(NodeKeys.Configuration(next), cancellationToken)).Value)
+                );
+                next = Math.Max(next, _present.Epoch);
+            }
+        }
+        catch (NodeStoppedException)
+        {
+            // The store is stale, and the node has said so.
+        }
+    }
+
     /// <summary>Follows the configurations until it is cancelled.</summary>
     /// <param name="onReplaced">Called before the stores of this node move to a configuration in which other ones count in their place,
     /// with what moves them.</param>
     /// <param name="onRefused">Called with the reason if the cluster goes on without this node, which does not read its format.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public Task RunAsync(Func<Func<Task>, Task> onReplaced, Func<string, Task> onRefused, CancellationToken cancellationToken) =>
-        Task.WhenAll(
-            LogAsync(FollowAsync(onReplaced, onRefused, cancellationToken), cancellationToken),
-            LogAsync(WatchAsync(cancellationToken), cancellationToken)
-        );
-
-    private async Task LogAsync(Task following, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await following;
-        }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            LogFails(exception, node);
-        }
-    }
-
-    private PaxosNode Clustering => Stores.Require(StoreIds.Clustering);
-
-    /// <summary>The register that decides the next configuration tells of it also when the node that asked for it has told
-    /// no other.</summary>
-    private async Task WatchAsync(CancellationToken cancellationToken)
-    {
-        for (var next = _present.Epoch + 1; ; next++)
-        {
-            OnConfiguration(
-                ClusterConfiguration.Decode((await Clustering.WaitAsync(NodeKeys.Configuration(next), cancellationToken)).Value)
-            );
-            next = Math.Max(next, _present.Epoch);
-        }
-    }
-
-    private async Task FollowAsync(Func<Func<Task>, Task> onReplaced, Func<string, Task> onRefused, CancellationToken cancellationToken)
+    public async Task FollowAsync(Func<Func<Task>, Task> onReplaced, Func<string, Task> onRefused, CancellationToken cancellationToken)
     {
         await foreach (var told in _heard.Reader.ReadAllAsync(cancellationToken))
         {
@@ -279,9 +268,6 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
             + "Nodes with new stores: {Replaced}."
     )]
     private partial void LogMoved(LogLevel level, string node, long epoch, int format, string nodes, string acceptors, string replaced);
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} does not follow the changes of its cluster any more. Start it again.")]
-    private partial void LogFails(Exception exception, string node);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} cannot move to the next configuration yet: {Problem}")]
     private partial void LogWaits(string node, string problem);

@@ -14,7 +14,7 @@ internal sealed class CleanupService(
     [OwnClock] TimeProvider time,
     JobHost host,
     ISiloMembership? membership = null
-) : ServingWork(host)
+) : ServingWork(host, "cleanup")
 {
     public static void Add(IServiceCollection services)
     {

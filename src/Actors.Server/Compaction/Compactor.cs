@@ -22,7 +22,7 @@ internal sealed partial class Compactor(
     JobHost host,
     ILogger<Compactor> logger,
     NoteErasure? notes = null
-) : ServingWork(host), IProblemSource, IStoreFiles
+) : ServingWork(host, "compaction"), IProblemSource, IStoreFiles
 {
     /// <summary>How many checks pass before a failed compaction is tried again, and before a node that was down is overdue.</summary>
     private const int PatienceChecks = 15;

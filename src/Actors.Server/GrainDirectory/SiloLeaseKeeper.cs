@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Activations;
 using Actors.Server.Membership;
 using Microsoft.Extensions.Logging;
@@ -52,7 +53,7 @@ internal sealed partial class SiloLeaseKeeper(
 
     private Task StartAsync(CancellationToken cancellationToken)
     {
-        _ = KeepAsync();
+        _ = RestartingLoop.RunAsync(KeepAsync, logger.RestartsOf("the silo's lease"), _stopping.Token);
         return Task.CompletedTask;
     }
 

@@ -157,6 +157,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         {
             // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
             BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
+            FatalErrors = services.GetService<IFatalErrorHandler>(),
             Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
             Applicant = () => services.GetService<Admission>()?.Applicant,
             Compact = asked => services.GetRequiredService<CompactionJobs>().Answer(asked),

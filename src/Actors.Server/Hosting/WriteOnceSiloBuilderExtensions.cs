@@ -87,6 +87,10 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSiloStart();
         builder.Services.AddDeclarations();
         builder.Services.TryAddSingleton<JobHost>();
+        builder.Services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<JobHost>().Work);
+        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static services =>
+            services.GetRequiredService<JobHost>().Work
+        );
         builder.Services.AddCensus();
         StorageDeclarations.Add(builder.Services);
         builder.Services.AddSingleton<IPostConfigureOptions<GrainTypeOptions>, NodeGrains>();

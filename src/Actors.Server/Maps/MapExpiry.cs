@@ -37,7 +37,7 @@ internal sealed partial class MapExpiry(
     [OwnClock] TimeProvider time,
     JobHost host,
     ILoggerFactory loggers
-) : ServingWork(host)
+) : ServingWork(host, "map expiry")
 {
     private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(5),
         PlacementCheck = TimeSpan.FromSeconds(10);

@@ -54,6 +54,23 @@ internal sealed record MembershipSettings(
     /// <summary>What the silo is, once it has begun to start; null if it has no registers.</summary>
     public Func<Applicant?> Applicant { get; init; } = () => null;
 
+    /// <summary>Ends the process, as Orleans does for a silo that cannot go on; null for a node without a silo.</summary>
+    public IFatalErrorHandler? FatalErrors { get; init; }
+
+    /// <summary>Ends the process after a failure in a step that only a new start can repeat safely.</summary>
+    public void EndProcess(string reason, Exception exception)
+    {
+        try
+        {
+            FatalErrors?.OnFatalException(Node, reason, exception);
+        }
+        catch (Exception)
+        {
+            // The handler logs first, which fails without memory.
+            Environment.FailFast(reason, exception);
+        }
+    }
+
     /// <summary>The error for a call before the start or after the stop.</summary>
     public InvalidOperationException NotRunning() => new($"Node '{Node}' is not running: it has not started yet, or is stopping.");
 }

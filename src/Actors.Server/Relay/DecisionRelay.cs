@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Relay;
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
@@ -99,7 +100,7 @@ internal sealed class DecisionRelay
             foreach (var key in added)
                 Join(session, key, request.Number);
             if (!_isChecking)
-                Detached.Run(CheckAsync);
+                Detached.Run(() => RestartingLoop.RunAsync(CheckAsync, onFailure: null, CancellationToken.None));
             _isChecking = true;
             return session;
         }

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Microsoft.Extensions.DependencyInjection;
@@ -53,7 +54,7 @@ internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] T
         {
             if (Interlocked.Exchange(ref _hasBegun, 1) == 0)
                 using (ExecutionContext.SuppressFlow())
-                    Task.Run(FollowMembersAsync).Ignore();
+                    Begin(FollowMembersAsync);
             return _view;
         }
     }
@@ -79,20 +80,30 @@ internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] T
             await _complete.Task.WaitAsync(Patience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
+    private void Begin(Func<Task> loop) =>
+        _ = Task.Run(() => RestartingLoop.RunAsync(loop, logger.RestartsOf("the list of silos"), _stopping.Token));
+
     private async Task FollowMembersAsync()
     {
+        var isRestarted = _active.Count > 0;
         var updates = services.GetRequiredService<IClusterMembershipService>().MembershipUpdates;
         await foreach (var snapshot in updates.WithCancellation(_stopping.Token))
             lock (_lock)
             {
                 var gone = _active.Keys.Where(silo => snapshot.GetSiloStatus(silo) != SiloStatus.Active).ToList();
                 var joined = snapshot
-                    .Members.Values.Where(each => each.Status == SiloStatus.Active && _active.TryAdd(each.SiloAddress, null))
+                    .Members.Values.Where(each => each.Status == SiloStatus.Active && !_active.ContainsKey(each.SiloAddress))
                     .ToList();
                 gone.ForEach(silo => _active.Remove(silo));
-                joined.ForEach(member => Task.Run(() => LearnAsync(member)).Ignore());
-                if (gone.Count + joined.Count > 0)
+                foreach (var member in joined)
+                {
+                    // In this order, so that a restart finds no silo that is listed and never asked.
+                    Begin(() => LearnAsync(member));
+                    _active[member.SiloAddress] = null;
+                }
+                if (isRestarted || gone.Count + joined.Count > 0)
                     Publish();
+                isRestarted = false;
             }
     }
 

@@ -14,7 +14,7 @@ internal sealed partial class ClusterSingletonService<TJob>(
     IOptionsMonitor<ClusterSingletonOptions> options,
     JobHost host,
     ILoggerFactory loggers
-) : ServingWork(host)
+) : ServingWork(host, $"singleton {name}")
     where TJob : class, IClusterSingleton
 {
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);

@@ -110,9 +110,15 @@ internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax,
 
     private static async Task AnswerAsync(DirectService service, Frame asked, FrameWriter writer, SemaphoreSlim? place)
     {
-        var answer = await service.AnswerAsync(asked).ConfigureAwait(false);
-        asked.Return(Bodies);
-        writer.Write(answer.Number, answer.Kind, answer.Body.Span);
-        place?.Release();
+        try
+        {
+            var answer = await service.AnswerAsync(asked).ConfigureAwait(false);
+            asked.Return(Bodies);
+            writer.Write(answer.Number, answer.Kind, answer.Body.Span);
+        }
+        finally
+        {
+            place?.Release();
+        }
     }
 }

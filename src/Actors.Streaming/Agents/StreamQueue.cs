@@ -1,5 +1,7 @@
+using Actors.Infrastructure;
 using Actors.Streaming.Orleans10;
 using Actors.Streaming.Queues;
+using Microsoft.Extensions.Logging;
 using Orleans.Serialization;
 using Orleans.Streams;
 
@@ -15,13 +17,15 @@ namespace Actors.Streaming.Agents;
 /// <param name="overdue">Moves events to the failures.</param>
 /// <param name="serializer">Reads the events.</param>
 /// <param name="time">The clock.</param>
+/// <param name="logger">Gets the failures of its loops.</param>
 internal sealed class StreamQueue(
     QueueLog log,
     ProgressRecorder recorder,
     EventCache cache,
     OverdueEvents overdue,
     Serializer serializer,
-    TimeProvider time
+    TimeProvider time,
+    ILogger logger
 ) : IQueueAdapterReceiver
 {
     /// <summary>How long to wait for events if the next turn has work to do.</summary>
@@ -107,7 +111,8 @@ internal sealed class StreamQueue(
         cache.Begin(progress, lastEvents);
         log.Follow(true);
         var history = new HistoryReader(log, cache, serializer);
-        _beside = Task.Run(() => Task.WhenAll(history.RunAsync(), WatchAsync()), CancellationToken.None);
+        Task KeepAsync(Func<Task> loop) => RestartingLoop.RunAsync(loop, logger.RestartsOf($"queue {log.Name}"), cache.Ended);
+        _beside = Task.Run(() => Task.WhenAll(KeepAsync(history.RunAsync), KeepAsync(WatchAsync)), CancellationToken.None);
         _ending = cancellationToken.UnsafeRegister(static cache => ((EventCache)cache!).OnEnding(), cache);
         _isOpen = true;
     }

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
@@ -36,7 +37,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
     {
         (_agent, _cache, _time, _logger) = (agent, agent.Cache, time, logger);
         _departures = new(agent, time);
-        _departures.RunAsync(_cache.Ended).Ignore();
+        Begin(() => _departures.RunAsync(_cache.Ended));
         var type = services.GetOptionsByName<StreamPubSubOptions>(agent.Provider).PubSubType;
         _explicit = type switch
         {
@@ -47,7 +48,10 @@ internal sealed partial class AgentPubSub : IStreamPubSub
         if (type == StreamPubSubType.ExplicitGrainBasedOnly)
             return;
         _implicit = new(services);
-        FollowClassesAsync(services.GetRequiredService<IClusterManifestProvider>()).Ignore();
+        Begin(() => FollowClassesAsync(services.GetRequiredService<IClusterManifestProvider>()));
+
+        void Begin(Func<Task> loop) =>
+            _ = RestartingLoop.RunAsync(loop, logger.RestartsOf($"subscriptions of {agent.Provider}"), _cache.Ended, keepsScheduler: true);
     }
 
     private QueueSubscriptions Subscriptions => _cache.Subscriptions;

@@ -21,7 +21,7 @@ internal sealed class MissingClasses(
     IOptions<WriteOnceOptions> options,
     [OwnClock] TimeProvider time,
     JobHost host
-) : ServingWork(host), IProblemSource
+) : ServingWork(host, "missing grain classes"), IProblemSource
 {
     /// <summary>A count is given for so many times its duration.</summary>
     private const int KeptForDurations = 20;

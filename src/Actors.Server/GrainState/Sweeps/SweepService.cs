@@ -9,7 +9,8 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Sweeps;
 
 /// <summary>Removes in the background what is no longer needed: old slots and expired states. Only nodes do.</summary>
-internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnceOptions> options, JobHost host) : ServingWork(host)
+internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnceOptions> options, JobHost host)
+    : ServingWork(host, "state expiry and sweeps")
 {
     public static void Add(IServiceCollection services)
     {
@@ -26,11 +27,12 @@ internal sealed class SweepService(IServiceProvider services, IOptions<WriteOnce
         services.AddHostedService<SweepService>();
     }
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        options.Value.Votes
-            ? Task.WhenAll(
-                services.GetRequiredService<Sweeper>().RepeatAsync(stoppingToken),
-                services.GetRequiredService<StateExpiry>().RepeatAsync(stoppingToken)
-            )
-            : Task.CompletedTask;
+    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (!options.Value.Votes)
+            return Task.CompletedTask;
+        // Both first: if one could not be made, each restart would begin the other once more.
+        var (sweeper, expiry) = (services.GetRequiredService<Sweeper>(), services.GetRequiredService<StateExpiry>());
+        return Task.WhenAll(sweeper.RepeatAsync(stoppingToken), expiry.RepeatAsync(stoppingToken));
+    }
 }

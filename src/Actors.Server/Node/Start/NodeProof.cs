@@ -1,4 +1,6 @@
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Runtime;
 using Actors.Server.Changes;
 using Actors.Server.Clustering;
 using Microsoft.Extensions.Logging;
@@ -72,8 +74,13 @@ internal sealed partial class NodeProof(
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
-            if (!_isClear.TrySetException(exception))
+            if (_isClear.TrySetException(exception))
+                return;
+            // These need an operator: the next start would meet them again.
+            if (exception is StoreException or ClusteringException or NodeStoppedException)
                 LogNotShown(exception, settings.Node);
+            else
+                settings.EndProcess("The node could not check or fill its stores, and must restart.", exception);
         }
     }
 

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
 using Actors.Server.Changes;
@@ -59,12 +60,31 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
     }
 
     /// <summary>Runs until the node stops. If a configuration replaces the node's stores, step 6 begins again.</summary>
-    private Task FollowConfigurationsAsync(Reconfiguration configurations, NodeProof proof, AutomaticChanges changes) =>
-        Task.WhenAll(
-            configurations.RunAsync(proof.BeginAgainAsync, proof.RefuseAsync, Stopping.Token),
-            changes.RunAsync(Stopping.Token),
-            node.Cluster.Removal.RunAsync(node.Paxos.Identity, node.Store.Names.Contains(StoreIds.Registers), Stopping.Token)
+    private Task FollowConfigurationsAsync(Reconfiguration configurations, NodeProof proof, AutomaticChanges changes)
+    {
+        var restarts = node.Settings.Loggers.CreateLogger(LogCategories.Start).RestartsOf("changes of the cluster");
+        return Task.WhenAll(
+            MoveAsync(configurations, proof),
+            KeepAsync(configurations.WatchAsync),
+            KeepAsync(changes.RunAsync),
+            KeepAsync(token => node.Cluster.Removal.RunAsync(node.Paxos.Identity, node.Store.Names.Contains(StoreIds.Registers), token))
         );
+
+        Task KeepAsync(Func<CancellationToken, Task> loop) => RestartingLoop.RunAsync(() => loop(Stopping.Token), restarts, Stopping.Token);
+    }
+
+    /// <summary>A move that has failed halfway cannot be repeated in memory. The next start finishes it from the stores.</summary>
+    private async Task MoveAsync(Reconfiguration configurations, NodeProof proof)
+    {
+        try
+        {
+            await configurations.FollowAsync(proof.BeginAgainAsync, proof.RefuseAsync, Stopping.Token);
+        }
+        catch (Exception exception) when (!Stopping.IsCancellationRequested)
+        {
+            node.Settings.EndProcess("The node could not move to the cluster's next configuration, and must restart.", exception);
+        }
+    }
 
     public override async Task AwaitTableAsync(CancellationToken cancellationToken)
     {

@@ -1,0 +1,29 @@
+namespace Actors.Streaming.Tests;
+
+public sealed class FailingLoopTests
+{
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task The_loops_beside_an_agent_run_again_after_an_exception()
+    {
+        await using var nodes = new NodeSet(1);
+        var clock = new FailingClock();
+        clock.Fail("Departures", "DeadAgents");
+        await nodes.StartAsync(
+            (silo, node) =>
+            {
+                silo.UseWriteOnce(options =>
+                {
+                    nodes.Fill(options, node);
+                    options.Acceptors = 1;
+                });
+                silo.AddWriteOnceStreams("events", options => options.Queues = 1);
+                clock.AddTo(silo.Services);
+            }
+        );
+        await clock.RecoverAsync();
+
+        // The queue's watch notes the ages of events each second.
+        clock.Fail("EventAges");
+        await clock.RecoverAsync();
+    }
+}
