@@ -13,11 +13,11 @@ internal sealed record Build(string Directory, Release Release, int Format = 0)
     /// <summary>The present version.</summary>
     public static Build Present { get; } = new(AppContext.BaseDirectory, Release.Last);
 
-    /// <summary>Whether the silo has no class and no feature of the application.</summary>
+    /// <summary>Whether the node is <c>actors-node</c> instead of the application.</summary>
     public bool IsServer { get; init; }
 
     /// <summary>The program.</summary>
-    public string Path => System.IO.Path.Combine(Directory, $"{Program}.dll");
+    public string Path => System.IO.Path.Combine(Directory, IsServer ? "Actors.Node.dll" : $"{Program}.dll");
 
     /// <summary>Puts the assemblies of a release into an empty directory, and all other files of the present build beside them.</summary>
     public static Build Unpack(Release release, string directory)

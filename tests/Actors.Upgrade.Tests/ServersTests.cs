@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Text;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 
@@ -33,8 +34,9 @@ public sealed class ServersTests
         await nodes.AskAsync(Guest, HttpMethod.Get, "/stored");
     }
 
+    /// <summary>The servers of 0.6 run no background work.</summary>
     [Fact(Explicit = true)]
-    public async Task A_later_guest_keeps_its_states_on_nodes_of_the_release_that_lack_its_classes()
+    public async Task A_later_guest_keeps_its_states_on_servers_of_the_release_whose_upgrade_works_off_their_backlog()
     {
         using var program = new TempDirectory();
         await using var nodes = await UpgradeCluster.StartAsync(Build.Unpack(Release.Last, program.Path) with { IsServer = true });
@@ -42,10 +44,36 @@ public sealed class ServersTests
 
         await nodes.AskAsync(Guest, HttpMethod.Put, OfGrains);
         await nodes.AskAsync(Guest, HttpMethod.Get, OfGrains);
+        var (session, secret) = ($"/states/{ShortLivedStates.Expiring}/ada", $"{Guid.NewGuid():N}");
+        await nodes.AskAsync(Guest, HttpMethod.Put, $"{session}/open");
+        await nodes.AskAsync(Guest, HttpMethod.Put, $"/states/Default/bob/{secret}");
+        await nodes.AskAsync(Guest, HttpMethod.Delete, "/states/Default/bob");
+        Assert.Equal("true", await nodes.AskAsync(Guest, HttpMethod.Get, session));
+        Assert.True(MayBeInFiles(nodes, secret));
+
         await nodes.ChangeAsync(Server, UpgradeCluster.Names);
 
         await StatusIsAsync(nodes, status => status.Format == FormatRange.Present.Max);
+        await Eventually.IsAsync("the session expires", async () => await nodes.AskAsync(Guest, HttpMethod.Get, session) == "false");
+        await Eventually.IsAsync("the cleared state leaves the files", () => Task.FromResult(!MayBeInFiles(nodes, secret)));
         await nodes.AskAsync(Guest, HttpMethod.Get, OfGrains);
+    }
+
+    private static bool MayBeInFiles(UpgradeCluster nodes, string text)
+    {
+        try
+        {
+            return Directory
+                .EnumerateFiles(nodes.Data, "*", SearchOption.AllDirectories)
+                .Any(file =>
+                    Path.GetExtension(file) is ".sst" or ".log" or ".blob" && File.ReadAllText(file, Encoding.Latin1).Contains(text)
+                );
+        }
+        catch (IOException)
+        {
+            // A compaction has replaced the file.
+            return true;
+        }
     }
 
     private static Task StatusIsAsync(UpgradeCluster nodes, Func<ClusterStatus, bool> condition) =>

@@ -10,6 +10,8 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     /// <summary>The name of a silo that can be started beside the nodes.</summary>
     public const string Guest = "web";
 
+    private const string CompactSoon = "--Orleans:Clustering:CompactWithin=00:00:10";
+
     private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(40);
 
     private readonly TempDirectory _data = new();
@@ -76,18 +78,10 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     /// <exception cref="InvalidOperationException">It has ended, with what it printed.</exception>
     public async Task StartAsync(string name, Build build)
     {
-        string[] arguments =
-        [
-            build.Path,
-            "node",
-            name,
-            Addresses,
-            Path.Combine(Data, name),
-            Clients[name].BaseAddress!.ToString(),
-            build.Format.ToString(CultureInfo.InvariantCulture),
-            Application.Name,
-            $"{build.IsServer}",
-        ];
+        var (data, url) = (Path.Combine(Data, name), $"{Clients[name].BaseAddress}");
+        string[] arguments = build.IsServer
+            ? [build.Path, "--node", name, "--cluster", Addresses, "--data", data, "--urls", url, CompactSoon]
+            : [build.Path, "node", name, Addresses, data, url, build.Format.ToString(CultureInfo.InvariantCulture), Application.Name];
         var process = Signals.Start(new("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
         _running[name] = (process, Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()));
         await Eventually.IsAsync($"{name} serves", async () =>
@@ -96,7 +90,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
                 throw new InvalidOperationException(string.Concat(await _running[name].Output));
             try
             {
-                return (await Clients[name].GetAsync("/counter")).IsSuccessStatusCode;
+                return (await Clients[name].GetAsync(build.IsServer ? "/health/ready" : "/counter")).IsSuccessStatusCode;
             }
             catch (HttpRequestException)
             {

@@ -11,6 +11,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Upgrade.Tests;
@@ -18,21 +19,23 @@ namespace Actors.Upgrade.Tests;
 /// <summary>An application with a node of the cluster. It serves HTTP as soon as its silo runs.</summary>
 internal static class UpgradeNode
 {
-    /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build), the
-    /// release against which the application is written, and whether it is a server.</param>
+    /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build), and
+    /// the release against which the application is written.</param>
     public static async Task RunAsync(string[] args)
     {
         var (name, nodes, data, url, format) = (args[0], args[1], args[2], args[3], int.Parse(args[4], CultureInfo.InvariantCulture));
-        var (release, isServer) = (new Release(args[5]), bool.Parse(args[6]));
+        var release = new Release(args[5]);
         var builder = WebApplication.CreateBuilder();
         builder.Logging.SetMinimumLevel(LogLevel.Warning);
         builder.WebHost.UseUrls(url);
-        StoredApplication.Configure(builder, release, name, nodes, data, isServer);
-        if (release.Has("0.4") && !isServer)
+        StoredApplication.Configure(builder, release, name, nodes, data);
+        if (release.Has("0.4"))
         {
             Ongoing.Add(builder.Services);
             HungJob.Add(builder.Services);
         }
+        if (release.Has("0.6"))
+            builder.UseOrleans(ShortLivedStates.Add);
         builder.Services.AddSingleton(Counter);
         await using var app = builder.Build();
         app.UseDeveloperExceptionPage();
@@ -46,12 +49,13 @@ internal static class UpgradeNode
         app.MapGet("/stored", (HttpContext context, string kind = "") =>
             StoredThing.FindAllAsync(release, context.RequestServices, kind: kind)
         );
-        if (release.Has("0.4") && !isServer)
+        if (release.Has("0.4"))
         {
             Ongoing.Map(app);
             HungJob.Map(app);
         }
         HeldLocks.Map(app);
+        ShortLivedStates.Map(app);
         if (format > 0)
             ReadUpTo(app.Services, format);
         await app.RunAsync();

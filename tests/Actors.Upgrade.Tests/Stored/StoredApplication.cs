@@ -64,15 +64,7 @@ internal sealed class StoredApplication : IAsyncDisposable
     /// <param name="node">The name of this node.</param>
     /// <param name="nodes">All nodes, each as NAME=HOST:PORT.</param>
     /// <param name="data">The directory of this node.</param>
-    /// <param name="isServer">Whether the silo has no part of the application.</param>
-    public static void Configure(
-        IHostApplicationBuilder builder,
-        Release release,
-        string node,
-        string nodes,
-        string data,
-        bool isServer = false
-    )
+    public static void Configure(IHostApplicationBuilder builder, Release release, string node, string nodes, string data)
     {
         builder.UseOrleans(silo =>
         {
@@ -88,13 +80,6 @@ internal sealed class StoredApplication : IAsyncDisposable
                 foreach (var each in nodes.Split(','))
                     options.Nodes[each.Split('=')[0]] = each.Split('=')[1];
             });
-            if (isServer)
-            {
-                silo.Services.PostConfigure<GrainTypeOptions>(options =>
-                    options.Classes.RemoveWhere(type => type.Assembly == typeof(StoredApplication).Assembly)
-                );
-                return;
-            }
             silo.UseWriteOnceReminders()
                 .AddWriteOnceGrainDirectory(StoredThing.Directory)
                 .AddWriteOnceJournalStorage()
@@ -110,6 +95,8 @@ internal sealed class StoredApplication : IAsyncDisposable
             }
             if (release.Has("0.5"))
                 silo.AddWriteOnceGrainStorage(StoredThing.Expiring, options => options.ExpireAfter = TimeSpan.FromDays(36_500));
+            if (release.Has("0.6"))
+                StoredFeed.Configure(silo);
         });
     }
 

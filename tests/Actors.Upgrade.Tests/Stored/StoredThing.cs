@@ -157,6 +157,7 @@ internal sealed record StoredThing(
         .. StoredStreams.Things,
         StoredSchedule.Thing,
         StoredItems.Thing,
+        StoredFeed.Thing,
     ];
 
     /// <summary>The first release that can store it.</summary>
