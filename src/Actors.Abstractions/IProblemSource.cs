@@ -35,6 +35,7 @@ internal static class ProblemNames
         SettingRejected = "setting-rejected",
         CertificateExpiring = "certificate-expiring",
         QuotaNearlyFull = "quota-nearly-full",
+        Overloaded = "overloaded",
         DiskNearlyFull = "disk-nearly-full",
         BackupOld = "backup-old",
         BackupMissing = "backup-missing",

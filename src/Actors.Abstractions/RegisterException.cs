@@ -28,4 +28,15 @@ public sealed class NoQuorumException(string fact, string advice = "", Exception
 /// <summary>The deadline passed while the answer was open: ask again, with the same proposal id.</summary>
 [GenerateSerializer, Alias("actors.unknown-outcome-exception")]
 public sealed class UnknownOutcomeException(string fact, string advice = "", Exception? inner = null)
-    : RegisterException(fact, advice, inner);
+    : RegisterException(fact, advice, inner)
+{
+    /// <summary>Whether the call was shed because the cluster is overloaded. This attempt has sent nothing: retry after a pause.</summary>
+    [Id(0)]
+    public bool IsOverloaded { get; private init; }
+
+    internal static UnknownOutcomeException Overloaded(string subject) =>
+        new($"{subject}: the cluster is overloaded, so this attempt was not sent.", "Retry after a pause, or reduce the load.")
+        {
+            IsOverloaded = true,
+        };
+}

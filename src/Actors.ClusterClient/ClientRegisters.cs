@@ -25,12 +25,17 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     private readonly TimeProvider _time;
     private readonly ClusterProposers _proposers;
     private readonly ClusterRoom _room;
+    private readonly RegisterAdmission _admission;
     private readonly FirstRoutes _first = new();
 
     /// <param name="client">A connected client, or a silo's grain factory.</param>
     /// <param name="timeout">How long a call may take, at most a day. Default: 15 s.</param>
     /// <param name="timeProvider">The clock. Default: the system's.</param>
     public ClientRegisters(IGrainFactory client, TimeSpan? timeout = null, TimeProvider? timeProvider = null)
+        : this(client, timeout, isDefault: timeout is null || timeout == DefaultTimeout, timeProvider) { }
+
+    /// <summary>For a guest, whose default timeout is that of a node.</summary>
+    internal ClientRegisters(IGrainFactory client, TimeSpan? timeout, bool isDefault, TimeProvider? timeProvider)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout ?? DefaultTimeout, TimeSpan.Zero, nameof(timeout));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout ?? DefaultTimeout, TimeSpan.FromDays(1), nameof(timeout));
@@ -40,7 +45,18 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
             : null;
         _proposers = new ClusterProposers(route => ClientEndpoint.Of(client, route, linkTo), _time);
         _room = new ClusterRoom(() => GetNodesAsync().WaitAsync(AskMax, _time), _time);
+        Gate = new AdmissionGate(_time);
+        _admission = new(
+            Gate,
+            _timeout,
+            isDefault,
+            (key, own, left, token) => _proposers.CallAsync(key, own, left, token),
+            key => _proposers.Current?.Find(key) is not null
+        );
     }
+
+    /// <summary>Admits the calls of the application.</summary>
+    internal AdmissionGate Gate { get; }
 
     int ILogRegisters.Format => _proposers.Format;
 
@@ -56,12 +72,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {
         KeySpace.RequireWritable(key);
-        return ClusterRoom.ProposeAsync(
-            this,
-            key,
-            () => _proposers.CallAsync(key, proposal, _timeout, cancellationToken),
-            cancellationToken
-        );
+        return ClusterRoom.ProposeAsync(this, key, () => _admission.CallAsync(key, proposal, cancellationToken), cancellationToken);
     }
 
     /// <inheritdoc/>
@@ -72,7 +83,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
         IsOfNodes(key)
             ? AskAsync(_ => _client.GetGrain<IWriteOnceGrain>(key.Value).ReadAsync(), cancellationToken)
-            : _proposers.CallAsync(key, null, _timeout, cancellationToken);
+            : _admission.CallAsync(key, null, cancellationToken);
 
     /// <inheritdoc/>
     public async Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default)

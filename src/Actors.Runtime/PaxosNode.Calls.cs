@@ -35,13 +35,14 @@ internal sealed partial class PaxosNode
         RegisterKey key,
         Proposal? own,
         CancellationToken cancellationToken,
-        SystemKey? slot = null
+        SystemKey? slot = null,
+        TimeSpan? timeout = null
     )
     {
         var observed = ObservedCall.Begin(_settings.Observer, Name, key, own);
         var call = own is null
-            ? proposer.ReadAsync(key, _settings.OperationTimeout, cancellationToken)
-            : proposer.ProposeAsync(key, own, _settings.OperationTimeout, cancellationToken, slot);
+            ? proposer.ReadAsync(key, timeout ?? _settings.OperationTimeout, cancellationToken)
+            : proposer.ProposeAsync(key, own, timeout ?? _settings.OperationTimeout, cancellationToken, slot);
         return observed is null ? call : observed.EndAsync(call);
     }
 

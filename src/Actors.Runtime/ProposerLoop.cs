@@ -178,7 +178,11 @@ internal sealed class ProposerLoop : IDisposable
                 _onRestarted(failure);
                 ended.Cancel();
             }
-        Run((engine, now) => engine.OnTimer(now));
+        // The watch knows only real time.
+        if (_time == TimeProvider.System)
+            Run(static (engine, now) => engine.OnTimer(now, ThreadPoolWatch.HasStalledWithin(engine.NoQuorumAfter)));
+        else
+            Run(static (engine, now) => engine.OnTimer(now));
     }
 
     private (Exception Failure, CancellationTokenSource Ended)? TryRestart()

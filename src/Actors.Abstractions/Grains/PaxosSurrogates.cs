@@ -52,8 +52,18 @@ internal readonly struct OutcomeSurrogate
     [Id(4)]
     public readonly string? Missing;
 
-    public OutcomeSurrogate(OutcomeKind kind, Proposal? proposal, int answered, int rounds, string? missing) =>
-        (Kind, Proposal, Answered, Rounds, Missing) = (kind, proposal, answered, rounds, missing);
+    [Id(5)]
+    public readonly bool IsOverloaded;
+
+    public OutcomeSurrogate(Outcome of) =>
+        (Kind, Proposal, Answered, Rounds, Missing, IsOverloaded) = (
+            of.Kind,
+            of.Proposal,
+            of.Answered,
+            of.Rounds,
+            of.Missing,
+            of.IsOverloaded
+        );
 }
 
 /// <inheritdoc cref="ProposalSurrogate"/>
@@ -66,13 +76,16 @@ internal sealed class OutcomeConverter : IConverter<Outcome, OutcomeSurrogate>
         Enum.IsDefined(surrogate.Kind)
         && surrogate is { Answered: >= 0, Rounds: >= 0 }
         && surrogate.Kind == OutcomeKind.Decided == surrogate.Proposal is not null
-            ? new(surrogate.Kind, surrogate.Proposal, surrogate.Answered, surrogate.Rounds) { Missing = surrogate.Missing }
+            ? new(surrogate.Kind, surrogate.Proposal, surrogate.Answered, surrogate.Rounds)
+            {
+                Missing = surrogate.Missing,
+                IsOverloaded = surrogate.IsOverloaded,
+            }
             : throw new InvalidDataException(
                 $"{surrogate.Kind} after {surrogate.Rounds} rounds and {surrogate.Answered} answers is no outcome."
             );
 
-    public OutcomeSurrogate ConvertToSurrogate(in Outcome value) =>
-        new(value.Kind, value.Proposal, value.Answered, value.Rounds, value.Missing);
+    public OutcomeSurrogate ConvertToSurrogate(in Outcome value) => new(value);
 }
 
 /// <inheritdoc cref="ProposalSurrogate"/>

@@ -21,6 +21,7 @@ public static class OutcomeExtensions
                 $"Register '{key}': too few nodes answered. {outcome.Missing ?? $"{outcome.Answered} acceptors did."}",
                 "Try again with the same proposal id when more nodes are up."
             ),
+            _ when outcome.IsOverloaded => throw UnknownOutcomeException.Overloaded($"Register '{key}'"),
             _ => throw new UnknownOutcomeException(
                 $"Register '{key}': no decision before the deadline, after {outcome.Rounds} classic rounds."
                     + (outcome.Missing is { } missing ? $" {missing}" : ""),

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Actors.GrainState.Fences;
 using Actors.GrainState.Transactions;
 using Actors.GrainState.Versions;
+using Actors.Infrastructure;
 using Orleans.Storage;
 
 namespace Actors.GrainState.Storage;
@@ -53,7 +54,17 @@ internal sealed class WriteOnceGrainStorage(
             log.TrimAtEndOf(caller);
         if (fence is null && activation is not null)
             _positions.KeepFor(activation, grainState);
-        var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
+        using var ticket = await logs.AdmitAsync(grainId).ConfigureAwait(false);
+        StateVersion latest;
+        try
+        {
+            latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
+        }
+        catch (NoQuorumException)
+        {
+            ticket?.OnNoQuorum();
+            throw;
+        }
         // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
         if (StateRecord.IsState(latest.Record))
             await log.NameAsync(latest.Life).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -72,6 +83,7 @@ internal sealed class WriteOnceGrainStorage(
         var position = log.PositionAt(latest, latest.ETag);
         if (state is { } bytes)
         {
+            ticket?.Bytes = bytes.Length;
             if (latest.Won is not null)
                 await log.RenewAsync(position, latest, bytes).ConfigureAwait(false);
             (grainState.State, grainState.ETag, grainState.RecordExists) = (
@@ -89,6 +101,7 @@ internal sealed class WriteOnceGrainStorage(
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         var (caller, isEncoded) = (callers?.GrainContext, false);
+        AdmissionGate.Ticket? ticket = null;
         try
         {
             var state = codec.Encode(stateName, grainId, grainState.State);
@@ -97,12 +110,17 @@ internal sealed class WriteOnceGrainStorage(
             var log = LogOf(stateName, grainId, grainState);
             log.TrimAtEndOf(caller);
             await logs.RequireRoomAsync().ConfigureAwait(false);
+            _positions.TryGetValue(grainState, out var read);
+            ticket = await logs.AdmitAsync(grainId, state.Length, read).ConfigureAwait(false);
             var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
+            position.HasWritten = true;
             await log.WriteAsync(position, state, hasOpenTransaction).ConfigureAwait(false);
             (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
         }
         catch (Exception failure) when (failure is not InconsistentStateException)
         {
+            if (failure is NoQuorumException)
+                ticket?.OnNoQuorum();
             OnUnknown(grainId, grainState, caller);
             // If this fails too, the transactions end at their timeout.
             if (!isEncoded && TransactionRecords.Is(typeof(T)))
@@ -111,6 +129,7 @@ internal sealed class WriteOnceGrainStorage(
         }
         finally
         {
+            ticket?.Dispose();
             if (_positions.TryGetValue(grainState, out var known) && known.Log.IsOf(stateName, grainId))
                 codec.Problems.OnVersion(new(grainId, stateName, name), known.Log, known.Version);
         }
@@ -120,6 +139,8 @@ internal sealed class WriteOnceGrainStorage(
     public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         var (log, caller) = (LogOf(stateName, grainId, grainState), callers?.GrainContext);
+        _positions.TryGetValue(grainState, out var read);
+        using var ticket = await logs.AdmitAsync(grainId, writer: read).ConfigureAwait(false);
         var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
         // A subscription with unknown outcome must not come after its removal.
         var isClear =
@@ -133,6 +154,8 @@ internal sealed class WriteOnceGrainStorage(
         }
         catch (Exception failure) when (failure is not InconsistentStateException)
         {
+            if (failure is NoQuorumException)
+                ticket?.OnNoQuorum();
             OnUnknown(grainId, grainState, caller);
             throw;
         }

@@ -11,6 +11,13 @@ internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, Ti
     /// <inheritdoc cref="Infrastructure.ClusterRoom.RequireAsync"/>
     public ValueTask RequireRoomAsync() => Infrastructure.ClusterRoom.RequireAsync(registers());
 
+    /// <summary>Makes the silo's admission control, or null if its registers have none. Called when it is needed.</summary>
+    public Lazy<StateAdmission?>? Admission { get; init; }
+
+    /// <inheritdoc cref="StateAdmission.EnterAsync"/>
+    public ValueTask<Infrastructure.AdmissionGate.Ticket?> AdmitAsync(GrainId grain, int bytes = 0, StatePosition? writer = null) =>
+        Admission?.Value?.EnterAsync(grain, bytes, writer) ?? default;
+
     /// <summary>The log of a grain's state.</summary>
     /// <exception cref="ArgumentException">A name is not well-formed Unicode.</exception>
     public StateLog StateOf(GrainStateId id, bool keepsName = false) => new(id, Of(GrainLogNames.Of(id)), keepsName);

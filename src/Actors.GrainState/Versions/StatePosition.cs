@@ -45,6 +45,9 @@ internal sealed class StatePosition
     /// <summary>When it came to that version.</summary>
     public long Since { get; private set; }
 
+    /// <summary>Whether the activation has written since its read.</summary>
+    public bool HasWritten { get; set; }
+
     /// <summary>The slot for which it proposes next. No slot between this and <see cref="Version"/> has a version.</summary>
     public long Next { get; set; }
 

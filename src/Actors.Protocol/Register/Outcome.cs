@@ -18,6 +18,10 @@ public sealed record Outcome(OutcomeKind Kind, Proposal? Proposal, int Answered,
     /// <summary>Whether nothing was proposed, because the disks of too many nodes are almost full.</summary>
     internal bool LacksRoom { get; init; }
 
+    /// <summary>Whether admission control has shed the call, which has sent nothing. The kind is "unknown", because an earlier attempt
+    /// under the same id may still win.</summary>
+    internal bool IsOverloaded { get; init; }
+
     /// <summary>Whether a round that was given up may have got votes. It may have won unseen.</summary>
     internal bool WentOn { get; init; }
 

@@ -65,6 +65,13 @@ public static class WriteOnceMeter
         advice: Seconds
     );
 
+    internal static readonly Histogram<double> AdmissionWait = Shared.CreateHistogram(
+        "write_once.admission.wait",
+        "s",
+        "Time that a call waited until it was admitted or shed. Calls that run at once are not counted.",
+        advice: Seconds
+    );
+
     static WriteOnceMeter()
     {
         Shared.CreateObservableCounter(

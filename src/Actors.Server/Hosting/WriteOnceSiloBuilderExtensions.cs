@@ -80,6 +80,8 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.TryAddSingleton<StoreMemory>();
         builder.Services.TryAddSingleton<LiveNodes>();
         builder.Services.AddSingleton<DiskReserve>();
+        builder.Services.AddSingleton<OverloadWatch>();
+        builder.Services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<OverloadWatch>());
         builder.Services.AddSingleton<RegisterHost>();
         builder.Services.AddSingleton<AcceptorEndpoint>();
         builder.Services.AddSingleton<NodeInspector>();
@@ -134,17 +136,22 @@ public static class WriteOnceSiloBuilderExtensions
     private static SiloRegisters NodeRegisters(IServiceProvider services)
     {
         var host = services.GetRequiredService<RegisterHost>();
-        return new SiloRegisters(host, services.GetRequiredService<NodeInspector>(), host);
+        return new SiloRegisters(host, services.GetRequiredService<NodeInspector>(), host)
+        {
+            Gate = services.GetRequiredService<OverloadWatch>().Watch(host.Gate),
+        };
     }
 
     /// <summary>A guest proposes as a client does.</summary>
     private static SiloRegisters GuestRegisters(IServiceProvider services)
     {
+        var options = services.GetRequiredService<IOptions<WriteOnceOptions>>().Value;
         var registers = new ClientRegisters(
             services.GetRequiredService<IClusterClient>(),
-            services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
+            options.OperationTimeout,
+            options.HasDefaultTimeout,
             services.OwnClock()
         );
-        return new SiloRegisters(registers, registers);
+        return new SiloRegisters(registers, registers) { Gate = services.GetRequiredService<OverloadWatch>().Watch(registers.Gate) };
     }
 }

@@ -51,6 +51,11 @@ public sealed class ProblemException(int status, string type, string title, stri
                 "The disk is almost full"
             ),
             NoQuorumException => New(Status503ServiceUnavailable, ProblemTypes.NoQuorum, "Too few nodes answer"),
+            UnknownOutcomeException { IsOverloaded: true } => New(
+                Status503ServiceUnavailable,
+                ProblemTypes.Overloaded,
+                "The cluster is overloaded"
+            ),
             UnknownOutcomeException => New(Status504GatewayTimeout, ProblemTypes.UnknownOutcome, "The outcome is unknown"),
             SiloUnavailableException or BadHttpRequestException { StatusCode: >= 500 } => NotReady(exception.Message),
             LogFullException => New(Status503ServiceUnavailable, ProblemTypes.LogFull, "Too many changes wait"),

@@ -35,6 +35,7 @@ internal static class ProblemTypes
         Stopping = "stopping",
         NotReady = "not-ready",
         NoQuorum = "no-quorum",
+        Overloaded = "overloaded",
         LogFull = "log-full",
         VersionPending = "version-pending",
         UnknownOutcome = "unknown-outcome",

@@ -37,6 +37,7 @@ internal sealed class RegisterHost(
 
     private readonly ForwardedAppends _served = new();
     private PaxosNode? _node;
+    private RegisterAdmission? _admission;
     private DirectTransport? _direct;
 
     public string Name => silo.Value.SiloName;
@@ -44,8 +45,10 @@ internal sealed class RegisterHost(
     public bool IsRunning => _node is not null;
 
     /// <exception cref="SiloUnavailableException">The silo has not started yet, or is stopping.</exception>
-    public PaxosNode Node =>
-        _node ?? throw new SiloUnavailableException($"Node '{Name}' is not running: it has not started yet, or is stopping.");
+    public PaxosNode Node => _node ?? throw NotRunning();
+
+    /// <summary>Admits the calls of the application.</summary>
+    public AdmissionGate Gate { get; } = new(time);
 
     /// <summary>All nodes of the cluster; empty unless this node runs.</summary>
     public IReadOnlyList<string> Nodes => _node?.Layout.Nodes ?? [];
@@ -71,6 +74,8 @@ internal sealed class RegisterHost(
 
     ILogPeers ILogRegisters.Peers => this;
 
+    private RegisterAdmission Admission => IsRunning ? _admission! : throw NotRunning();
+
     private ClusterRoom Room => field ??= new(() => new NodeInspector(this, grains, nodes, options, time).GetNodesAsync(), time);
 
     /// <summary>Starts the Paxos node in the present configuration. It votes while its gate is open.</summary>
@@ -95,6 +100,7 @@ internal sealed class RegisterHost(
             observer,
             disk.WhyNoVotes
         );
+        _admission = new(Gate, value.OperationTimeout, value.HasDefaultTimeout, CallAsync, key => Node.Decided.Knows(key));
         var node = _node = PaxosNode.Start(settings, store.Take(), loggers.CreateLogger(LogCategories.Registers), gate, memory);
         Relay = new DecisionRelay(new RelaySource(this, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time);
     }
@@ -109,7 +115,7 @@ internal sealed class RegisterHost(
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {
         KeySpace.RequireWritable(key);
-        return ClusterRoom.ProposeAsync(this, key, () => ProposeAnyAsync(key, proposal, cancellationToken), cancellationToken);
+        return ClusterRoom.ProposeAsync(this, key, () => Admission.CallAsync(key, proposal, cancellationToken), cancellationToken);
     }
 
     /// <summary>The disks of a cluster fill together, so a node with room asks no other.</summary>
@@ -123,7 +129,7 @@ internal sealed class RegisterHost(
         UnlessStopped(Node.ProposeAsync(key, proposal, cancellationToken));
 
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
-        UnlessStopped(Node.ReadAsync(key, cancellationToken));
+        Admission.CallAsync(key, null, cancellationToken);
 
     public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
         AcceptorsOf(key) is var acceptors && acceptors.Contains(Node.Name)
@@ -203,6 +209,11 @@ internal sealed class RegisterHost(
     /// <summary>Appends the entries that another node has forwarded; null if this node does not append to the log.</summary>
     public async Task<DecidedSlots?> AppendForPeerAsync(ForwardedEntries forwarded) =>
         _served.Find(forwarded.Log) is { } append ? await append(forwarded.Next, forwarded.Entries).ConfigureAwait(false) : null;
+
+    private SiloUnavailableException NotRunning() => new($"Node '{Name}' is not running: it has not started yet, or is stopping.");
+
+    private Task<Outcome> CallAsync(RegisterKey key, Proposal? own, TimeSpan timeout, CancellationToken cancellationToken) =>
+        UnlessStopped(Node.CallAsync(Node.Proposer, key, own, cancellationToken, timeout: timeout));
 
     /// <summary>The transport to other nodes: grain calls, and direct connections if the node has a cluster transport.</summary>
     private IAcceptorTransport Connect(Func<ClusterLayout> layout)

@@ -63,7 +63,7 @@ public sealed class GrainFuzzTests
                     try
                     {
                         outcome = converter.ConvertFromSurrogate(
-                            new((OutcomeKind)kind, hasProposal ? Winner : null, answered, rounds, null)
+                            new(new Outcome((OutcomeKind)kind, hasProposal ? Winner : null, answered, rounds))
                         );
                     }
                     catch (InvalidDataException)

@@ -87,7 +87,7 @@ internal sealed class ProposerHost
     public void OnChosen(RegisterKey key, Proposal proposal) => Run(now => _engine.OnChosen(key, proposal, now));
 
     /// <summary>Time has passed, or the clock has jumped.</summary>
-    public void OnTimer() => Run(_engine.OnTimer);
+    public void OnTimer() => Run(now => _engine.OnTimer(now));
 
     public void OnReplies(Rpc rpc, AcceptorAnswer answer) =>
         _node.WhenAwake(() =>

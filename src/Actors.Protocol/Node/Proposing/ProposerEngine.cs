@@ -213,8 +213,14 @@ internal sealed class ProposerEngine
         _peers.Hint(nodes, RegisterMessage.Trim(below), now);
     }
 
+    /// <inheritdoc cref="ProposerOptions.NoQuorumAfter"/>
+    public TimeSpan NoQuorumAfter => _options.NoQuorumAfter;
+
     /// <summary>Time has passed.</summary>
-    public void OnTimer(TimeSpan now)
+    /// <param name="now">The time.</param>
+    /// <param name="wasStalled">Whether this process was too busy to read answers within <see cref="NoQuorumAfter"/>. Then silence ends no
+    /// call before its deadline.</param>
+    public void OnTimer(TimeSpan now, bool wasStalled = false)
     {
         _now = now;
         while (_timers.TryTake(now) is { } timed)
@@ -222,7 +228,7 @@ internal sealed class ProposerEngine
             if (timed is Watch watch)
                 TakeLook(watch);
             else if (timed is Operation operation)
-                Attend(operation);
+                Attend(operation, wasStalled);
             else if (timed is LastSlotRead read)
                 _lastSlots.Attend(read, now);
             else
@@ -260,14 +266,14 @@ internal sealed class ProposerEngine
         _rounds.Begin(operation, owned, _now);
     }
 
-    private void Attend(Operation operation)
+    private void Attend(Operation operation, bool wasStalled)
     {
         for (var i = operation.Waiters.Count - 1; i >= 0; i--)
         {
             var waiter = operation.Waiters[i];
             // A deadline that ends earlier says nothing about the quorum: the first answers may take longer.
             var missing = _now - waiter.Since < _options.NoQuorumAfter ? OutcomeKind.Unknown : _peers.Shortfall(operation, _now);
-            if (waiter.Deadline > _now && missing != OutcomeKind.NoQuorum)
+            if (waiter.Deadline > _now && (wasStalled || missing != OutcomeKind.NoQuorum))
                 continue;
             Tell(waiter.Caller, operation.Outcome(missing, null) with { Missing = _peers.Missing(operation, _now) });
             operation.Waiters.RemoveAt(i);

@@ -66,6 +66,18 @@ public sealed class NoQuorumTests
         Assert.Equal(OutcomeKind.Unknown, caller.Outcome?.Kind);
     }
 
+    [Fact]
+    public void A_process_that_was_too_busy_to_read_answers_does_not_blame_the_nodes()
+    {
+        var engine = NewEngine(options: Options);
+        var caller = new TestCaller();
+        engine.Propose(caller, Key(), Proposal(), Ms(10_000), Ms(0));
+        engine.OnTimer(Ms(3000), wasStalled: true);
+        Assert.Empty(engine.TakeEffects()!.Completions);
+        Drive(engine, until: Ms(3300));
+        Assert.Equal(OutcomeKind.NoQuorum, caller.Outcome?.Kind);
+    }
+
     private static AcceptorReply Beaten(AcceptorMessage message) =>
         new Nack(
             message is Prepare prepare ? prepare.Ballot : ((Accept)message).Ballot,

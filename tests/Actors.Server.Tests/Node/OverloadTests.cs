@@ -1,0 +1,151 @@
+using System.Collections.Concurrent;
+using Actors.Infrastructure;
+using Actors.Log.Locks;
+using Actors.Protocol.Node.Admitting;
+using Actors.Protocol.Register;
+using Actors.Server.Http;
+using Actors.Server.Node;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
+using Orleans.Configuration;
+using Orleans.Serialization;
+using Orleans.Storage;
+
+namespace Actors.Server.Tests;
+
+public sealed class OverloadTests
+{
+    private static readonly RegisterKey Key = new("orders/1");
+    private static readonly Outcome Undecided = new(OutcomeKind.Undecided, null, 2, 0);
+
+    private readonly FakeTimeProvider _time = new();
+    private readonly ConcurrentQueue<(TimeSpan Timeout, TaskCompletionSource<Outcome> Answer)> _sent = new();
+    private readonly AdmissionGate _gate;
+
+    public OverloadTests() => _gate = new(_time);
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_call_that_waits_too_long_is_never_sent_and_callers_and_operators_learn_why()
+    {
+        var watch = new OverloadWatch(Options.Create(new SiloOptions { SiloName = "n1" }), _time);
+        watch.Watch(_gate);
+        var waiting = Full(isDefault: true).CallAsync(Key, null, default);
+        Assert.Empty(await watch.FindProblemsAsync(default));
+
+        _time.Advance(TimeSpan.FromSeconds(15));
+
+        await using var services = new ServiceCollection().AddSerializer().BuildServiceProvider();
+        var wire = services.GetRequiredService<Serializer>();
+        var outcome = Sent(await waiting);
+        var refusal = Sent(Assert.Throws<UnknownOutcomeException>(() => outcome.Winner(Key)));
+        Assert.True(refusal.IsOverloaded);
+        Assert.True(ProblemException.Of(refusal) is { Status: 503, Type: "overloaded" });
+        Assert.Equal(AdmissionQueue.RunningMax, _sent.Count);
+        Assert.Equal("overloaded", Assert.Single(await watch.FindProblemsAsync(default)).Kind);
+        _time.Advance(TimeSpan.FromSeconds(61));
+        Assert.Empty(await watch.FindProblemsAsync(default));
+
+        T Sent<T>(T value) => wire.Deserialize<T>(wire.SerializeToArray(value))!;
+    }
+
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData(true, 10)]
+    [InlineData(false, 7)]
+    public async Task Only_a_configured_timeout_includes_the_wait(bool isDefault, int secondsLeft)
+    {
+        _ = Full(isDefault).CallAsync(Key, null, default);
+        _time.Advance(TimeSpan.FromSeconds(3));
+        _sent.First().Answer.SetResult(Undecided);
+        await Eventually.IsAsync("the call is sent", () => Task.FromResult(_sent.Count > AdmissionQueue.RunningMax));
+        Assert.Equal(secondsLeft, _sent.Last().Timeout.TotalSeconds);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Calls_that_wait_learn_of_a_lost_quorum_with_the_first_call()
+    {
+        var waiting = Full(isDefault: true).CallAsync(Key, null, default);
+        _sent.First().Answer.SetResult(new(OutcomeKind.NoQuorum, null, 1, 0) { Missing = "n2, n3" });
+        Assert.True(await waiting is { Kind: OutcomeKind.NoQuorum, Missing: "n2, n3" });
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task An_outage_of_some_keys_fails_no_call_that_waits()
+    {
+        var registers = Full(isDefault: true);
+        var calls = Enumerable.Range(0, 3).Select(_ => registers.CallAsync(Key, null, default)).ToList();
+        _time.Advance(TimeSpan.FromSeconds(1));
+        await AnswerAsync(_sent.Last().Answer, Undecided);
+        await AnswerAsync(_sent.Last().Answer, Undecided);
+        await AnswerAsync(_sent.First().Answer, new(OutcomeKind.NoQuorum, null, 1, 0));
+        Assert.False(calls[2].IsCompleted);
+
+        Task AnswerAsync(TaskCompletionSource<Outcome> call, Outcome outcome)
+        {
+            var sent = _sent.Count;
+            call.SetResult(outcome);
+            return Eventually.IsAsync("the next call is sent", () => Task.FromResult(_sent.Count > sent));
+        }
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_caller_that_gives_up_leaves_the_line()
+    {
+        using var patience = new CancellationTokenSource();
+        var waiting = Full(isDefault: true).CallAsync(Key, null, patience.Token);
+        Assert.Equal(1, _gate.WaitingCalls);
+        await patience.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+        await Eventually.IsAsync("no call waits", () => Task.FromResult(_gate.WaitingCalls == 0));
+    }
+
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData("n1")]
+    [InlineData("web")]
+    public async Task States_take_turns_at_a_full_gate_and_locks_pass_it(string silo)
+    {
+        await using var nodes = new NodeSet(1);
+        await nodes.StartAsync(
+            (builder, node) =>
+                builder.UseWriteOnce(options =>
+                {
+                    nodes.Fill(options, node);
+                    options.Acceptors = 1;
+                })
+        );
+        if (silo == "web")
+            await nodes.StartGuestAsync(silo);
+        var (services, flood, waits) = (nodes.Services(silo), new AdmissionFlow(), 0);
+        var gate = services.GetRequiredService<SiloRegisters>().Gate!;
+        while (gate.TryEnter(new(gate, flood, 0, default))) { }
+        gate.Waited = (_, _) => Interlocked.Increment(ref waits);
+
+        await using var locks = new LockService(services.GetRequiredService<IRegisters>());
+        await using var held = await locks.AcquireAsync("nightly");
+        Assert.Equal(0, waits);
+
+        var storage = services.GetRequiredKeyedService<IGrainStorage>("Default");
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 50)
+                .Select(key => storage.WriteStateAsync("count", GrainId.Create("cart", $"{key}"), new GrainState<int>(key)))
+        );
+        Assert.NotEqual(0, waits);
+    }
+
+    /// <summary>Registers with as many unanswered calls as may run.</summary>
+    private RegisterAdmission Full(bool isDefault)
+    {
+        var registers = new RegisterAdmission(_gate, TimeSpan.FromSeconds(10), isDefault, SendAsync, isKnown: _ => false);
+        for (var i = 0; i < AdmissionQueue.RunningMax; i++)
+            _ = registers.CallAsync(Key, null, default);
+        return registers;
+    }
+
+    private Task<Outcome> SendAsync(RegisterKey key, Proposal? own, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var answer = new TaskCompletionSource<Outcome>();
+        _sent.Enqueue((timeout, answer));
+        return answer.Task;
+    }
+}
