@@ -172,12 +172,11 @@ internal sealed class ProposerLoop : IDisposable
         lock (_lock)
             _timerDue = TimeSpan.MaxValue;
         if (TryRestart() is var (failure, ended))
+        {
             // If the callers cannot be told, the exception of this timer ends the process. They would wait without end.
-            using (ended)
-            {
-                _onRestarted(failure);
-                ended.Cancel();
-            }
+            _onRestarted(failure);
+            ended.Cancel();
+        }
         // The watch knows only real time.
         if (_time == TimeProvider.System)
             Run(static (engine, now) => engine.OnTimer(now, ThreadPoolWatch.HasStalledWithin(engine.NoQuorumAfter)));

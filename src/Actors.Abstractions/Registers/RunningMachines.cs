@@ -6,6 +6,7 @@ namespace Actors.Infrastructure;
 internal sealed class RunningMachines : IProblemSource
 {
     private readonly ConcurrentDictionary<IRunningMachine, bool> _machines = new();
+    private readonly ConcurrentDictionary<string, Finding> _failedStarts = new();
 
     /// <summary>Why the silo is not ready, with what to do; null if it follows all machines of this library.</summary>
     public string? NotReadyBecause => _machines.Keys.Select(machine => machine.NotReadyBecause).Min(StringComparer.Ordinal);
@@ -15,10 +16,22 @@ internal sealed class RunningMachines : IProblemSource
     /// <summary>The process does not use a machine any more.</summary>
     public void Remove(IRunningMachine machine) => _machines.TryRemove(machine, out _);
 
+    /// <summary>Notes why a machine could not start; null once it has started.</summary>
+    public void OnStart(string name, Finding? failure)
+    {
+        if (failure is null)
+            _failedStarts.TryRemove(name, out _);
+        else
+            _failedStarts[name] = failure;
+    }
+
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Finding>>([
             // A process may have several objects for one machine.
-            .. _machines.Keys.SelectMany(machine => machine.FindProblems()).DistinctBy(problem => (problem.Kind, problem.Subject)),
+            .. _machines
+                .Keys.SelectMany(machine => machine.FindProblems())
+                .Concat(_failedStarts.Values)
+                .DistinctBy(problem => (problem.Kind, problem.Subject)),
         ]);
 }
 

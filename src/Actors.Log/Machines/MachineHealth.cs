@@ -28,6 +28,20 @@ internal sealed class MachineHealth(MachineHost host, SnapshotWatch snapshots, F
     public IEnumerable<Finding> FindProblems() =>
         _stop is { } stop ? [Describe(stop)] : new[] { findNearlyFull(), snapshots.FindProblem() }.OfType<Finding>();
 
+    /// <summary>The machine has caught up with its log, or failed to. One oversized command may exhaust the memory at each start.</summary>
+    public void OnStart(Exception? failure) =>
+        host.Machines?.OnStart(
+            host.Name,
+            failure?.GetBaseException() is OutOfMemoryException
+                ? new(
+                    ProblemNames.MachineStopped,
+                    host.Name,
+                    "The state machine runs out of memory while it applies its log. Its next call tries again.",
+                    "Give the silo more memory. If one command is too large for any silo, deploy a function that rejects that command."
+                )
+                : null
+        );
+
     private Finding Describe(Stop stop)
     {
         var (cause, remedy) =

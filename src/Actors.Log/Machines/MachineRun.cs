@@ -134,6 +134,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
                 rules.Loaded(run._machine.State);
                 run.RequireVersion();
                 await run.Driver.StartAsync(cancellationToken).ConfigureAwait(false);
+                run._health.OnStart(failure: null);
                 if (rules.Role != MachineRole.Member)
                     return run;
                 run._objecting = run._change.ObjectAsync();
@@ -150,6 +151,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
             catch (Exception exception)
             {
                 await run.DisposeAsync().ConfigureAwait(false);
+                run._health.OnStart(exception);
                 // Meanwhile, a newer snapshot may have been taken and the log trimmed.
                 if (exception is not LogTrimmedException || attempt == StartAttemptsMax)
                     throw;

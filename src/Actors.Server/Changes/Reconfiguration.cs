@@ -204,7 +204,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
         {
             var replaced = next.ReplacedSince(_present.Epoch).ToHashSet();
             if (replaced.Contains(node))
-                await Task.WhenAll(Stores.All.Select(store => store.Store.RenewAsync()));
+                await Task.WhenAll(Stores.All.Select(store => StoreAsync(store.Name, store.Store.RenewAsync, cancellationToken)));
             // Noted before any store moves: a node that began with an earlier configuration than that of a store could not use the store.
             await StoreAsync(StoreIds.Clustering, () => Clustering.NoteAsync(NodeKeys.OwnConfiguration, next.Proposal), cancellationToken);
             memory.Move(Clustering.Layout, next.LayoutOf(StoreIds.Clustering, Clustering.Layout), replaced);

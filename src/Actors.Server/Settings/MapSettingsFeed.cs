@@ -73,7 +73,9 @@ internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(_parts.Select(part => part.Follower.RunAsync(stoppingToken)));
+        Task.WhenAll(
+            _parts.Select(part => RestartingLoop.RunAsync(() => part.Follower.RunAsync(stoppingToken), onFailure: null, stoppingToken))
+        );
 
     /// <summary>The cluster of this process.</summary>
     /// <param name="Nodes">The addresses of its nodes.</param>

@@ -90,6 +90,22 @@ public sealed class FailingLoopTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_command_that_always_exhausts_the_memory_is_listed_until_the_function_rejects_it()
+    {
+        await StartAsync();
+        var machines = _nodes.Services("n1").GetRequiredService<RegisterHost>().Machines;
+        Exception thrown = new InsufficientMemoryException();
+        await using var machine = new ReplicatedStateMachine<int, int, int>(Registers, "sum", 0, (_, _) => throw thrown);
+        await Assert.ThrowsAsync<UnknownOutcomeException>(() => machine.ExecuteAsync(1));
+        await Assert.ThrowsAsync<InsufficientMemoryException>(() => machine.QueryAsync());
+        Assert.Equal("machine-stopped", Assert.Single(await machines.FindProblemsAsync(default)).Kind);
+
+        thrown = new InvalidOperationException("The command is too large.");
+        Assert.Equal(0, (await machine.QueryAsync()).State);
+        Assert.Empty(await machines.FindProblemsAsync(default));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_guest_learns_decisions_again()
     {
         await StartAsync();

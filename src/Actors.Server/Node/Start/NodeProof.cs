@@ -76,8 +76,8 @@ internal sealed partial class NodeProof(
         {
             if (_isClear.TrySetException(exception))
                 return;
-            // These need an operator: the next start would meet them again.
-            if (exception is StoreException or ClusteringException or NodeStoppedException)
+            // The silo is stopping, or the next start would meet the same failure.
+            if (exception is StoreException or ClusteringException or NodeStoppedException or ObjectDisposedException)
                 LogNotShown(exception, settings.Node);
             else
                 settings.EndProcess("The node could not check or fill its stores, and must restart.", exception);

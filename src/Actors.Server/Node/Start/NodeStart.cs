@@ -82,7 +82,9 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
         }
         catch (Exception exception) when (!Stopping.IsCancellationRequested)
         {
-            node.Settings.EndProcess("The node could not move to the cluster's next configuration, and must restart.", exception);
+            // A silo that stops closes its registers first.
+            if (exception is not ObjectDisposedException)
+                node.Settings.EndProcess("The node could not move to the cluster's next configuration, and must restart.", exception);
         }
     }
 
