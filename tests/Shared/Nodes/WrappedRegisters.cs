@@ -5,9 +5,12 @@ using Actors.Protocol.Register;
 namespace Actors.Testing;
 
 /// <summary>An application's wrapper of its registers, with only the members that 0.4 had. It shows proposals for slots.</summary>
-internal class WrappedRegisters(ILogRegisters real) : ILogRegisters
+internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
 {
     public Action<SystemKey>? OnKey { get; init; }
+
+    /// <summary>By default that of a wrapper without this member.</summary>
+    public int Format { get; set; } = 3;
 
     public ConcurrentQueue<Outcome> Outcomes { get; } = [];
 

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
@@ -120,7 +119,7 @@ public sealed class LibraryTypeTests : IDisposable
     [Fact]
     public async Task What_release_06_cannot_read_waits_for_its_format()
     {
-        var registers = new Upgrading(new MemoryRegisters()) { Format = FormatRange.Third };
+        var registers = new WrappedRegisters(new MemoryRegisters()) { Format = FormatRange.Third };
         var silo = _silos.Build(
             services => services.AddSingleton<IRegisters>(registers),
             o => o.SystemTextJsonTypes.Add(typeof(OrderNumber))
@@ -171,11 +170,6 @@ public sealed class LibraryTypeTests : IDisposable
 
     private IGrainStorage WithLine(string option, params Type[] types) =>
         _silos.With(options => ((ISet<Type>)options.GetType().GetProperty(option)!.GetValue(options)!).UnionWith(types));
-
-    private sealed class Upgrading(ILogRegisters real) : WrappedRegisters(real), ILogRegisters
-    {
-        public int Format { get; set; }
-    }
 
     private sealed class Wolf : Animal;
 
