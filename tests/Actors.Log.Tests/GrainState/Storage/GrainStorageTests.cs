@@ -232,8 +232,11 @@ public sealed class GrainStorageTests
         var other = new CartStorage(new SiloRegisters { Registers = _registers.Connect(), ReadsLast = true }).Open();
         var (storage, first, second) = (new CartStorage(_registers).Open(), new GrainState<Cart>(), new GrainState<Cart>());
         await storage.ReadStateAsync("cart", Grain, first);
-        _registers.Fault = async (_, next) =>
+        _registers.Fault = async (call, next) =>
         {
+            // On a slow machine, the writer of an absent state reads again first.
+            if (call.Kind != RegisterCallKind.Propose)
+                return await next();
             _registers.Fault = null;
             await next();
             await other.ReadStateAsync("cart", Grain, second);
