@@ -7,7 +7,7 @@ public sealed class FailingLoopTests
     {
         await using var nodes = new NodeSet(1);
         var clock = new FailingClock();
-        clock.Fail("Departures", "DeadAgents");
+        clock.Fail("StreamQueue", "Departures", "DeadAgents");
         await nodes.StartAsync(
             (silo, node) =>
             {
@@ -20,10 +20,6 @@ public sealed class FailingLoopTests
                 clock.AddTo(silo.Services);
             }
         );
-        await clock.RecoverAsync();
-
-        // The queue's watch notes the ages of events each second.
-        clock.Fail("EventAges");
         await clock.RecoverAsync();
     }
 }

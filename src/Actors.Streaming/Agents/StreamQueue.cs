@@ -139,9 +139,9 @@ internal sealed class StreamQueue(
     /// <summary>Looks after the events that wait, whatever the agent does.</summary>
     private async Task WatchAsync()
     {
-        using var timer = new PeriodicTimer(WatchEvery, time);
-        for (var moving = Task.CompletedTask; await timer.WaitForNextTickAsync(cache.Ended).ConfigureAwait(false); )
+        for (var moving = Task.CompletedTask; ; )
         {
+            await Task.Delay(WatchEvery, time, cache.Ended).ConfigureAwait(false);
             cache.Ages.Note(cache.FindOldest(), log.Positions.Of(log.Known));
             cache.Subscriptions.WakeExpected();
             if (moving.IsCompleted)
