@@ -8,7 +8,8 @@ public sealed class CoverageTests
     public void Each_feature_of_the_manual_has_a_check_of_its_name() =>
         Assert.Equal(
             File.ReadLines(Path.Combine(AppContext.BaseDirectory, "orleans.md"))
-                .Where(line => line.StartsWith('|'))
+                .SkipWhile(line => !line.StartsWith("| feature |", StringComparison.Ordinal))
+                .TakeWhile(line => line.StartsWith('|'))
                 .Skip(2)
                 .Select(row => Regex.Replace(row.Split('|')[1], @"[\[\]]|\(.*?\)", "").Trim())
                 .Order(),
