@@ -10,7 +10,8 @@ namespace Actors.Protocol.Log;
 /// </summary>
 /// <param name="floorOf">The slot below which the new cluster has forgotten the log of a given slot.</param>
 /// <param name="least">See <see cref="RestoreMark.At"/>.</param>
-internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
+/// <param name="origin">Recorded for the new timeline.</param>
+internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least, RestoreOrigin? origin = null)
 {
     // The id of all proposals that no caller has made.
     private static readonly ProposalId Id = new(new Guid("2f0c9a54-1d0e-4c38-9a2b-5b6f1f7c8e02"));
@@ -54,6 +55,8 @@ internal sealed class RestoredLogs(Func<SlotKey, long> floorOf, long least)
             registers.Add(_roster is null ? Of(RestoredRoster, RosterLogs.NameOf($"restore-{least}")) : new(RestoredRoster, _roster));
             registers.Add(Of(RestoreMark.Key, RestoreMark.At(0, least)));
             registers.Add(Of(RestoreHistory.Key, RestoreHistory.Encode([.. _earlier, Number])));
+            if (origin is not null)
+                registers.Add(Of(RestoreOrigin.KeyOf(Number), origin.Encode()));
         }
         return registers;
     }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.GrainState.Versions;
+using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Log;
 using Actors.Protocol.Node;
@@ -25,11 +26,6 @@ internal sealed class ClusterRestores(
     TimeProvider time
 )
 {
-    private static readonly DateTimeOffset Epoch = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
-
-    // No machine gives out more numbers in a second. The result stays below 2^53 for a century, so JSON can represent it.
-    private const int NumbersPerSecond = 1 << 20;
-
     private static readonly TimeSpan FormatPause = TimeSpan.FromMilliseconds(100),
         FormatPatience = TimeSpan.FromSeconds(10);
 
@@ -57,8 +53,12 @@ internal sealed class ClusterRestores(
             JsonSerializer.SerializeToUtf8Bytes(record, WireJson.Default.RestoreRecord),
             cancellationToken
         );
-        var least = (long)((time.GetUtcNow() - Epoch).TotalSeconds * NumbersPerSecond);
-        return _attempt = new RestoreAttempt(record.Attempt, new RestoredLogs(slot => TrimmedSlot.FloorOf(own.Read(slot.FloorKey)), least));
+        var logs = new RestoredLogs(
+            slot => TrimmedSlot.FloorOf(own.Read(slot.FloorKey)),
+            Timeline.NumberAt(time.GetUtcNow()),
+            new RestoreOrigin(backup, IsDrill: false)
+        );
+        return _attempt = new RestoreAttempt(record.Attempt, logs);
     }
 
     /// <summary>Stores the next part of the backup on all nodes.</summary>

@@ -22,6 +22,7 @@ using Actors.Server.Node;
 using Actors.Server.Reminders;
 using Actors.Server.Sharing;
 using Actors.Server.Sweeps;
+using Actors.Server.Timelines;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -106,6 +107,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<IRegisters>(services => services.GetRequiredService<SiloRegisters>().Registers);
         builder.Services.AddSingleton(services => services.GetRequiredService<SiloRegisters>().Inspector);
         builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<SiloRegisters>().Registers.Machines!);
+        builder.Services.AddSingleton(static services => new ClusterTimeline(services.GetRequiredService<SiloRegisters>().Registers));
         builder.Services.AddGrainLogs();
         builder.Services.TryAddSingleton<KnownSilos>();
         ReminderFeature.Add(builder.Services);

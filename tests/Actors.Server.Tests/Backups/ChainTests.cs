@@ -5,6 +5,7 @@ using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Server.Timelines;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -58,12 +59,18 @@ public sealed class ChainTests : IAsyncDisposable, IProgress<BackupEvent>
         Assert.Equal([new string('x', 400_000), "first life"], await ReadAsync(second));
         Assert.Equal(["second life"], await ReadAsync(third));
 
+        var original = await TimelineAsync("n1");
+        Assert.Equal(original.Id, (await TimelineAsync("n3")).Id);
         await _nodes.StopAsync();
         _nodes.Forget();
         await _nodes.StartAsync(Build);
         await SaysAsync("backups of another cluster");
+        Assert.NotEqual(original.Cluster, (await TimelineAsync("n1")).Cluster);
         Assert.Equal(second.TakenAt, (await Operator.RestoreFromDirectoryAsync(_directory.Path, second.TakenAt, null, Token)).TakenAt);
         await SaysAsync("The cluster was restored");
+        var restored = await TimelineAsync("n1");
+        Assert.Equal((original.Cluster, original.Id), (restored.Cluster, restored.Parent));
+        Assert.NotNull(restored.Branch);
         Assert.Equal(await ReadAsync(second), await ReadAsync(await NextMomentAsync()));
     }
 
@@ -115,6 +122,8 @@ public sealed class ChainTests : IAsyncDisposable, IProgress<BackupEvent>
         ).RunAsync(_stopping.Token);
         return node;
     }
+
+    private Task<Timeline> TimelineAsync(string node) => _nodes.Services(node).GetRequiredService<ClusterTimeline>().ReadAsync(Token);
 
     private Task SaysAsync(string text) =>
         Eventually.IsAsync($"it says '{text}'", () => Task.FromResult(_events.Any(each => each.Message.Contains(text))));
