@@ -4,6 +4,7 @@ using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Operator;
+using Actors.Server.Problems;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Actors.Silo.Nodes;
@@ -22,7 +23,10 @@ internal sealed partial class DemoSilo(string name, IHost host, Action<IPAddress
     public MembershipHost Cluster { get; } = host.Services.GetRequiredService<MembershipHost>();
 
     /// <summary>Operates the cluster through this node.</summary>
-    public NodeOperator Operator { get; } = host.Services.GetRequiredService<NodeOperator>();
+    public ClusterOperator Operator { get; } = host.Services.GetRequiredService<ClusterOperator>();
+
+    /// <summary>Makes the list of problems.</summary>
+    public ClusterProblems Problems { get; } = host.Services.GetRequiredService<ClusterProblems>();
 
     /// <summary>The interfaces of the node; available once the silo has started.</summary>
     public NodeServices Services => NodeServices.Of(host.Services);

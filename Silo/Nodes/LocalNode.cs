@@ -4,6 +4,7 @@ using Actors.Node.Lifetime;
 using Actors.Pages.Tracing;
 using Actors.Server.Node;
 using Actors.Server.Operator;
+using Actors.Server.Problems;
 using Actors.Silo.Configuration;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -42,7 +43,10 @@ internal sealed class LocalNode(
     public MembershipHost? Cluster => _run?.Cluster;
 
     /// <summary>Operates the cluster through it; null if there is none.</summary>
-    public NodeOperator? Operator => _run?.Operator;
+    public ClusterOperator? Operator => _run?.Operator;
+
+    /// <inheritdoc cref="DemoSilo.Problems"/>
+    public ClusterProblems? Problems => _run?.Problems;
 
     /// <summary>Where Orleans clients reach it; null until its address is known.</summary>
     public IPEndPoint? Gateway => _run?.Address is { } own ? new IPEndPoint(own, address.Ports.Gateway) : null;

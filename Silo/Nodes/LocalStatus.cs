@@ -20,7 +20,7 @@ internal sealed class LocalStatus(LocalNodes nodes, IClusterInspector inspector,
 {
     /// <summary>The cluster with its problems. If no node of this process runs, these are only the nodes.</summary>
     public Task<ClusterStatus> GetAsync(CancellationToken cancellationToken) =>
-        nodes.All.Select(node => node.Operator?.Problems).OfType<ClusterProblems>().MaxBy(node => node.IsMember) is { } problems
+        nodes.All.Select(node => node.Problems).OfType<ClusterProblems>().MaxBy(node => node.IsMember) is { } problems
             ? problems.CompleteAsync(AskNodesAsync(cancellationToken), cancellationToken)
             : AskNodesAsync(cancellationToken);
 
@@ -56,8 +56,8 @@ internal sealed class LocalStatus(LocalNodes nodes, IClusterInspector inspector,
 
     /// <summary>A node of this process, for what operators have the cluster do.</summary>
     /// <exception cref="ClusteringException">None runs.</exception>
-    public NodeOperator Operator =>
-        nodes.All.Select(node => node.Operator).OfType<NodeOperator>().FirstOrDefault()
+    public ClusterOperator Operator =>
+        nodes.All.Select(node => node.Operator).OfType<ClusterOperator>().FirstOrDefault()
         ?? throw new ClusteringException("No node of this process runs. Ask another node.");
 
     private async Task<ClusterStatus> AskNodesAsync(CancellationToken cancellationToken)

@@ -6,6 +6,7 @@ using Actors.Protocol.Node;
 using Actors.Runtime;
 using Actors.Server.Node;
 using Actors.Server.Operator;
+using Actors.Server.Problems;
 
 namespace Actors.Silo.Nodes;
 
@@ -60,7 +61,10 @@ internal sealed partial class NodeRun
     public MembershipHost? Cluster => _silo?.Cluster;
 
     /// <summary>Operates the cluster through it; null between two silos.</summary>
-    public NodeOperator? Operator => _silo?.Operator;
+    public ClusterOperator? Operator => _silo?.Operator;
+
+    /// <inheritdoc cref="DemoSilo.Problems"/>
+    public ClusterProblems? Problems => _silo?.Problems;
 
     /// <summary>Why it does not serve yet; null if it does, or is to stop.</summary>
     public string? StartingBecause =>

@@ -44,8 +44,7 @@ public static class WriteOnceApiEndpointRouteBuilderExtensions
         routes.MapRegisters(api);
         routes.MapKeyValues(api);
         routes.MapLocks(api);
-        routes.MapCluster(api);
-        routes.MapBackups(api);
+        routes.MapOperations(api);
         return group;
     }
 }

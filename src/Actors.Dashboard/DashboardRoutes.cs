@@ -1,6 +1,7 @@
 using Actors.Dashboard.Changes;
 using Actors.Dashboard.Pages;
 using Actors.Dashboard.Visits;
+using Actors.Operations;
 using Actors.Server.Diagnostics;
 using Actors.Server.Operator;
 using Microsoft.AspNetCore.Builder;
@@ -25,8 +26,8 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         Get(PageAddresses.Streams, visit => visit.ShowAsync<StreamsPage>());
         Get(PageAddresses.Registers, visit => visit.ShowAsync<RegistersPage>());
         Get(PageAddresses.Logs, visit => visit.ShowAsync<LogsPage>());
-        Post(PageAddresses.Schedules, visit => LocalOnly.WhyNotSteer(visit.Context), Steering.SteerScheduleAsync);
-        Post(PageAddresses.Streams, visit => LocalOnly.WhyNotSteer(visit.Context), Steering.SteerFailureAsync);
+        Post(PageAddresses.Schedules, OperationRole.Controller, Steering.SteerAsync);
+        Post(PageAddresses.Streams, OperationRole.Controller, Steering.SteerAsync);
 
         GetData(PageAddresses.Grains, visit => visit["prefix"] is null ? visit.ShowAsync<TypesPage>() : visit.ShowAsync<GrainsPage>());
         GetData(PageAddresses.State, visit => visit.ShowAsync<GrainStatePage>());
@@ -35,10 +36,10 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         GetData(PageAddresses.Reminders, visit => visit.ShowAsync<RemindersPage>());
         GetData(PageAddresses.Map, visit => visit.ShowAsync<MapPage>());
         GetData(PageAddresses.Disk, visit => visit.ShowAsync<DiskPage>());
-        Post(PageAddresses.Grains, visit => visit.WhyNoOperator, Steering.CountAsync);
-        Post(PageAddresses.Disk, visit => visit.WhyNoOperator, Steering.CountAsync);
-        Post(PageAddresses.State, visit => visit.WhyNoEditor, Editing.ChangeStateAsync);
-        Post(PageAddresses.Reminders, visit => visit.WhyNoEditor, Editing.RemoveReminderAsync);
+        Post(PageAddresses.Grains, OperationRole.Operator, Steering.CountAsync);
+        Post(PageAddresses.Disk, OperationRole.Operator, Steering.CountAsync);
+        Post(PageAddresses.State, OperationRole.Editor, Editing.ChangeStateAsync);
+        Post(PageAddresses.Reminders, OperationRole.Editor, Editing.RemoveReminderAsync);
     }
 
     /// <summary>The history changes each second, so the page is rendered while it is held.</summary>
@@ -69,16 +70,13 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
     private void GetData(string part, Func<Visit, Task<IResult>> show) =>
         Get(part, visit => visit.WhyNoOperator is null ? show(visit) : visit.ShowAsync<ClosedPage>(Status403Forbidden));
 
-    /// <summary>Takes a form of this page.</summary>
-    /// <param name="part">The page.</param>
-    /// <param name="whyNot">Why a visitor may not send it; null if it may.</param>
-    /// <param name="change">Does what it asks.</param>
-    private void Post(string part, Func<Visit, string?> whyNot, Func<Visit, IFormCollection, Task<IResult>> change)
+    /// <summary>Takes a form of a page from visitors that have a role.</summary>
+    private void Post(string part, OperationRole role, Func<Visit, IFormCollection, OperationTarget, Task<IResult>> change)
     {
         Map(HttpMethods.Post, part, async visit =>
         {
             var request = visit.Context.Request;
-            if ((WhyForeign(request) ?? whyNot(visit)) is { } refusal)
+            if ((WhyForeign(request) ?? WhyNot(visit, role)) is { } refusal)
                 return TypedResults.Text(refusal, statusCode: Status403Forbidden);
             if (!sources.HasStarted)
                 return TypedResults.Text("The silo has not started yet. Try again.", statusCode: Status503ServiceUnavailable);
@@ -93,7 +91,11 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
             {
                 return TypedResults.Text($"Nothing was changed: {exception.Message}", statusCode: Status400BadRequest);
             }
-            return await change(visit, form);
+            return await change(
+                visit,
+                form,
+                sources.Pipeline.For(OperationCaller.Of(visit.Context, role), new SiloTarget(sources.Services))
+            );
         });
     }
 
@@ -104,6 +106,14 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
         async Task<IResult> AnswerAsync(HttpContext context) =>
             await answer(new(context, part, sources, await Operators.WhyNotAsync(context, options.OperatorPolicy), options));
     }
+
+    private static string? WhyNot(Visit visit, OperationRole role) =>
+        role switch
+        {
+            OperationRole.Controller => LocalOnly.WhyNotSteer(visit.Context),
+            OperationRole.Operator => visit.WhyNoOperator,
+            _ => visit.WhyNoEditor,
+        };
 
     private static string? WhyForeign(HttpRequest request) =>
         request.IsOfForeignPage()

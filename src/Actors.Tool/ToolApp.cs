@@ -47,7 +47,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             async (parsed, key, cancellationToken) =>
             {
                 using var cluster = runner.Open(parsed);
-                return await cluster.AskAsync(node => node.GetAcceptorsAsync(key.Value, cancellationToken), cancellationToken);
+                return (await cluster.CallAsync(RegisterOperations.Inspect, new(key.Value), cancellationToken)).Acceptors;
             }
         );
         register.Add(RegisterListCommand.Create(data));

@@ -26,8 +26,8 @@ public sealed class SteeringTests(Application application)
     }
 
     [Theory]
-    [InlineData("run", MadeUpSchedules.Unknown, HttpStatusCode.Conflict, "does not know schedule 'unknown'")]
-    [InlineData("remove", MadeUpSchedules.Unknown, HttpStatusCode.Conflict, "it was removed before")]
+    [InlineData("run", MadeUpSchedules.Unknown, HttpStatusCode.Conflict, "knows no schedule 'unknown'")]
+    [InlineData("remove", MadeUpSchedules.Unknown, HttpStatusCode.Conflict, "the cluster does not know it")]
     [InlineData("delete", "report", HttpStatusCode.BadRequest, "")]
     public async Task A_button_without_effect_says_so(string action, string name, HttpStatusCode status, string reason)
     {

@@ -40,7 +40,7 @@ public sealed class ServedShopTests
         await Task.WhenAll(EndAsync("a1"), EndAsync("a2"));
         await Eventually.IsAsync("the guests are gone, and the nodes have no problem", async () =>
             (await shop.Operator.GetStatusAsync(Token)).Problems.All(problem => problem.IsNotice)
-            && await shop.Operator.FindLeaderAsync("leader", Token) is null
+            && await shop.Operator.CallAsync(RegisterOperations.FindLeader, new("leader"), Token) is null
         );
         await shop.Operator.SetAsync(new() { Key = "config/Greeting", Value = "hello" }, default, Guid.NewGuid(), Token);
 
@@ -92,14 +92,20 @@ public sealed class ServedShopTests
 
         Assert.True(await node.RemoveReminderAsync("customer/c0", "far", Token));
         Assert.Equal(11, (await node.ListRemindersAsync("", null, 5, Token)).Total);
-        Assert.True(Assert.Single(await node.GetSchedulesAsync(Token)) is { Expression: "* * * * * *", Next: not null });
-        Assert.Contains("running silo has", await node.SteerScheduleAsync(ServedShop.Often, "remove", Token), StringComparison.Ordinal);
+        Assert.True(
+            Assert.Single(await node.CallAsync(ScheduleOperations.List, new(), Token)) is { Expression: "* * * * * *", Next: not null }
+        );
+        Assert.Contains(
+            "running silo has",
+            await node.ChangeAsync(ScheduleOperations.Remove, new(ServedShop.Often), Token),
+            StringComparison.Ordinal
+        );
         await Eventually.IsAsync("the failure is a problem", async () =>
             (await node.GetStatusAsync(Token)).Problems.Any(problem => problem.Name == "stream-failures")
         );
         var failure = Assert.Single(await node.GetStreamFailuresAsync(null, Token));
         Refuser.Takes[key] = true;
-        Assert.Null(await node.SteerStreamFailureAsync("bills", failure.Id, "send", Token));
+        Assert.Null(await node.ChangeAsync(StreamOperations.Resend, new("bills", failure.Id), Token));
         await Eventually.IsAsync("it arrives", () => Task.FromResult(Refuser.Heard.ContainsKey(key)));
         Assert.Empty(await node.GetStreamFailuresAsync("bills", Token));
 
@@ -114,10 +120,10 @@ public sealed class ServedShopTests
                 (await Assert.ThrowsAsync<RefusedException>(() => node.GetStreamFailuresAsync(provider, Token))).Message,
                 StringComparison.Ordinal
             );
-        Assert.Null(await node.SteerScheduleAsync(ServedShop.Often, "pause", Token));
-        var stored = Assert.Single(await node.GetSchedulesAsync(Token));
+        Assert.Null(await node.ChangeAsync(ScheduleOperations.Pause, new(ServedShop.Often), Token));
+        var stored = Assert.Single(await node.CallAsync(ScheduleOperations.List, new(), Token));
         Assert.True(stored is { Paused: true, Expression: null } && stored.Occurrences.Any(each => each.State == OccurrenceState.Done));
-        Assert.Null(await node.SteerScheduleAsync(ServedShop.Often, "remove", Token));
+        Assert.Null(await node.ChangeAsync(ScheduleOperations.Remove, new(ServedShop.Often), Token));
     }
 
     [Fact(Timeout = Hang.AfterMs)]

@@ -11,7 +11,7 @@ namespace Actors.Silo.Http.Login;
 
 /// <summary>Logs the changes by operators, at the level Debug also those by writers, and the denials. Each line is a JSON
 /// object.</summary>
-internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) : IDisposable
+internal sealed class Audit(ILoggerFactory loggers, TimeProvider time) : IDisposable
 {
     /// <summary>Otherwise a caller could fill the log with denials.</summary>
     private const int DenialsPerSecond = 10;
@@ -23,10 +23,12 @@ internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) :
     );
     private int _unlogged;
 
-    /// <summary>Logs a request once it is done, if it can change something.</summary>
+    /// <summary>Logs a request once it is done, if it can change something. The package logs the operations below /cluster.</summary>
     public void Watch(HttpContext context, AuthorizationPolicy policy)
     {
         if (HttpMethods.IsGet(context.Request.Method) || context.GetEndpoint()?.Metadata.GetMetadata<ApiEndpoint>() is null)
+            return;
+        if (context.Request.Path.StartsWithSegments("/cluster"))
             return;
         var level = policy.Requirements.OfType<RoleRequirement>().Max(role => (CallerRole?)role.Least) switch
         {
@@ -37,7 +39,7 @@ internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) :
         if (level != LogLevel.None && _logger.IsEnabled(level))
             context.Response.OnCompleted(() =>
             {
-                LogLine(level, LineOf(context, "done", context.Response.StatusCode));
+                AuditLog.Write(_logger, level, LineOf(context, "done", context.Response.StatusCode));
                 return Task.CompletedTask;
             });
     }
@@ -50,7 +52,8 @@ internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) :
         if (permit is not { IsAcquired: true })
             Interlocked.Increment(ref _unlogged);
         else if (_logger.IsEnabled(LogLevel.Warning))
-            LogLine(
+            AuditLog.Write(
+                _logger,
                 LogLevel.Warning,
                 LineOf(context, "denied", problem.Status) with
                 {
@@ -62,7 +65,8 @@ internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) :
 
     /// <summary>Logs the use of a switch on a page, by the path of the request that does the same.</summary>
     public void Switched(ClaimsPrincipal visitor, string path) =>
-        LogLine(
+        AuditLog.Write(
+            _logger,
             LogLevel.Information,
             new AuditLine(time.GetUtcNow(), "done", visitor.Identity?.Name, null, "PAGE", path, StatusCodes.Status200OK)
         );
@@ -79,7 +83,4 @@ internal sealed partial class Audit(ILoggerFactory loggers, TimeProvider time) :
             context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget.Split('?')[0],
             status
         );
-
-    [LoggerMessage(Message = "{Line}")]
-    private partial void LogLine(LogLevel level, AuditLine line);
 }

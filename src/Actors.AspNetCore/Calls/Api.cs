@@ -2,9 +2,9 @@ using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Operations;
 using Actors.Protocol.Register;
-using Actors.Server.Clustering;
 using Actors.Server.Http;
 using Actors.Server.Maps;
+using Actors.Server.Operator;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -57,13 +57,16 @@ internal sealed class Api(IServiceProvider services, WriteOnceApiOptions options
             return _locks ??= Own(new LockService(Registers, time: Time, loggers: services.GetService<ILoggerFactory>()));
     }
 
-    public Task<ClusterStatus> GetStatusAsync(HttpContext context, CancellationToken cancellationToken) =>
-        options.GetStatus?.Invoke(cancellationToken) ?? OfSilo<IClusterOperator>(context).GetStatusAsync(cancellationToken);
+    /// <summary>Carries out the operations of a caller that was admitted in a role.</summary>
+    public OperationTarget TargetOf(HttpContext context, OperationRole role) =>
+        Pipeline.For(OperationCaller.Of(context, role), new ApplicationTarget(context, options));
+
+    private OperationPipeline Pipeline => field ??= new(services.GetRequiredService<ILoggerFactory>(), Time);
 
     /// <returns>The key.</returns>
     /// <exception cref="ProblemException">The caller may not change it.</exception>
     public string Writable(HttpContext context, string key) =>
-        options.RefuseWrite?.Invoke(context, key) is { } reason ? throw Role.Forbidden(reason) : key;
+        options.RefuseWrite?.Invoke(context, key) is { } reason ? throw ProblemException.Forbidden(reason) : key;
 
     /// <summary>A service that not every process with registers has.</summary>
     /// <exception cref="ProblemException">This one lacks it.</exception>

@@ -58,20 +58,16 @@ internal sealed partial class Role(string option, string? policy, bool followsGr
         return (await evaluator.AuthorizeAsync(demands, await evaluator.AuthenticateAsync(demands, context), context, context)).Succeeded;
     }
 
-    /// <summary>The problem of a caller that may not do what it asks for.</summary>
-    public static ProblemException Forbidden(string detail) =>
-        new(StatusCodes.Status403Forbidden, ProblemTypes.Forbidden, "The caller may not do this", detail);
-
     private ProblemException Refusal(HttpContext context)
     {
         if (policy is not null)
-            return Forbidden($"This call is for the callers of {option}.");
+            return ProblemException.Forbidden($"This call is for the callers of {option}.");
         var advice =
             $"This call has no authorization, so it answers only at localhost, on the machine of the application. Set {option} in "
             + (followsGroup ? "MapWriteOnceApi, or add RequireAuthorization(...) or AllowAnonymous() to it." : "MapWriteOnceApi.");
         return context.IsLocal()
             ? new(StatusCodes.Status403Forbidden, ProblemTypes.ForeignPage, "This comes from a page of another server", advice)
-            : Forbidden(advice);
+            : ProblemException.Forbidden(advice);
     }
 
     [LoggerMessage(

@@ -30,13 +30,14 @@ internal static class Descriptions
     public static RouteHandlerBuilder WithIdempotencyKey(this RouteHandlerBuilder route, string description) =>
         route.WithHeader(RequestParts.IdempotencyKey, $"{description} Default: a new one.", "6f1b1f0e-4f3a-4c55-9f0e-3a1d2c4b5a69", "uuid");
 
-    /// <summary>Describes a parameter of the query that the handler reads itself.</summary>
-    public static TBuilder WithQuery<TBuilder>(
+    /// <summary>Describes a parameter that the handler reads itself.</summary>
+    public static TBuilder WithParameter<TBuilder>(
         this TBuilder route,
         string name,
         JsonSchemaType type,
-        string description,
-        bool isRequired = false
+        string? description,
+        bool isRequired = false,
+        ParameterLocation place = ParameterLocation.Query
     )
         where TBuilder : IEndpointConventionBuilder =>
         route.With(operation =>
@@ -44,7 +45,7 @@ internal static class Descriptions
                 new OpenApiParameter
                 {
                     Name = name,
-                    In = ParameterLocation.Query,
+                    In = place,
                     Description = description,
                     Required = isRequired,
                     Schema = new OpenApiSchema { Type = type },

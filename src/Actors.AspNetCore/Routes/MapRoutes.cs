@@ -35,9 +35,9 @@ internal static class MapRoutes
                     + "present, and then one for each change. An event has an id where a watch can go on, that is, behind the last change "
                     + "of a transaction. A comment with the present id follows every 15 s without an event."
             )
-            .WithQuery("prefix", JsonSchemaType.String, "What the keys begin with. Default: all keys.")
-            .WithQuery("after", JsonSchemaType.String, "For a list: the last key of the page before.")
-            .WithQuery("limit", JsonSchemaType.Integer, $"For a list: the most items, 1 to {LimitMax}. Default: 100.")
+            .WithParameter("prefix", JsonSchemaType.String, "What the keys begin with. Default: all keys.")
+            .WithParameter("after", JsonSchemaType.String, "For a list: the last key of the page before.")
+            .WithParameter("limit", JsonSchemaType.Integer, $"For a list: the most items, 1 to {LimitMax}. Default: 100.")
             .WithHeader(MapReads.LastEventId, "For events: go on behind this one. If that is no longer possible: too-old (410).", "57")
             .Produces<MapList>()
             .ProducesProblem(StatusCodes.Status410Gone);

@@ -1,24 +1,20 @@
-using System.Security.Claims;
 using System.Text;
 using Actors.Dashboard.Pages;
 using Actors.Dashboard.Values;
 using Actors.Dashboard.Visits;
 using Actors.Operations;
-using Actors.Server.Operator;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using static Microsoft.AspNetCore.Http.StatusCodes;
 
 namespace Actors.Dashboard.Changes;
 
-/// <summary>Changes the application's data, writes the audit log, and answers with the page that has asked.</summary>
-internal static partial class Editing
+/// <summary>Changes the application's data, and answers with the page that has asked.</summary>
+internal static class Editing
 {
     private const string WasActive = " The grain was active: it was asked to deactivate, and may answer with the old state until then.";
 
     /// <summary>Sets or clears a state, if it still has the version that was shown.</summary>
-    public static async Task<IResult> ChangeStateAsync(Visit visit, IFormCollection form)
+    public static async Task<IResult> ChangeStateAsync(Visit visit, IFormCollection form, OperationTarget silo)
     {
         var action = $"{form["action"]}";
         if (visit.StateId() is not { } id || action is not ("set" or "clear"))
@@ -27,25 +23,23 @@ internal static partial class Editing
         if (text is not null && JsonText.ProblemOf(Encoding.UTF8.GetBytes(text)) is { } mistake)
             return await ShowAsync<GrainStatePage>(visit, new(Status422UnprocessableEntity, $"Nothing was written. {mistake}", text, etag));
         var change = new StateChange(id, text is null ? null : JsonBytes.Compact(Encoding.UTF8.GetBytes(text)), etag);
-        var (result, problem) = await ChangeAsync(visit, ended => visit.Data.ChangeStateAsync(change, ended));
+        var (result, problem) = await ChangeAsync(visit, ended => silo.ChangeStateAsync(change, ended));
         var edit = result is null ? Unknown(problem) : EditOf(result);
-        Audit(visit, $"{action} {id}: {result?.Outcome.ToString().ToLowerInvariant() ?? "unknown"}", edit);
         return await ShowAsync<GrainStatePage>(visit, edit.IsDone ? edit : edit with { Text = text, ETag = etag });
     }
 
     /// <summary>The names in the form are percent-encoded: a browser would change their line breaks.</summary>
-    public static async Task<IResult> RemoveReminderAsync(Visit visit, IFormCollection form)
+    public static async Task<IResult> RemoveReminderAsync(Visit visit, IFormCollection form, OperationTarget silo)
     {
         var (grain, name) = (Uri.UnescapeDataString($"{form["grain"]}"), Uri.UnescapeDataString($"{form["name"]}"));
         if (!GrainId.TryParse(grain, out _))
             return TypedResults.BadRequest();
-        var (isRemoved, problem) = await ChangeAsync(visit, ended => visit.Data.RemoveReminderAsync(grain, name, ended));
+        var (isRemoved, problem) = await ChangeAsync(visit, ended => silo.RemoveReminderAsync(grain, name, ended));
         var what = $"reminder '{name}' of {grain}";
         var edit =
             problem is not null ? Unknown(problem)
             : isRemoved ? new(Status200OK, $"The {what} is removed.")
             : new(Status409Conflict, $"Nothing was changed: the {what} was removed before.");
-        Audit(visit, $"remove {what}", edit);
         return await ShowAsync<RemindersPage>(visit, edit);
     }
 
@@ -75,28 +69,4 @@ internal static partial class Editing
 
     private static Task<IResult> ShowAsync<TPage>(Visit visit, Edit edit)
         where TPage : DashboardPage => visit.ShowAsync<TPage>(edit.Status, new() { [nameof(Edit)] = edit });
-
-    /// <summary>The message of a refusal may quote the value, so the line does not have it.</summary>
-    private static void Audit(Visit visit, string what, Edit edit)
-    {
-        var context = visit.Context;
-        LogLine(
-            visit.Services.GetRequiredService<ILoggerFactory>().CreateLogger(AuditLine.Category),
-            new AuditLine(
-                visit.Sources.Time.GetUtcNow(),
-                "done",
-                context.User.Identity?.Name ?? context.User.FindFirst(ClaimTypes.NameIdentifier)?.Value,
-                context.Connection.RemoteIpAddress?.ToString(),
-                context.Request.Method,
-                context.Request.PathBase + context.Request.Path,
-                edit.Status
-            )
-            {
-                Subject = what,
-            }
-        );
-    }
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Line}")]
-    private static partial void LogLine(ILogger logger, AuditLine line);
 }

@@ -4,9 +4,11 @@ using Actors.Log.Locks;
 using Actors.Operations;
 using Actors.Server.Background;
 using Actors.Server.Clustering;
+using Actors.Server.Operator;
 using Actors.Server.Problems;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Dashboard.Visits;
 
@@ -28,6 +30,7 @@ internal sealed class Sources
     {
         (Services, _application) = (services, services.GetRequiredService<IHostApplicationLifetime>());
         Time = services.GetService<TimeProvider>() ?? TimeProvider.System;
+        Pipeline = new(services.GetRequiredService<ILoggerFactory>(), Time);
         History = new SharedHistory(Time);
         Status = new(
             () => AskAsync(ended => services.GetRequiredService<IClusterOperator>().GetStatusAsync(ended), ShortPatience, default),
@@ -56,6 +59,8 @@ internal sealed class Sources
     public bool HasStarted => _application.ApplicationStarted.IsCancellationRequested;
 
     public TimeProvider Time { get; }
+
+    public OperationPipeline Pipeline { get; }
 
     public SharedHistory History { get; }
 
@@ -87,6 +92,11 @@ internal sealed class Sources
         }
         catch (Exception exception) when (!aborted.IsCancellationRequested)
         {
+            Pipeline.Bugs.Note(
+                "A request of the dashboard",
+                exception,
+                mayBeInput: exception is ArgumentException or NotSupportedException
+            );
             return (
                 default,
                 exception switch

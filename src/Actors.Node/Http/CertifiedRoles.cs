@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using System.Text.Json;
 using Actors.ClusterClient.Tls;
 using Actors.Server.Http;
 using Microsoft.AspNetCore.Authorization;
@@ -7,11 +6,9 @@ using Microsoft.AspNetCore.Authorization.Policy;
 
 namespace Actors.Node.Http;
 
-/// <summary>Gives callers the role of their certificate, answers those whose role is too small, and logs what operators change.</summary>
-internal sealed partial class CertifiedRoles(ILoggerFactory loggers, TimeProvider time) : IAuthorizationMiddlewareResultHandler
+/// <summary>Gives callers the role of their certificate, and answers those whose role is too small.</summary>
+internal sealed class CertifiedRoles : IAuthorizationMiddlewareResultHandler
 {
-    private readonly ILogger _audit = loggers.CreateLogger("Actors.Audit");
-
     /// <summary>Nodes and operators are operators, and any other certificate of the cluster is a writer's.</summary>
     public static CallerRole Of(ClusterRole role) =>
         role is ClusterRole.Node or ClusterRole.Operator ? CallerRole.Operator : CallerRole.Writer;
@@ -25,7 +22,7 @@ internal sealed partial class CertifiedRoles(ILoggerFactory loggers, TimeProvide
         static CallerRole? RoleOf(object? context) => ((HttpContext)context!).GetClusterCaller() is { } caller ? Of(caller.Role) : null;
     }
 
-    /// <summary>Names the caller, for the audit log of the dashboard.</summary>
+    /// <summary>Names the caller, for the audit log.</summary>
     public static Task IdentifyAsync(HttpContext context, RequestDelegate next)
     {
         if (context.GetClusterCaller() is { } caller)
@@ -33,29 +30,8 @@ internal sealed partial class CertifiedRoles(ILoggerFactory loggers, TimeProvide
         return next(context);
     }
 
-    public async Task HandleAsync(RequestDelegate next, HttpContext context, AuthorizationPolicy policy, PolicyAuthorizationResult result)
-    {
-        if (!result.Succeeded)
-            throw Refusal(context);
-        await next(context);
-        var request = context.Request;
-        if (!HttpMethods.IsGet(request.Method) && request.Path.StartsWithSegments("/cluster"))
-            LogLine(
-                _audit,
-                JsonSerializer.Serialize(
-                    new
-                    {
-                        at = time.GetUtcNow(),
-                        @event = "done",
-                        caller = context.User.Identity?.Name,
-                        from = context.Connection.RemoteIpAddress?.ToString(),
-                        method = request.Method,
-                        path = request.Path.Value,
-                        status = context.Response.StatusCode,
-                    }
-                )
-            );
-    }
+    public Task HandleAsync(RequestDelegate next, HttpContext context, AuthorizationPolicy policy, PolicyAuthorizationResult result) =>
+        result.Succeeded ? next(context) : throw Refusal(context);
 
     private static ProblemException Refusal(HttpContext context) =>
         context.User.Identity?.Name is { } name
@@ -72,7 +48,4 @@ internal sealed partial class CertifiedRoles(ILoggerFactory loggers, TimeProvide
                 "This server answers only callers with a certificate of its cluster, at an https:// address of --urls. "
                     + "'actors certificates operator NAME' makes one for the dashboard, and 'client NAME' for metrics and the API."
             );
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Line}")]
-    private static partial void LogLine(ILogger logger, string line);
 }

@@ -9,17 +9,8 @@ namespace Actors.Operations;
 /// <summary>Reads and writes the map of an application.</summary>
 internal sealed partial class OperatorClient
 {
-    private const string Map = "kv",
-        Events = "text/event-stream",
+    private const string Events = "text/event-stream",
         Data = "data: ";
-
-    /// <summary>Reads items, all of one version.</summary>
-    /// <param name="prefix">What their keys begin with.</param>
-    /// <param name="limit">The most items.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
-    /// <inheritdoc cref="GetStatusAsync" path="/exception"/>
-    public Task<MapList> ListMapAsync(string prefix, int limit, CancellationToken cancellationToken) =>
-        GetAsync($"{Map}?prefix={Uri.EscapeDataString(prefix)}&limit={limit}", OperatorJson.Default.MapList, cancellationToken);
 
     /// <summary>Watches items, without end.</summary>
     /// <param name="prefix">What their keys begin with.</param>
@@ -33,11 +24,11 @@ internal sealed partial class OperatorClient
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        using var request = NewRequest(HttpMethod.Get, new Uri($"{Map}?prefix={Uri.EscapeDataString(prefix)}", UriKind.Relative));
+        using var request = http.RequestOf(MapOperations.List, new MapOperations.Items(prefix));
         request.Headers.Accept.Add(new(Events));
         if (after is not null)
             request.Headers.Add("Last-Event-ID", $"{after}");
-        await foreach (var line in ReadLinesAsync(request, cancellationToken))
+        await foreach (var line in ReadLinesAsync(MapOperations.List, request, cancellationToken))
             if (line.StartsWith(Data, StringComparison.Ordinal))
                 yield return JsonSerializer.Deserialize(line.AsSpan(Data.Length), OperatorJson.Default.MapChange);
             else if (line.StartsWith(':'))
@@ -54,14 +45,14 @@ internal sealed partial class OperatorClient
     /// <inheritdoc cref="GetStatusAsync" path="/exception"/>
     public async Task<KeyValueResult> SetAsync(MapItem item, MapCondition condition, Guid id, CancellationToken cancellationToken)
     {
-        using var request = NewRequest(HttpMethod.Put, AddressOf(http, Map, item.Key));
+        using var request = http.RequestOf(MapOperations.Set, new Named(item.Key));
         request.Content = new ByteArrayContent(item.ToBytes());
         request.Content.Headers.TryAddWithoutValidation("Content-Type", item.ContentType);
         if (condition.IsAbsent)
             request.Headers.TryAddWithoutValidation("If-None-Match", "*");
         if (item.ExpiresAfter is { } seconds)
             request.Headers.Add("Expires-After", seconds.ToString(CultureInfo.InvariantCulture));
-        return await ChangeMapAsync(request, condition.Version, id, cancellationToken);
+        return await ChangeMapAsync(MapOperations.Set, request, condition.Version, id, cancellationToken);
     }
 
     /// <summary>Removes an item.</summary>
@@ -72,11 +63,12 @@ internal sealed partial class OperatorClient
     /// <inheritdoc cref="SetAsync" path="/exception"/>
     public async Task<KeyValueResult> RemoveAsync(string key, long? version, Guid id, CancellationToken cancellationToken)
     {
-        using var request = NewRequest(HttpMethod.Delete, AddressOf(http, Map, key));
-        return await ChangeMapAsync(request, version, id, cancellationToken);
+        using var request = http.RequestOf(MapOperations.Remove, new Named(key));
+        return await ChangeMapAsync(MapOperations.Remove, request, version, id, cancellationToken);
     }
 
     private async Task<KeyValueResult> ChangeMapAsync(
+        Operation operation,
         HttpRequestMessage request,
         long? ifVersion,
         Guid id,
@@ -86,15 +78,15 @@ internal sealed partial class OperatorClient
         request.Headers.Add("Idempotency-Key", $"{id}");
         if (ifVersion is not null)
             request.Headers.TryAddWithoutValidation("If-Match", $"\"{ifVersion}\"");
-        using var answer = await SendAsync(request, cancellationToken);
+        using var answer = await SendAsync(operation, request, cancellationToken);
         long? version = answer.Headers.ETag is { } tag ? long.Parse(tag.Tag.AsSpan().Trim('"'), CultureInfo.InvariantCulture) : null;
         if (answer.IsSuccessStatusCode)
             return new KeyValueResult(Done: true, version, Existed: answer.StatusCode != HttpStatusCode.Created);
-        return (answer.StatusCode, (await HttpProblem.OfAsync(answer.Content, cancellationToken)).Type) switch
+        return await RefusalOf(operation, answer, cancellationToken) switch
         {
-            (HttpStatusCode.PreconditionFailed, _) => new KeyValueResult(Done: false, version, Existed: version is not null),
-            (_, "key-not-found") => new KeyValueResult(Done: true, Version: null, Existed: false),
-            _ => throw new RefusedException(await RefusalOf(answer, cancellationToken)),
+            { Status: 412 } => new KeyValueResult(Done: false, version, Existed: version is not null),
+            { Type: "key-not-found" } => new KeyValueResult(Done: true, Version: null, Existed: false),
+            var refusal => throw FailureOf(operation, refusal),
         };
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 
 namespace Actors.Operations;
 
@@ -26,4 +27,9 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(CompactionStatus))]
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(JsonElement))]
-internal sealed partial class OperatorJson : JsonSerializerContext;
+internal sealed partial class OperatorJson : JsonSerializerContext
+{
+    /// <summary>How the body or the result of an operation is read. A type need not be listed above: that only saves reflection.</summary>
+    public static JsonTypeInfo InfoOf(Type type) =>
+        BackupJson.Default.GetTypeInfo(type) ?? Default.GetTypeInfo(type) ?? ReflectedJson.Web.GetTypeInfo(type);
+}

@@ -4,7 +4,7 @@ namespace Actors.Operations;
 internal sealed class RevertPlan(ILiveData data, Stream file, IProgress<string>? progress, CancellationToken cancellationToken)
 {
     /// <summary>The most steps that a node makes at once.</summary>
-    public const int BatchMax = 512;
+    public const int BatchMax = DataOperations.BatchMax;
 
     private const int BatchBytesMax = 2 * 1024 * 1024;
 

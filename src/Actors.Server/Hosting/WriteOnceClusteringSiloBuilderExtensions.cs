@@ -82,10 +82,10 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.Declare(static _ => [Feature.Of(FeatureKinds.Clustering)]);
         builder.Services.AddProblems();
         builder.Services.AddSingleton<IProblemSource, DifferenceProblems>();
-        builder.Services.AddSingleton<NodeOperator>();
+        builder.Services.AddSingleton<NodeReports>();
         ApplicationMap.Add(builder.Services);
-        builder.Services.AddSingleton<ApplicationEndpoints>();
-        builder.Services.AddSingleton<OperatorEndpoints>();
+        builder.Services.AddSingleton<OperationPipeline>();
+        builder.Services.AddSingleton<OperatorPort>();
         // By a factory: without AddWriteOnce, a host that validates its services would miss their parts.
         builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterCompaction>(services));
         builder.Services.AddSingleton(services => new MembershipGuest(
@@ -117,12 +117,9 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             // tells. Probes find dead ones.
             options.EvictWhenMaxJoinAttemptTimeExceeded = false;
         });
-        builder.Services.AddSingleton<GuestOperator>();
-        builder.Services.AddSingleton<IClusterOperator>(services =>
-            services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Votes
-                ? services.GetRequiredService<NodeOperator>()
-                : services.GetRequiredService<GuestOperator>()
-        );
+        builder.Services.AddSingleton<GuestTarget>();
+        builder.Services.AddSingleton<ClusterOperator>();
+        builder.Services.AddSingleton<IClusterOperator>(static services => services.GetRequiredService<ClusterOperator>());
         builder.Services.AddSingleton<Goodbye>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<Goodbye>(RepeatedLines.LeaveOutGoodbye);
         builder.Services.AddSingleton<MembershipWait>();
@@ -158,7 +155,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
             BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
             FatalErrors = services.GetService<IFatalErrorHandler>(),
-            Operators = context => services.GetRequiredService<OperatorEndpoints>().HandleAsync(context),
+            Operators = context => services.GetRequiredService<OperatorPort>().HandleAsync(context),
             Applicant = () => services.GetService<Admission>()?.Applicant,
             Compact = asked => services.GetRequiredService<CompactionJobs>().Answer(asked),
             FindFormatAsync = (silo, token) => FindFormatAsync(services, silo, token),

@@ -118,6 +118,9 @@ public sealed class ProblemException(int status, string type, string title, stri
     internal static ProblemException UnsupportedHeader(string name, string detail) =>
         new(Status400BadRequest, ProblemTypes.UnsupportedHeader, $"The header {name} is not supported here", detail);
 
+    internal static ProblemException Forbidden(string detail) =>
+        new(Status403Forbidden, ProblemTypes.Forbidden, "The caller may not do this", detail);
+
     internal static ProblemException NotFound(string detail) => new(Status404NotFound, ProblemTypes.NotFound, "Not found", detail);
 
     internal static ProblemException NoJson() =>

@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Tls;
+using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node;
 using Actors.Runtime;
@@ -72,5 +73,6 @@ internal sealed record MembershipSettings(
     }
 
     /// <summary>The error for a call before the start or after the stop.</summary>
-    public InvalidOperationException NotRunning() => new($"Node '{Node}' is not running: it has not started yet, or is stopping.");
+    public InvalidOperationException NotRunning() =>
+        new InvalidOperationException($"Node '{Node}' is not running: it has not started yet, or is stopping.").Expected();
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Operator;
 
@@ -33,8 +34,15 @@ internal sealed record AuditLine(
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <summary>What was to be changed and how that has ended, if the path does not tell. Never a value.</summary>
+    /// <summary>What was to be changed and how that has ended. Never a value.</summary>
     public string? Subject { get; init; }
 
     public override string ToString() => JsonSerializer.Serialize(this, Json);
+}
+
+/// <summary>The one writer of the audit log, for a logger of <see cref="AuditLine.Category"/>.</summary>
+internal static partial class AuditLog
+{
+    [LoggerMessage(EventName = "LogLine", Message = "{Line}")]
+    public static partial void Write(ILogger logger, LogLevel level, AuditLine line);
 }

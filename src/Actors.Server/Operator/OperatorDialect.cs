@@ -1,5 +1,5 @@
 using System.Globalization;
-using System.Text.Json;
+using Actors.Operations;
 using Actors.Server.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
@@ -36,6 +36,16 @@ internal static class OperatorDialect
             throw ProblemException.Malformed($"The preference wait is a number of seconds from 0 to {RequestParts.WaitSecondsMax}.");
     }
 
+    /// <summary>The port knows no call that lacks a required field, and ignores three fields if they are malformed.</summary>
+    public static string? TextOf(RequestField field, string? text) =>
+        field.Accepts(text) ? text
+        : field.IsRequired ? throw NoSuchCall()
+        : field.Name is "othersMayBeDown" or "from" or "follow" ? null
+        : text;
+
+    public static ProblemException NoSuchCall() =>
+        ProblemException.NotFound("There is no such call, or a part of it is missing. A later version may have it.");
+
     /// <summary>The problem with which the port answers an exception.</summary>
     public static ProblemException ProblemOf(Exception exception) =>
         ProblemException.Of(exception) switch
@@ -45,7 +55,6 @@ internal static class OperatorDialect
                 bad.Status
             ),
             { Type: not (ProblemTypes.LogFull or ProblemTypes.BrokenRegister or ProblemTypes.StateDiverged) } problem => problem,
-            _ when exception is ArgumentException or InvalidDataException or JsonException => ProblemException.Malformed(exception.Message),
             // Mostly its store is not open yet, or it stops.
             _ => ProblemException.NotReady(exception.Message),
         };

@@ -42,7 +42,7 @@ internal sealed class NodeLists(
             using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
             try
             {
-                return await node.GetProblemsAsync(either.Token);
+                return await node.CallAsync(NodeOperations.Problems, new(), either.Token);
             }
             catch (Exception exception) when (exception is UnreachableException or RefusedException or OperationCanceledException)
             {

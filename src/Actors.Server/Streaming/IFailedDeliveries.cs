@@ -1,4 +1,3 @@
-using System.Globalization;
 using Actors.Operations;
 
 namespace Actors.Server.Streaming;
@@ -38,18 +37,3 @@ internal interface IClusterFailures
 /// <param name="HasProviders">Whether there is any provider.</param>
 /// <param name="Gap">Which providers the list lacks, and why; null if it is complete.</param>
 internal sealed record FailureListing(IReadOnlyList<StreamFailureStatus> Failures, bool HasProviders, string? Gap);
-
-/// <summary>What operators can do with a failure, for the page and for HTTP.</summary>
-internal static class ClusterFailuresExtensions
-{
-    /// <summary>Finds what an operator asks for.</summary>
-    /// <param name="failures">Those of the cluster.</param>
-    /// <param name="provider">The provider.</param>
-    /// <param name="id">The failure.</param>
-    /// <param name="action"><c>send</c> or <c>remove</c>.</param>
-    /// <returns>Null if there is no such action, or if the id is no number.</returns>
-    public static Func<CancellationToken, Task<bool>>? Find(this IClusterFailures failures, string provider, string id, string action) =>
-        action is "send" or "remove" && long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? ended => failures.EndAsync(provider, number, sendsAgain: action == "send", ended)
-            : null;
-}

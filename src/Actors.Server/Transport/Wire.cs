@@ -48,7 +48,7 @@ internal static class Wire
     /// <summary>GET, the gateways of the cluster. From 0.6 on, the client tells the latest format that it reads.</summary>
     public const string FindGateways = "v1/gateways";
 
-    /// <summary>What operators ask for: see <c>OperatorEndpoints</c>.</summary>
+    /// <summary>What operators ask for: see <c>OperatorPort</c>.</summary>
     public const string Operator = OperatorClient.Path;
 
     /// <summary>The node for which the request is meant. If another node's acceptors answered, they would count twice.</summary>

@@ -27,7 +27,7 @@ internal static class BackupExpectCommand
         {
             using var cluster = program.Open(parsed);
             TimeSpan? every = parsed.GetValue(interval) is { Ticks: > 0 } given ? given : null;
-            if (await cluster.AskAsync(node => node.ExpectBackupsAsync(every, cancellationToken), cancellationToken) is { } refusal)
+            if (await cluster.CallAsync(BackupOperations.Expect, new(every), cancellationToken) is { Reason: var refusal })
                 return Answer.Failure(ExitCode.Lost, "refused", refusal);
             var expected = every is { } time ? $"a backup every {Amounts.OfTime(time)}" : "no backups";
             return Answer.Line(ExitCode.Done, new { Every = every }, $"The cluster expects {expected}.");

@@ -16,14 +16,24 @@ internal static class FeedCommands
         return new ToolCommand("feed", "Feeds, which keep a database or an index equal to the state of grains.")
         {
             List(runner, program),
-            Steer("pause", "Stop a feed after its present batch, until it is resumed. No change is lost.", "is paused"),
-            Steer("resume", "Continue a paused feed.", "is resumed"),
-            Steer("rebuild", "Pass on all states again, then remove the other rows of the target.", "will list all its states again"),
-            Steer("remove", "Forget a feed that no silo has any more. Its target stays as it is.", "is removed"),
+            Steer(
+                FeedOperations.Pause,
+                "pause",
+                "Stop a feed after its present batch, until it is resumed. No change is lost.",
+                "is paused"
+            ),
+            Steer(FeedOperations.Resume, "resume", "Continue a paused feed.", "is resumed"),
+            Steer(
+                FeedOperations.Rebuild,
+                "rebuild",
+                "Pass on all states again, then remove the other rows of the target.",
+                "will list all its states again"
+            ),
+            Steer(FeedOperations.Remove, "remove", "Forget a feed that no silo has any more. Its target stays as it is.", "is removed"),
             Wait(runner, program),
         };
 
-        ToolCommand Steer(string action, string description, string done)
+        ToolCommand Steer(Change<Named> change, string action, string description, string done)
         {
             var name = Name();
             var command = new ToolCommand(action, description, $"{program.Prefix}feed {action} search") { name };
@@ -32,8 +42,7 @@ internal static class FeedCommands
             {
                 using var cluster = program.Open(parsed);
                 var feed = parsed.GetRequiredValue(name);
-                return
-                    await cluster.AskAsync(node => node.SteerFeedAsync(feed, action, cancellationToken), cancellationToken) is { } refusal
+                return await cluster.CallAsync(change, new(feed), cancellationToken) is { Reason: var refusal }
                     ? Answer.Failure(ExitCode.Lost, "refused", refusal)
                     : Answer.Line(ExitCode.Done, new { Name = feed, Action = action }, $"Feed '{feed}' {done}.");
             });
@@ -54,7 +63,7 @@ internal static class FeedCommands
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
-            var feeds = await cluster.AskAsync(node => node.GetFeedsAsync(cancellationToken), cancellationToken);
+            var feeds = await cluster.CallAsync(FeedOperations.List, new(), cancellationToken);
             return feeds is []
                 ? Answer.Line(ExitCode.Done, new { Feeds = feeds }, "The cluster has no feeds: no silo has called AddStateFeed.")
                 : new Answer(ExitCode.Done, new { Feeds = feeds }, terminal => Print(feeds, terminal.Output));
@@ -103,8 +112,9 @@ internal static class FeedCommands
             var began = runner.Time.GetTimestamp();
             while (true)
             {
-                var (status, hasPassed) = await cluster.AskAsync(
-                    node => node.AwaitFeedAsync(feed, runner.Time.GetElapsedTime(began), cancellationToken),
+                var (status, hasPassed) = await cluster.CallAsync(
+                    FeedOperations.Await,
+                    new(feed, (uint)runner.Time.GetElapsedTime(began).TotalSeconds),
                     cancellationToken
                 );
                 if (hasPassed && status.SetAside is [])

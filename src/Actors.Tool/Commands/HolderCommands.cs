@@ -16,7 +16,7 @@ internal static class HolderCommands
             "Locks.",
             "Show the holder of a lock. Exit code 1 if the lock is free.",
             async (node, name, token) =>
-                await node.FindLockAsync(name, token) is { } held
+                await node.CallAsync(RegisterOperations.FindLock, new(name), token) is { } held
                     ? Answer.Line(
                         ExitCode.Done,
                         held,
@@ -33,7 +33,7 @@ internal static class HolderCommands
             "Leaders of cluster singletons.",
             "Show which node runs a cluster singleton. Exit code 1 if none does.",
             async (node, name, token) =>
-                await node.FindLeaderAsync(name, token) is { } leader
+                await node.CallAsync(RegisterOperations.FindLeader, new(name), token) is { } leader
                     ? Answer.Line(
                         ExitCode.Done,
                         new

@@ -54,7 +54,7 @@ internal static class LogTailCommand
             async Task<Answer> PrintAsync(OperatorClient node)
             {
                 await foreach (
-                    var line in node.ReadLogAsync(parsed.GetRequiredValue(name), next, parsed.GetValue(follow), cancellationToken)
+                    var line in node.ReadLogAsync(new(parsed.GetRequiredValue(name), next, parsed.GetValue(follow)), cancellationToken)
                 )
                 {
                     runner.Terminal.Output.WriteLine(line);

@@ -33,7 +33,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
             using var cluster = program.Open(parsed);
             var schedule = parsed.GetRequiredValue(name);
             var (node, refusal) = await cluster.AskAsync(
-                async node => (node, await node.SteerScheduleAsync(schedule, "run", cancellationToken)),
+                async node => (node, await node.ChangeAsync(ScheduleOperations.Run, new(schedule), cancellationToken)),
                 cancellationToken
             );
             if (refusal is not null)
@@ -85,7 +85,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
                 return Answer.Failure(ExitCode.Lost, "refused", $"Schedule '{schedule}' has no occurrence {what}.");
             }
             var (node, refusal) = await cluster.AskAsync(
-                async node => (node, await node.CancelOccurrenceAsync(schedule, planned, cancellationToken)),
+                async node => (node, await node.ChangeAsync(ScheduleOperations.Cancel, new(schedule, planned), cancellationToken)),
                 cancellationToken
             );
             return refusal is null
@@ -117,7 +117,7 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
     }
 
     private static async Task<ScheduleStatus?> FindAsync(OperatorClient node, string name, CancellationToken cancellationToken) =>
-        (await node.GetSchedulesAsync(cancellationToken)).FirstOrDefault(schedule => schedule.Name == name);
+        (await node.CallAsync(ScheduleOperations.List, new(), cancellationToken)).FirstOrDefault(schedule => schedule.Name == name);
 
     private string WayOut(ScheduleStatus schedule) =>
         schedule.Abandoned?.FirstOrDefault(job => job.HoldsLock) is { } job

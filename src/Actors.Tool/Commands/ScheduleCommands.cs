@@ -15,9 +15,23 @@ internal static class ScheduleCommands
             List(runner, program),
             new OccurrenceCommands(runner, program).Run(),
             new OccurrenceCommands(runner, program).Cancel(),
-            Steer(runner, program, "pause", "Pause a schedule. A running occurrence continues.", "is paused"),
-            Steer(runner, program, "resume", "Resume a schedule. Occurrences that were due during the pause are skipped.", "is resumed"),
-            Steer(runner, program, "remove", "Remove a schedule that the application no longer has, with its history.", "is removed"),
+            Steer(runner, program, ScheduleOperations.Pause, "pause", "Pause a schedule. A running occurrence continues.", "is paused"),
+            Steer(
+                runner,
+                program,
+                ScheduleOperations.Resume,
+                "resume",
+                "Resume a schedule. Occurrences that were due during the pause are skipped.",
+                "is resumed"
+            ),
+            Steer(
+                runner,
+                program,
+                ScheduleOperations.Remove,
+                "remove",
+                "Remove a schedule that the application no longer has, with its history.",
+                "is removed"
+            ),
         };
 
     public static Argument<string> NameArgument() =>
@@ -37,7 +51,7 @@ internal static class ScheduleCommands
         runner.Handle(list, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
-            var schedules = await cluster.AskAsync(node => node.GetSchedulesAsync(cancellationToken), cancellationToken);
+            var schedules = await cluster.CallAsync(ScheduleOperations.List, new(), cancellationToken);
             return new Answer(ExitCode.Done, schedules, terminal => Print(schedules, terminal));
         });
         return list;
@@ -67,7 +81,14 @@ internal static class ScheduleCommands
 
     private static string TimeOf(DateTimeOffset? time) => $"{time?.UtcDateTime:yyyy-MM-dd HH:mm:ss}";
 
-    private static ToolCommand Steer(Runner runner, OperatorProgram program, string action, string description, string done)
+    private static ToolCommand Steer(
+        Runner runner,
+        OperatorProgram program,
+        Change<Named> change,
+        string action,
+        string description,
+        string done
+    )
     {
         var name = NameArgument();
         var steer = new ToolCommand(action, description, $"{program.Prefix}schedule {action} invoicing") { name };
@@ -75,9 +96,7 @@ internal static class ScheduleCommands
         {
             using var cluster = program.Open(parsed);
             var schedule = parsed.GetRequiredValue(name);
-            return
-                await cluster.AskAsync(node => node.SteerScheduleAsync(schedule, action, cancellationToken), cancellationToken)
-                    is { } refusal
+            return await cluster.CallAsync(change, new(schedule), cancellationToken) is { Reason: var refusal }
                 ? Answer.Failure(ExitCode.Lost, "refused", refusal)
                 : Answer.Line(ExitCode.Done, new { Name = schedule }, $"{schedule} {done}");
         });

@@ -16,13 +16,13 @@ internal static class StreamCommands
                 runner,
                 program,
                 "resend",
-                "send",
+                StreamOperations.Resend,
                 "Resend failed events to all subscriptions of their stream.",
                 "sent again",
                 mayBeAll: true
             ),
             // Nothing brings them back.
-            Steer(runner, program, "remove", "remove", "Remove failed events permanently.", "removed", mayBeAll: false),
+            Steer(runner, program, "remove", StreamOperations.Remove, "Remove failed events permanently.", "removed", mayBeAll: false),
         };
 
     private static ToolCommand Failures(Runner runner, OperatorProgram program)
@@ -69,7 +69,7 @@ internal static class StreamCommands
         Runner runner,
         OperatorProgram program,
         string name,
-        string action,
+        Change<StreamOperations.Failure> change,
         string description,
         string done,
         bool mayBeAll
@@ -112,10 +112,7 @@ internal static class StreamCommands
             var (count, refusal) = (0, (string?)null);
             // Another operator may have sent or removed one of them meanwhile: the others still wait.
             foreach (var each in all)
-                if (
-                    await cluster.AskAsync(node => node.SteerStreamFailureAsync(of, each, action, cancellationToken), cancellationToken) is
-                    { } problem
-                )
+                if (await cluster.CallAsync(change, new(of, each), cancellationToken) is { Reason: var problem })
                     refusal = problem;
                 else
                     count++;

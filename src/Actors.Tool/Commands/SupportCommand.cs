@@ -67,7 +67,7 @@ internal static class SupportCommand
     {
         try
         {
-            return JsonNode.Parse((await node.GetSupportAsync(cancellationToken)).GetRawText());
+            return JsonNode.Parse((await node.CallAsync(NodeOperations.Support, new(), cancellationToken)).GetRawText());
         }
         catch (Exception exception) when (exception is UnreachableException or RefusedException)
         {

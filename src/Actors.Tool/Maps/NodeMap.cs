@@ -9,12 +9,10 @@ internal sealed class NodeMap(IClusterAccess cluster) : IMapAccess
 {
     public async Task<MapItem?> FindAsync(string key, CancellationToken cancellationToken) =>
         // In ordinal order, a key comes before all others that begin with it.
-        (await cluster.AskAsync(node => node.ListMapAsync(key, limit: 1, cancellationToken), cancellationToken)).Items.FirstOrDefault(
-            item => item.Key == key
-        );
+        (await cluster.CallAsync(MapOperations.List, new(key, Limit: 1), cancellationToken)).Items.FirstOrDefault(item => item.Key == key);
 
     public Task<MapList> ListAsync(string prefix, CancellationToken cancellationToken) =>
-        cluster.AskAsync(node => node.ListMapAsync(prefix, int.MaxValue, cancellationToken), cancellationToken);
+        cluster.CallAsync(MapOperations.List, new(prefix, int.MaxValue), cancellationToken);
 
     public async Task WatchAsync(string prefix, long? after, Action<MapChange> tell, CancellationToken cancellationToken)
     {

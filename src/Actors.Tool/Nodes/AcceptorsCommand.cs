@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -14,7 +15,7 @@ internal static class AcceptorsCommand
             new Argument<int>("count") { Description = "3 or 5." },
             count => new ChangeCommand(
                 Node: null,
-                (cluster, othersMayBeDown, token) => cluster.SetAcceptorsAsync(count, othersMayBeDown, token),
+                (cluster, othersMayBeDown, token) => cluster.ChangeAsync(NodeOperations.SetAcceptors, new(count, othersMayBeDown), token),
                 ChangeCommand.UntilSettled,
                 (time, epoch) =>
                     $"Each register has {count} acceptors. That took {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}."

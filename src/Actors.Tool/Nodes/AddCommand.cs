@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -25,7 +26,8 @@ internal static class AddCommand
             },
             node => new ChangeCommand(
                 node.Name,
-                (cluster, othersMayBeDown, token) => cluster.AddAsync(node.Name, node.Address, othersMayBeDown, token),
+                (cluster, othersMayBeDown, token) =>
+                    cluster.ChangeAsync(NodeOperations.Add, new(node.Name, node.Address, othersMayBeDown), token),
                 state => ChangeCommand.UntilVotes(state, node.Name),
                 (time, epoch) => $"{node.Name} votes. It was added in {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}."
             ),

@@ -31,8 +31,10 @@ internal static class FormatCommands
         {
             despiteClients,
         };
-        Handle(runner, program, hold, (node, _, token) => node.HoldFormatAsync(token));
-        Handle(runner, program, begin, (node, parsed, token) => node.BeginFormatAsync(parsed.GetValue(despiteClients), token));
+        Handle(runner, program, hold, (node, _, token) => node.ChangeAsync(NodeOperations.HoldFormat, new(), token));
+        Handle(runner, program, begin, (node, parsed, token) =>
+            node.ChangeAsync(NodeOperations.BeginFormat, new(parsed.GetValue(despiteClients)), token)
+        );
         return new ToolCommand(
             "format",
             "Hold the next format back during an upgrade, and let it begin.",

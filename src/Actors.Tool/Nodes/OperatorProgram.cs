@@ -30,6 +30,10 @@ internal interface IClusterAccess : IDisposable
     /// <exception cref="UnreachableException">No node answers.</exception>
     Task<T> AskAsync<T>(Func<OperatorClient, Task<T>> call, CancellationToken cancellationToken);
 
+    /// <summary>Has any node carry out an operation.</summary>
+    Task<TResult> CallAsync<TRequest, TResult>(Operation<TRequest, TResult> operation, TRequest request, CancellationToken token)
+        where TRequest : notnull => AskAsync(node => node.CallAsync(operation, request, token), token);
+
     /// <summary>The known nodes: first one that answers.</summary>
     /// <exception cref="UnreachableException">No node answers.</exception>
     Task<IReadOnlyList<OperatorClient>> FindAsync(CancellationToken cancellationToken);

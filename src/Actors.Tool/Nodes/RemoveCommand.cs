@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -14,7 +15,7 @@ internal static class RemoveCommand
             new Argument<string>("node") { Description = "The node to remove. It may be down." },
             node => new ChangeCommand(
                 node,
-                (cluster, othersMayBeDown, token) => cluster.RemoveAsync(node, othersMayBeDown, token),
+                (cluster, othersMayBeDown, token) => cluster.ChangeAsync(NodeOperations.Remove, new(node, othersMayBeDown), token),
                 ChangeCommand.UntilSettled,
                 (time, epoch) =>
                     $"{node} is removed. Inheritance took {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}. "

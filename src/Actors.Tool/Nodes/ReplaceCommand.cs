@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Actors.Operations;
 
 namespace Actors.Tool;
 
@@ -27,7 +28,8 @@ internal static class ReplaceCommand
         var name = moved?.Name ?? node;
         return new ChangeCommand(
             name,
-            (cluster, othersMayBeDown, token) => cluster.ReplaceAsync(name, moved?.Address, othersMayBeDown, token),
+            (cluster, othersMayBeDown, token) =>
+                cluster.ChangeAsync(NodeOperations.Replace, new(name, moved?.Address, othersMayBeDown), token),
             state => ChangeCommand.UntilVotes(state, name),
             (time, epoch) => $"{name} votes. It was replaced in {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}."
         );

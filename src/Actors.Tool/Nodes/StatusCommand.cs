@@ -103,7 +103,9 @@ internal static class StatusCommand
             return status;
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         late.CancelAfter(OthersMax);
-        var others = (await cluster.FindAsync(cancellationToken)).Skip(1).Select(node => node.GetProblemsAsync(late.Token));
+        var others = (await cluster.FindAsync(cancellationToken))
+            .Skip(1)
+            .Select(node => node.CallAsync(NodeOperations.Problems, new(), late.Token));
         await foreach (var answer in Task.WhenEach(others))
             if (answer.IsCompletedSuccessfully)
                 return status.With(await answer);

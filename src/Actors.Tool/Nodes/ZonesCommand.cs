@@ -26,7 +26,7 @@ internal static class ZonesCommand
             },
             zones => new ChangeCommand(
                 Node: null,
-                (cluster, _, token) => cluster.SetZonesAsync(zones, token),
+                (cluster, _, token) => cluster.ChangeAsync(NodeOperations.SetZones, new(zones), token),
                 state => ChangeCommand.UntilSettled(state) is { } line ? $"{Show(state)}. {line}" : null,
                 (time, epoch) => $"All nodes are in their zones. That took {time.TotalSeconds:0.0} s; the cluster is in epoch {epoch}."
             ),

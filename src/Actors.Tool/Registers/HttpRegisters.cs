@@ -45,7 +45,7 @@ internal sealed class HttpRegisters(HttpClient http, TimeSpan timeout, TimeProvi
         }
     }
 
-    private Uri Address(RegisterKey key) => OperatorClient.AddressOf(http, "registers", key.Value);
+    private Uri Address(RegisterKey key) => http.AddressOf(RegisterOperations.Read, new Named(key.Value));
 
     private async Task<Outcome> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {

@@ -151,7 +151,7 @@ public sealed class DeploymentTests : IAsyncDisposable
         // These silos run, and have declared themselves.
         await StartAsync(silo => Without<RetiredGrain>(silo));
 
-        var job = new BackupJob(Get<Operator.NodeOperator>(), null, TimeProvider.System) { KeepsAges = keepsAges };
+        var job = new BackupJob(Get<Operator.ClusterOperator>().Target, null, TimeProvider.System) { KeepsAges = keepsAges };
         Assert.Equal(1, (await job.RestoreAsync(backup, End)).ExpiringStates);
 
         await ExpireAfterAsync(Month / 2);

@@ -119,7 +119,7 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
         Assert.Equal((false, added.Version), (late.Done, late.Version));
         var never = item with { Key = "operated/never" };
         Assert.False((await node.SetAsync(never, new MapCondition(1, IsAbsent: true), Guid.NewGuid(), Token)).Done);
-        var listed = Assert.Single((await node.ListMapAsync("operated/", limit: 10, Token)).Items);
+        var listed = Assert.Single((await node.CallAsync(MapOperations.List, new("operated/", Limit: 10), Token)).Items);
         Assert.Equal((item.Key, "/w==", added.Version), (listed.Key, Convert.ToBase64String(listed.ToBytes()), listed.Version));
         await foreach (var change in node.WatchMapAsync("operated/", after: null, Token))
             if (change is not null)

@@ -5,9 +5,6 @@ namespace Actors.Operations;
 /// <summary>The zones of nodes as text, on a command line and in a query: <c>n1=a,n2=b</c>.</summary>
 internal static class ZoneList
 {
-    /// <summary>The name of the query's parameter.</summary>
-    public const string Parameter = "zones";
-
     /// <param name="texts">Each has one pair, or several with commas or spaces between them.</param>
     /// <param name="zones">The zones by the names of their nodes.</param>
     /// <returns>Why the texts are no such list; null if they are.</returns>
@@ -26,7 +23,6 @@ internal static class ZoneList
         return null;
     }
 
-    /// <summary>The query that names the zones.</summary>
-    public static string ToQuery(IReadOnlyDictionary<string, string>? zones) =>
-        string.Join('&', zones?.Select(zone => $"{Parameter}={Uri.EscapeDataString($"{zone.Key}={zone.Value}")}") ?? []);
+    public static string ToText(IReadOnlyDictionary<string, string> zones) =>
+        string.Join(',', zones.Select(zone => $"{zone.Key}={zone.Value}"));
 }

@@ -1,0 +1,36 @@
+using Actors.Operations;
+using Actors.Server.Data;
+
+namespace Actors.Server.Operator;
+
+/// <summary>The handlers of <see cref="DataOperations"/>.</summary>
+internal static class DataHandlers
+{
+    /// <summary>A change goes on when its caller leaves, and the audit log must have the outcome.</summary>
+    private static CancellationToken ToTheEnd => CancellationToken.None;
+
+    public static void Add(Handlers handlers)
+    {
+        handlers.On(DataOperations.ListStates, async (page, silo) =>
+            StateRows.Of(await Data(silo).ListStatesAsync(page.ToQuery(), page.After, page.Limit, page.Bytes, silo.Ended))
+        );
+        handlers.On(DataOperations.ListRegisters, async (page, silo) =>
+            RegisterRows.Of(await Data(silo).ListRegistersAsync(page.Prefix, page.After, page.Limit, silo.Ended))
+        );
+        handlers.On(DataOperations.ListReminders, (page, silo) =>
+            Data(silo).ListRemindersAsync(page.Prefix, page.After, page.Limit, silo.Ended)
+        );
+        handlers.On(DataOperations.GetUsage, (count, silo) => Data(silo).GetUsageAsync(count.Recount, silo.Ended));
+        handlers.On(DataOperations.CheckState, (edit, silo) => Data(silo).ChangeStateAsync(edit.ToChange(isDryRun: true), silo.Ended));
+        handlers.On(DataOperations.ChangeState, (edit, silo) => Data(silo).ChangeStateAsync(edit.ToChange(isDryRun: false), ToTheEnd));
+        handlers.On(DataOperations.CheckRevert, (batch, silo) => Data(silo).RevertAsync(batch.ToChanges(), isDryRun: true, silo.Ended));
+        handlers.On(DataOperations.Revert, (batch, silo) => Data(silo).RevertAsync(batch.ToChanges(), isDryRun: false, ToTheEnd));
+        handlers.On(DataOperations.CheckRename, (step, silo) =>
+            Data(silo).RenameAsync(step.ToRename(), step.After, isDryRun: true, silo.Ended)
+        );
+        handlers.On(DataOperations.Rename, (step, silo) => Data(silo).RenameAsync(step.ToRename(), step.After, isDryRun: false, ToTheEnd));
+        handlers.On(DataOperations.RemoveReminder, (asked, silo) => Data(silo).RemoveReminderAsync(asked.Grain, asked.Name, ToTheEnd));
+    }
+
+    private static ISiloData Data(SiloCall silo) => silo.Get<ISiloData>();
+}
