@@ -1,4 +1,6 @@
+using System.Runtime.ExceptionServices;
 using Actors.Protocol.Node;
+using Actors.Server.Calls;
 using Actors.Server.Clustering;
 using Microsoft.AspNetCore.Http;
 
@@ -32,34 +34,16 @@ internal sealed class NodeRequests(
         CancellationToken cancellationToken
     )
     {
-        // This node works in the caller's thread, so the others are asked first.
-        var all = await Task.WhenAll(nodes.OrderBy(other => other == node).Select(AskOneAsync));
-        Array.Sort(all, (one, other) => string.CompareOrdinal(one.Node, other.Node));
-        return (
-            all.Where(one => one.Answer is not null).ToDictionary(one => one.Node, one => one.Answer!),
-            [.. all.Select(one => one.Problem).OfType<string>()]
+        // This node works in the caller's thread, so the others are asked first. A late request still has to arrive: it may end a backup.
+        var replies = await NodeCalls.AskAllAsync(
+            nodes.OrderBy(other => other == node),
+            (other, _) => other == node ? own.AnswerAsync(path, body) : ask(other, path, body, cancellationToken),
+            patience,
+            time,
+            cancellationToken
         );
-
-        async Task<(string Node, byte[]? Answer, string? Problem)> AskOneAsync(string other)
-        {
-            try
-            {
-                var asked = other == node ? own.AnswerAsync(path, body) : ask(other, path, body, cancellationToken);
-                return (other, await asked.WaitAsync(patience, time, cancellationToken), null);
-            }
-            catch (Exception exception) when (exception is HttpRequestException { StatusCode: null } or TimeoutException)
-            {
-                return (
-                    other,
-                    null,
-                    $"{other} does not answer ({exception.Message.TrimEnd('.')}). Run the same command again once it does."
-                );
-            }
-            catch (Exception exception) when (exception is HttpRequestException or BadHttpRequestException or StoreException)
-            {
-                return (other, null, $"{other}: {exception.Message}");
-            }
-        }
+        Array.Sort(replies, (one, other) => string.CompareOrdinal(one.Node, other.Node));
+        return (replies.Answers(), [.. replies.Select(ProblemOf).OfType<string>()]);
     }
 
     /// <summary>Asks all nodes.</summary>
@@ -69,5 +53,13 @@ internal sealed class NodeRequests(
         var (_, problems) = await AskAsync(own.Layout.Nodes, path, body, AnswerMax, cancellationToken);
         if (problems.Count > 0)
             throw new ClusteringException(string.Join(" ", problems));
+    }
+
+    /// <summary>Invalid input and bugs in this node's own part keep their exceptions.</summary>
+    private static string? ProblemOf(Reply<byte[]> reply)
+    {
+        if (reply.Failure is not (null or TimeoutException or HttpRequestException or BadHttpRequestException or StoreException))
+            ExceptionDispatchInfo.Throw(reply.Failure);
+        return NodeCalls.IsSilence(reply.Failure) ? $"{reply.Problem} Run the same command again once it does." : reply.Problem;
     }
 }

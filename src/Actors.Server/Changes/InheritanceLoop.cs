@@ -1,10 +1,12 @@
 using System.Net;
+using System.Runtime.ExceptionServices;
 using System.Text.Json;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
+using Actors.Server.Calls;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -97,22 +99,30 @@ internal sealed partial class InheritanceLoop(
             return;
         var (sweep, before, share) = (new InheritanceSweep(succession, node, noted), _registers, succession.ShareOf(node));
         var heir = configuration.Format >= FormatRange.Second ? node : null;
-        var sources = new PageSources(succession.Sources, (source, after) =>
-            source == node
-                ? Task.FromResult(new PageAnswer(store.ReadPage(after, Wire.PageBytesMax)))
-                : AskAsync(source, new PageRequest(name, configuration.Epoch, after?.Value, heir), cancellationToken)
-        );
+        var sources = new QuorumCalls(time);
         var storing = Task.CompletedTask;
         try
         {
             while (!sweep.IsOver)
             {
                 // The next pages travel while the part before them is being stored.
-                var pages = await sources.AskAsync(sweep.After, sweep.IsEnough);
+                var replies = await sources.AskAsync(
+                    succession.Sources,
+                    (source, token) =>
+                        source == node
+                            ? Task.FromResult(store.ReadPage(sweep.After, Wire.PageBytesMax))
+                            : AskAsync(source, new PageRequest(name, configuration.Epoch, sweep.After?.Value, heir), token),
+                    pages => sweep.IsEnough(pages.Keys),
+                    PeerClient.AnswerMax,
+                    cancellationToken
+                );
+                if (replies.Find(reply => reply.Node == node).Failure is { } ofOwnStore)
+                    ExceptionDispatchInfo.Throw(ofOwnStore);
                 await storing;
+                var pages = replies.Answers();
                 if (sweep.Take(pages) is not { } step)
                 {
-                    Say(name, sources.Problem);
+                    Say(name, replies.Problems());
                     await Task.Delay(Pause, time, cancellationToken);
                     continue;
                 }
@@ -141,20 +151,16 @@ internal sealed partial class InheritanceLoop(
             await Task.Delay(RestFactor * time.GetElapsedTime(began), time, cancellationToken);
     }
 
-    private async Task<PageAnswer> AskAsync(string other, PageRequest request, CancellationToken cancellationToken)
+    private async Task<StorePage> AskAsync(string other, PageRequest request, CancellationToken cancellationToken)
     {
         try
         {
             var body = JsonSerializer.SerializeToUtf8Bytes(request, WireJson.Default.PageRequest);
-            return new PageAnswer(PageCodec.Decode(await peers.AskAsync(other, Wire.Page, body, cancellationToken)));
+            return PageCodec.Decode(await peers.PostAsync(other, Wire.Page, body, cancellationToken));
         }
         catch (HttpRequestException exception) when (exception.StatusCode == HttpStatusCode.Conflict)
         {
-            return new PageAnswer(null, $"it is not in epoch {configuration.Epoch} yet.");
-        }
-        catch (Exception exception) when (exception is HttpRequestException or InvalidDataException or TimeoutException)
-        {
-            return new PageAnswer(null, exception.Message);
+            throw new OtherConfigurationException($"Node '{other}' is not in epoch {configuration.Epoch} yet.");
         }
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Actors.Operations;
+using Actors.Server.Calls;
 using Actors.Server.Feeds;
 using Actors.Server.Node;
 using Actors.Server.Sweeps;
@@ -89,33 +90,24 @@ internal sealed class ClusterCompaction(
             return node;
         if (node.Name == registers.Name)
             return own.Ask(id);
-        try
+        var asked = JsonSerializer.SerializeToUtf8Bytes(id, WireJson.Default.Guid);
+        var reply = await NodeCalls.AskAsync(node.Name, PostAsync, PeerClient.AnswerMax, time, cancellationToken);
+        return reply.Failure switch
         {
-            var asked = JsonSerializer.SerializeToUtf8Bytes(id, WireJson.Default.Guid);
-            var answer = await membership.Cluster.Peers.AskAsync(node.Name, Wire.Compact, asked, cancellationToken);
-            return WireJson.Read(answer, OperatorJson.Default.NodeCompaction);
-        }
-        catch (Exception exception) when (exception is HttpRequestException or TimeoutException or JsonException)
-        {
-            return exception switch
-            {
-                HttpRequestException { StatusCode: null } or TimeoutException => new(
-                    node.Name,
-                    CompactionState.Down,
-                    "It does not answer."
-                ),
-                HttpRequestException { StatusCode: HttpStatusCode.ServiceUnavailable } => new(
-                    node.Name,
-                    CompactionState.Down,
-                    "It is starting or stopping."
-                ),
-                HttpRequestException { StatusCode: HttpStatusCode.NotFound } => new(
-                    node.Name,
-                    CompactionState.Failed,
-                    "It runs 0.4, which cannot compact its files. Upgrade it."
-                ),
-                _ => new(node.Name, CompactionState.Failed, exception.Message),
-            };
-        }
+            null => reply.Value!,
+            var failure when NodeCalls.IsSilence(failure) => new(node.Name, CompactionState.Down, "It does not answer."),
+            HttpRequestException { StatusCode: HttpStatusCode.ServiceUnavailable } => new(
+                node.Name,
+                CompactionState.Down,
+                "It is starting or stopping."
+            ),
+            var failure => new(node.Name, CompactionState.Failed, failure.Message),
+        };
+
+        async Task<NodeCompaction> PostAsync(CancellationToken token) =>
+            WireJson.Read(
+                await membership.Cluster.Peers.PostAsync(node.Name, Wire.Compact, asked, token),
+                OperatorJson.Default.NodeCompaction
+            );
     }
 }

@@ -24,8 +24,6 @@ internal sealed class DeclarationService(GrainId id, Silo silo, ILoggerFactory l
 
     public static GrainInterfaceType Interface { get; } = GrainInterfaceType.Create(Name);
 
-    public static ServiceMark Mark { get; } = new(Name);
-
     public Task<byte[]> TellAsync() =>
         Task.FromResult(JsonSerializer.SerializeToUtf8Bytes(own.Value, DeclarationJson.Default.SiloDeclaration));
 }

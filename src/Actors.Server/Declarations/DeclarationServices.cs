@@ -1,6 +1,6 @@
 using Actors.Protocol.Declarations;
+using Actors.Server.Calls;
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.Metadata;
 
 namespace Actors.Server.Declarations;
 
@@ -12,8 +12,7 @@ internal static class DeclarationServices
         if (services.Any(service => service.ServiceType == typeof(OwnDeclaration)))
             return;
         services.AddSingleton<OwnDeclaration>();
-        services.AddGrainService<DeclarationService>();
-        services.AddSingleton<IGrainInterfacePropertiesProvider>(DeclarationService.Mark);
+        services.AddSiloService<IDeclarationService, DeclarationService>();
         services.AddSingleton<DeclaredSilos>();
         services.Declare(OrleansFeatures.Of);
     }

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Actors.Protocol.Declarations;
+using Actors.Server.Calls;
 using Orleans.Metadata;
-using Orleans.Runtime.Services;
 
 namespace Actors.Server.Declarations;
 
@@ -26,19 +26,37 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
     /// <summary>Whether it runs 0.5, which has settings but declares none.</summary>
     public bool IsEarlier { get; } = IsOfEarlier(Manifest);
 
+    /// <summary>Makes a call to this silo.</summary>
+    /// <exception cref="UnknownOutcomeException">The silo does not answer.</exception>
+    public async Task<T> AskAsync<T>(Func<Task<T>> call, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await call().WaitAsync(cancellationToken);
+        }
+        catch (Exception exception) when (exception is TimeoutException or OrleansException)
+        {
+            throw new UnknownOutcomeException(
+                $"Silo '{Name}' has not confirmed the call: {NodeCalls.ReasonOf(Name, exception)}",
+                "It may still take effect. Repeat it.",
+                exception
+            );
+        }
+    }
+
     private static bool IsOfEarlier(GrainManifest? manifest) =>
         manifest is not null && manifest.HasClass(OfLibrary) && !manifest.Interfaces.ContainsKey(DeclarationService.Interface);
 }
 
 /// <summary>Finds out what the active silos are. Each is asked once, and no answer needs a quorum.</summary>
 internal sealed class DeclaredSilos(
-    IServiceProvider services,
+    SiloService<IDeclarationService> service,
     OwnDeclaration own,
     ILocalSiloDetails local,
     IClusterMembershipService members,
     IClusterManifestProvider manifests,
     [OwnClock] TimeProvider time
-) : GrainServiceClient<IDeclarationService>(services)
+)
 {
     private static readonly TimeSpan ManifestPause = TimeSpan.FromMilliseconds(20);
 
@@ -70,18 +88,15 @@ internal sealed class DeclaredSilos(
         if (_known.TryGetValue(address, out var known))
             return known;
         ForgetDead();
-        using var late = new CancellationTokenSource(patience, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        try
+        return (await NodeCalls.AskAsync(member.Name, AskAsync, patience, time, cancellationToken)).Value
+            ?? new(member.Name, address, Manifest: null, Declaration: null);
+
+        async Task<RunningSilo> AskAsync(CancellationToken token)
         {
-            var manifest = await ManifestOfAsync(address, either.Token);
-            var told = DeclarationService.Mark.IsIn(manifest) ? await GetGrainService(address).TellAsync().WaitAsync(either.Token) : null;
+            var manifest = await ManifestOfAsync(address, token);
+            var told = service.RunsIn(manifest) ? await service.At(address).TellAsync() : null;
             var declaration = told is null ? null : JsonSerializer.Deserialize(told, DeclarationJson.Default.SiloDeclaration);
             return _known[address] = new(member.Name, address, manifest, declaration);
-        }
-        catch (Exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            return new(member.Name, address, Manifest: null, Declaration: null);
         }
     }
 

@@ -1,3 +1,4 @@
+using Actors.Server.Calls;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Transport;
@@ -18,25 +19,17 @@ internal sealed class ClusterFigures(
     public IReadOnlyList<string> Guests => nodes.GuestsIn(manifests.Current);
 
     public async Task<IReadOnlyList<NodeReport>> AskAsync(CancellationToken cancellationToken = default) =>
-        await Task.WhenAll(Nodes.Select(node => AskAsync(node, cancellationToken)));
+        [
+            .. from reply in await NodeCalls.AskAllAsync(Nodes, AskAsync, options.Value.MessageTimeout, time, cancellationToken)
+            select new NodeReport(reply.Node, reply.Problem ?? reply.Value!.NotVotingReason, reply.Value),
+        ];
 
     /// <summary>A guest knows those that it is configured with.</summary>
     private IEnumerable<string> Nodes => silo.IsRunning ? silo.Node.Layout.Nodes : options.Value.Nodes;
 
-    private async Task<NodeReport> AskAsync(string node, CancellationToken cancellationToken)
+    private Task<NodeFigures> AskAsync(string node, CancellationToken _)
     {
-        try
-        {
-            nodes.Require(node);
-            var figures = await grains
-                .GetGrain<INodeFiguresGrain>(node)
-                .FiguresAsync()
-                .WaitAsync(options.Value.MessageTimeout, time, cancellationToken);
-            return new NodeReport(node, figures.NotVotingReason, figures);
-        }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            return new NodeReport(node, LiveNodes.ReasonOf(node, exception), null);
-        }
+        nodes.Require(node);
+        return grains.GetGrain<INodeFiguresGrain>(node).FiguresAsync();
     }
 }

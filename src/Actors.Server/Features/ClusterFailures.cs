@@ -25,7 +25,7 @@ internal sealed class ClusterFailures(FeatureSilos silos) : IClusterFailures
         async Task<IReadOnlyList<StreamFailureStatus>?> ListOfAsync(string name) =>
             await silos.ChooseAsync(running[name], cancellationToken) is { } silo
                 ? JsonSerializer.Deserialize(
-                    await FeatureSilos.AskAsync(silo, () => silos.At(silo).ListFailuresAsync(name), cancellationToken),
+                    await silo.AskAsync(() => silos.At(silo).ListFailuresAsync(name), cancellationToken),
                     OperatorJson.Default.IReadOnlyListStreamFailureStatus
                 )
                 : null;
@@ -36,7 +36,7 @@ internal sealed class ClusterFailures(FeatureSilos silos) : IClusterFailures
         var running = await silos.RunningAsync(FeatureKinds.Streams, serviceId: null, cancellationToken);
         var silo = await silos.ChooseAsync(running[await RequireAsync(provider, running, cancellationToken)], cancellationToken)
             ?? throw ProblemException.NotFound(NoSilo([provider]));
-        return await FeatureSilos.AskAsync(silo, () => silos.At(silo).EndFailureAsync(provider, id, sendsAgain), cancellationToken);
+        return await silo.AskAsync(() => silos.At(silo).EndFailureAsync(provider, id, sendsAgain), cancellationToken);
     }
 
     private static string NoSilo(List<string> providers) =>

@@ -96,7 +96,7 @@ internal sealed class ClusterSchedules(IServiceProvider services, FeatureSilos s
     }
 
     private async Task<IReadOnlyList<ScheduleStatus>> ListAtAsync(RunningSilo silo) =>
-        await silos.TryAsync(silo, each => each.ListSchedulesAsync()) is [var json]
+        await silos.TryAsync(silo, each => each.ListSchedulesAsync()) is { } json
             ? JsonSerializer.Deserialize(json, OperatorJson.Default.IReadOnlyListScheduleStatus)!
             : [];
 }

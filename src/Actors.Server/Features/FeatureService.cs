@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Actors.Operations;
-using Actors.Server.Declarations;
 using Actors.Server.Streaming;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -36,8 +35,6 @@ internal sealed class FeatureService(GrainId id, Silo silo, ILoggerFactory logge
         IFeatureService
 {
     public const string Name = "actors.features";
-
-    public static ServiceMark Mark { get; } = new(Name);
 
     public Task<bool> GreetAsync() => Task.FromResult(true);
 

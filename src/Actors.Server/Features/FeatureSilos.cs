@@ -1,23 +1,21 @@
 using Actors.Protocol.Declarations;
+using Actors.Server.Calls;
 using Actors.Server.Census;
 using Actors.Server.Declarations;
 using Actors.Server.Streaming;
-using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.Metadata;
-using Orleans.Runtime.Services;
 
 namespace Actors.Server.Features;
 
 /// <summary>Lets a silo answer for features that it lacks. It finds a running silo that has one, and the ServiceIds under which its data is
 /// stored, also while no such silo runs.</summary>
 internal sealed class FeatureSilos(
-    IServiceProvider services,
+    SiloService<IFeatureService> service,
     DeclaredSilos declared,
     RosterStore roster,
     ILocalSiloDetails local,
     [OwnClock] TimeProvider time
-) : GrainServiceClient<IFeatureService>(services)
+)
 {
     /// <summary>Ends what is said of a feature that no silo has declared.</summary>
     public const string NotOfEarlier = "Silos of 0.5 are not checked: if one has it, ask that one.";
@@ -29,32 +27,13 @@ internal sealed class FeatureSilos(
 
     public static void Add(IServiceCollection silo)
     {
-        silo.AddGrainService<FeatureService>();
-        silo.AddSingleton<IGrainInterfacePropertiesProvider>(FeatureService.Mark);
+        silo.AddSiloService<IFeatureService, FeatureService>();
         silo.AddSingleton<FeatureSilos>();
         silo.AddSingleton<IClusterSchedules, ClusterSchedules>();
         silo.AddSingleton<IClusterFailures, ClusterFailures>();
     }
 
-    /// <summary>Makes a call to a silo.</summary>
-    /// <exception cref="UnknownOutcomeException">It does not answer.</exception>
-    public static async Task<T> AskAsync<T>(RunningSilo silo, Func<Task<T>> call, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await call().WaitAsync(cancellationToken);
-        }
-        catch (Exception exception) when (exception is TimeoutException or OrleansException)
-        {
-            throw new UnknownOutcomeException(
-                $"Silo '{silo.Name}' has not confirmed the call: {LiveNodes.ReasonOf(silo.Name, exception)}",
-                "It may still take effect. Repeat it.",
-                exception
-            );
-        }
-    }
-
-    public IFeatureService At(RunningSilo silo) => GetGrainService(silo.Address);
+    public IFeatureService At(RunningSilo silo) => service.At(silo.Address);
 
     public bool IsOwn(RunningSilo silo) => silo.Address.Equals(local.SiloAddress);
 
@@ -81,26 +60,12 @@ internal sealed class FeatureSilos(
                 return silo;
         return null;
 
-        async Task<RunningSilo?> AnswersAsync(RunningSilo silo) => await TryAsync(silo, each => each.GreetAsync()) is [_] ? silo : null;
+        async Task<RunningSilo?> AnswersAsync(RunningSilo silo) => await TryAsync(silo, each => each.GreetAsync()) ? silo : null;
     }
 
-    /// <summary>The answer of a silo, if it has the service and gives one in time.</summary>
-    public async Task<T[]> TryAsync<T>(RunningSilo silo, Func<IFeatureService, Task<T>> ask)
-    {
-        if (silo.Manifest is null || !FeatureService.Mark.IsIn(silo.Manifest))
-            return [];
-        try
-        {
-            var call = ask(At(silo));
-            call.Ignore();
-            return [await call.WaitAsync(Patience, time)];
-        }
-        catch (Exception)
-        {
-            // The membership and the list of problems tell of such a silo.
-            return [];
-        }
-    }
+    /// <summary>The answer of a silo; the default if the silo lacks the service or fails.</summary>
+    public async Task<T?> TryAsync<T>(RunningSilo silo, Func<IFeatureService, Task<T>> ask) =>
+        service.RunsIn(silo.Manifest) ? (await NodeCalls.AskAsync(silo.Name, _ => ask(At(silo)), Patience, time, default)).Value : default;
 
     /// <summary>The ServiceId of this silo if it has reminders or schedules, or else those under which they are stored. Only an earlier
     /// release may have left several.</summary>

@@ -3,15 +3,14 @@ using Actors.GrainState.Listing;
 using Actors.Protocol.Feeds;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
+using Actors.Server.Calls;
 using Actors.Server.Node;
 using Actors.Server.Transport;
-using Orleans.Runtime.Services;
 
 namespace Actors.Server.Feeds;
 
 /// <summary>Reads the stores for the feeds of this silo. A node asks the others itself; a guest has one node do that.</summary>
-internal sealed class FeedNodes(IServiceProvider services, SiloRegisters silo, LiveNodes live, [OwnClock] TimeProvider time)
-    : GrainServiceClient<IFeedService>(services)
+internal sealed class FeedNodes(SiloService<IFeedService> service, SiloRegisters silo, LiveNodes live, [OwnClock] TimeProvider time)
 {
     private const int ListBytesMax = 1024 * 1024;
 
@@ -23,7 +22,7 @@ internal sealed class FeedNodes(IServiceProvider services, SiloRegisters silo, L
         return FeedHeads.Of(layout, answers);
     }
 
-    public IFeedService At(SiloAddress address) => GetGrainService(address);
+    public IFeedService At(SiloAddress address) => service.At(address);
 
     /// <inheritdoc cref="LiveNodes.Require" path="/exception"/>
     public IFeedService At(string node) => At(live.Require(node));
@@ -90,16 +89,10 @@ internal sealed class FeedNodes(IServiceProvider services, SiloRegisters silo, L
                 .Shuffle()
                 .MaxBy(each => each is { Answers: true, Problem: null })!
                 .Node;
-        try
-        {
-            var answer = call(At(node));
-            answer.Ignore();
-            return await answer.WaitAsync(FeedService.LongPollMax, time, cancellationToken);
-        }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            _node = null;
-            throw new NoQuorumException(LiveNodes.ReasonOf(node, exception), inner: exception);
-        }
+        var reply = await NodeCalls.AskAsync(node, _ => call(At(node)), FeedService.LongPollMax, time, cancellationToken);
+        if (reply.Problem is not { } problem)
+            return reply.Value!;
+        _node = null;
+        throw new NoQuorumException(problem, inner: reply.Failure);
     }
 }

@@ -5,6 +5,7 @@ using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Server.Calls;
 using Actors.Server.Declarations;
 using Actors.Server.Features;
 using Actors.Server.Node;
@@ -21,7 +22,7 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
 
     public static void Add(IServiceCollection services)
     {
-        services.AddGrainService<FeedService>();
+        services.AddSiloService<IFeedService, FeedService>();
         services.AddSingleton<FeedNodes>();
         services.AddSingleton<FeedReader>();
         services.AddSingleton<RunningFeeds>();

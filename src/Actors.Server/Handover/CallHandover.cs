@@ -1,7 +1,6 @@
+using Actors.Server.Calls;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Orleans.Metadata;
-using Orleans.Runtime.Services;
 
 namespace Actors.Server.Handover;
 
@@ -11,13 +10,13 @@ namespace Actors.Server.Handover;
 /// goes on forwarding for a moment. They must not forget earlier: the directory has lost the entries that this silo kept, so they would
 /// activate such a grain again while it still runs here.</remarks>
 internal sealed class CallHandover(
-    IServiceProvider services,
+    SiloService<IHandoverService> service,
     ILocalSiloDetails own,
     IClusterMembershipService membership,
     IClusterManifestProvider manifests,
     IOptions<CallHandover.Times> times,
     [OwnClock] TimeProvider time
-) : GrainServiceClient<IHandoverService>(services)
+)
 {
     /// <summary>How long it waits for a silent silo.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
@@ -28,8 +27,7 @@ internal sealed class CallHandover(
         if (services.Any(service => service.ServiceType == typeof(CallHandover)))
             return;
         services.AddSingleton<CallHandover>();
-        services.AddGrainService<HandoverService>();
-        services.AddSingleton<IGrainInterfacePropertiesProvider>(HandoverService.Mark);
+        services.AddSiloService<IHandoverService, HandoverService>();
     }
 
     /// <summary>Call it when the grains are deactivated. Never throws.</summary>
@@ -45,13 +43,13 @@ internal sealed class CallHandover(
         await Task.Delay(times.Value.Forwarding, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private async Task TellAsync(ClusterMember other) => await GetGrainService(other.SiloAddress).ForgetAsync(own.SiloAddress);
+    private async Task TellAsync(ClusterMember other) => await service.At(other.SiloAddress).ForgetAsync(own.SiloAddress);
 
     private bool Listens(ClusterMember member) =>
         member.Status == SiloStatus.Active
         && !member.SiloAddress.Equals(own.SiloAddress)
         && manifests.Current.Silos.TryGetValue(member.SiloAddress, out var manifest)
-        && HandoverService.Mark.IsIn(manifest);
+        && service.RunsIn(manifest);
 
     /// <summary>What a test cluster shortens.</summary>
     internal sealed class Times

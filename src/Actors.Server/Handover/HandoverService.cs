@@ -1,5 +1,4 @@
 using Actors.ClusterClient.Orleans10;
-using Actors.Server.Declarations;
 using Microsoft.Extensions.Logging;
 using Orleans.Services;
 
@@ -21,8 +20,6 @@ internal sealed class HandoverService(GrainId id, Silo own, ILoggerFactory logge
         IHandoverService
 {
     public const string Name = "actors.handover";
-
-    public static ServiceMark Mark { get; } = new(Name);
 
     public Task ForgetAsync(SiloAddress silo)
     {

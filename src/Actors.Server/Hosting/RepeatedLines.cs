@@ -13,13 +13,6 @@ internal static class RepeatedLines
     private static readonly (string Category, LogLevel Least)[] Rules =
     [
         ("Polly", LogLevel.Warning),
-        // Orleans logs the ring's range for each grain service. These do not use the ring.
-        ("Actors.Server.Data.DataService", LogLevel.Warning),
-        ("Actors.Server.Declarations.DeclarationService", LogLevel.Warning),
-        ("Actors.Server.Features.FeatureService", LogLevel.Warning),
-        ("Actors.Server.Feeds.FeedService", LogLevel.Warning),
-        ("Actors.Server.Handover.HandoverService", LogLevel.Warning),
-        ("Actors.Server.Problems.ProblemService", LogLevel.Warning),
         // ClusterCertificates says why a certificate is refused, now and then.
         (OrleansConnections.TlsCategory, LogLevel.Error),
         ("Orleans.Runtime.Messaging.ConnectionManager", LogLevel.Error),

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Server.Calls;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Membership;
@@ -46,17 +47,15 @@ internal sealed class HeartbeatExchange(
     }
 
     /// <summary>Ends when every node has answered, or at the timeout. Never throws, because a heartbeat is only a hint.</summary>
-    public Task RunAsync(CancellationToken cancellationToken) => Task.WhenAll(others().Select(node => RunAsync(node, cancellationToken)));
-
-    private async Task RunAsync(string node, CancellationToken cancellationToken)
+    public async Task RunAsync(CancellationToken cancellationToken)
     {
-        using var deadline = new CancellationTokenSource(timeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        try
-        {
-            var answer = await post(node, Encode(heartbeats, time.GetUtcNow()), either.Token);
-            Note(heartbeats, answer, time.GetUtcNow());
-        }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or JsonException) { }
+        Task exchanges = NodeCalls.AskAllAsync(others(), ExchangeAsync, timeout, time, cancellationToken);
+        await exchanges.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task<bool> ExchangeAsync(string node, CancellationToken cancellationToken)
+    {
+        Note(heartbeats, await post(node, Encode(heartbeats, time.GetUtcNow()), cancellationToken), time.GetUtcNow());
+        return true;
     }
 }

@@ -1,4 +1,5 @@
 using Actors.Protocol.Register;
+using Actors.Server.Calls;
 using Actors.Server.Hosting;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Options;
@@ -21,19 +22,20 @@ internal sealed class NodeInspector(
         );
 
     public async Task<IReadOnlyList<NodeView>> GetNodesAsync(CancellationToken cancellationToken = default) =>
-        await Task.WhenAll(host.Node.Layout.Nodes.Select(name => DescribeAsync(name, cancellationToken)));
+        [
+            .. from reply in await NodeCalls.AskAllAsync(
+                host.Node.Layout.Nodes,
+                AskAsync,
+                options.Value.MessageTimeout,
+                time,
+                cancellationToken
+            )
+            select reply.Value ?? new NodeView(reply.Node, Answers: false, reply.Problem, null, null),
+        ];
 
-    private async Task<NodeView> DescribeAsync(string name, CancellationToken cancellationToken)
+    private Task<NodeView> AskAsync(string name, CancellationToken _)
     {
-        try
-        {
-            nodes.Require(name);
-            var described = grains.GetGrain<IAcceptorBatchGrain>(name).DescribeAsync();
-            return await described.WaitAsync(options.Value.MessageTimeout, time, cancellationToken);
-        }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            return new NodeView(name, Answers: false, LiveNodes.ReasonOf(name, exception), null, null);
-        }
+        nodes.Require(name);
+        return grains.GetGrain<IAcceptorBatchGrain>(name).DescribeAsync();
     }
 }

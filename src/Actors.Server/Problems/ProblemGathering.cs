@@ -1,8 +1,8 @@
+using System.Text.Json;
 using Actors.Infrastructure;
-using Actors.Server.Declarations;
+using Actors.Server.Calls;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
-using Orleans.Metadata;
 
 namespace Actors.Server.Problems;
 
@@ -14,18 +14,14 @@ internal sealed record SiloAnswer(string Silo, ProblemReport Report, bool IsSile
 
 /// <summary>Asks all active silos for their problems, at once. It needs no quorum.</summary>
 internal sealed class ProblemGathering(
-    ProblemServiceClient client,
+    SiloService<IProblemService> service,
     IClusterMembershipService members,
     LiveNodes nodes,
-    DeclaredSilos declared,
-    GrainInterfaceTypeResolver interfaces,
     ISiloMembership membership,
     ProblemPatience patience,
     [OwnClock] TimeProvider time
 )
 {
-    private readonly GrainInterfaceType _service = interfaces.GetGrainInterfaceType(typeof(IProblemService));
-
     // A silo that is too busy to answer still has heartbeats.
     private Dictionary<SiloAddress, DateTimeOffset> _silentSince = [];
 
@@ -48,32 +44,16 @@ internal sealed class ProblemGathering(
     private async Task<SiloAnswer> AskAsync(ClusterMember member)
     {
         var (name, silo) = (member.Name, member.SiloAddress);
-        using var late = new CancellationTokenSource(patience.OfSilo, time);
-        try
-        {
-            var manifest = (await declared.FindAsync(member, patience.OfSilo, late.Token)).Manifest ?? throw new TimeoutException();
-            // An earlier release would log an error for each call.
-            if (manifest.Interfaces.ContainsKey(_service))
-                return new(name, await client.FindAsync(silo).WaitAsync(late.Token));
-            var earlier = new Finding(
-                ProblemNames.EarlierRelease,
-                name,
-                "This silo runs an earlier release, which does not tell its problems.",
-                "Upgrade it. Until then, read its log."
-            );
-            var started = membership.Versions.Known.Find(silo)?.Started ?? time.GetUtcNow().UtcDateTime;
-            return new(name, ProblemReport.Of(ProblemReport.ProblemOf(earlier, DateTime.SpecifyKind(started, DateTimeKind.Utc), name)));
-        }
-        catch (Exception)
-        {
-            var unknown = new Finding(
-                ProblemNames.ProblemsUnknown,
-                name,
-                "This silo is a member of the cluster, but does not answer, so the list lacks its problems.",
-                "See whether it runs, is overloaded or is cut off, and read its log."
-            );
-            var since = _silentSince.GetValueOrDefault(silo, membership.Heartbeats.LastAliveOf(name) ?? time.GetUtcNow());
-            return new(name, ProblemReport.Of(ProblemReport.ProblemOf(unknown, since, name)), IsSilent: true);
-        }
+        var reply = await NodeCalls.AskAsync(name, _ => service.At(silo).FindAsync(), patience.OfSilo, time, default);
+        if (reply.Value is { } json)
+            return new(name, JsonSerializer.Deserialize<ProblemReport>(json, ReflectedJson.Web)!);
+        var unknown = new Finding(
+            ProblemNames.ProblemsUnknown,
+            name,
+            "This silo is a member of the cluster, but does not answer, so the list lacks its problems.",
+            "See whether it runs, is overloaded or is cut off, and read its log."
+        );
+        var since = _silentSince.GetValueOrDefault(silo, membership.Heartbeats.LastAliveOf(name) ?? time.GetUtcNow());
+        return new(name, ProblemReport.Of(ProblemReport.ProblemOf(unknown, since, name)), IsSilent: true);
     }
 }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
-using Orleans.Runtime.Services;
 using Orleans.Services;
 
 namespace Actors.Server.Problems;
@@ -21,11 +20,4 @@ internal sealed class ProblemService(GrainId id, Silo silo, ILoggerFactory logge
         IProblemService
 {
     public async Task<byte[]> FindAsync() => JsonSerializer.SerializeToUtf8Bytes(await problems.FindAsync(), ReflectedJson.Web);
-}
-
-/// <summary>Calls the <see cref="IProblemService"/> of a silo.</summary>
-internal sealed class ProblemServiceClient(IServiceProvider services) : GrainServiceClient<IProblemService>(services)
-{
-    public async Task<ProblemReport> FindAsync(SiloAddress silo) =>
-        JsonSerializer.Deserialize<ProblemReport>(await GetGrainService(silo).FindAsync(), ReflectedJson.Web)!;
 }

@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Server.Calls;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -21,8 +22,7 @@ internal static class ProblemServices
             services.OwnClock(),
             services.GetRequiredService<ILogger<SiloProblems>>()
         ));
-        services.AddGrainService<ProblemService>();
-        services.AddSingleton<ProblemServiceClient>();
+        services.AddSiloService<IProblemService, ProblemService>();
         services.TryAddSingleton<LiveNodes>();
         services.AddSingleton<ProblemGathering>();
         services.AddSingleton<NodeLists>();

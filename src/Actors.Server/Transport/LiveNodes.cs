@@ -1,5 +1,4 @@
 using Orleans.Metadata;
-using Orleans.Runtime.Messaging;
 
 namespace Actors.Server.Transport;
 
@@ -34,12 +33,6 @@ internal sealed class LiveNodes(IClusterMembershipService membership)
                 .Select(silo => silo.Key)
                 .Order(StringComparer.Ordinal),
         ];
-
-    /// <summary>Why a call of a node failed, for people. Orleans' messages go on with the stack of another silo.</summary>
-    public static string ReasonOf(string node, Exception exception) =>
-        exception is TimeoutException or ConnectionFailedException or (OrleansMessageRejectionException and not SiloUnavailableException)
-            ? $"Node '{node}' does not answer."
-            : exception.Message.Split('\n')[0].TrimEnd();
 
     private Dictionary<string, SiloAddress> Current()
     {

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Calls;
 
 namespace Actors.Server.Transport;
 
@@ -26,7 +27,8 @@ internal sealed class PeerClient(
     ClusterCertificates? certificates = null
 ) : IDisposable
 {
-    private static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(10);
+    /// <summary>The timeout of a request that takes longer than a small message.</summary>
+    public static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(10);
 
     private readonly NodeClient _client = new(connectTimeout, certificates, byName: true);
     private readonly string _self = self;
@@ -109,35 +111,21 @@ internal sealed class PeerClient(
     public Task<NodeDescription?> DescribeAsync(string node, NodeAddress address, CancellationToken cancellationToken) =>
         DescribeAsync(node, address, null, cancellationToken);
 
-    /// <summary>The same for what may take longer than a message: <see cref="AnswerMax"/>.</summary>
-    /// <exception cref="HttpRequestException">It did not answer, or refused.</exception>
-    /// <exception cref="TimeoutException">It took too long.</exception>
-    public async Task<byte[]> AskAsync(string node, string path, byte[] body, CancellationToken cancellationToken) =>
-        await PostAsync(node, path, body, cancellationToken).WaitAsync(AnswerMax, time, cancellationToken);
-
     /// <summary>Tells all other nodes of a configuration. Never throws but when it is cancelled: each of them finds out by
     /// itself.</summary>
     public Task TellAsync(ClusterConfiguration configuration, CancellationToken cancellationToken)
     {
         var body = JsonSerializer.SerializeToUtf8Bytes(configuration, WireJson.Default.ClusterConfiguration);
-        return Task.WhenAll(Others.Select(node => TellAsync(node, body, cancellationToken)));
+        return NodeCalls.AskAllAsync(
+            Others,
+            (node, token) => PostAsync(node, Wire.Configuration, body, token),
+            messageTimeout,
+            time,
+            cancellationToken
+        );
     }
 
     public void Dispose() => _client.Dispose();
-
-    private async Task TellAsync(string node, byte[] configuration, CancellationToken cancellationToken)
-    {
-        using var deadline = new CancellationTokenSource(messageTimeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        try
-        {
-            await PostAsync(node, Wire.Configuration, configuration, either.Token);
-        }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-        }
-    }
 
     private async Task<NodeDescription?> DescribeAsync(
         string node,
@@ -146,26 +134,21 @@ internal sealed class PeerClient(
         CancellationToken cancellationToken
     )
     {
-        using var deadline = new CancellationTokenSource(messageTimeout, time);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        try
-        {
-            var path = start is null ? Wire.Describe : $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}";
-            var answer = await _client.GetAsync(address, node, path, WireJson.Default.NodeDescription, either.Token);
-            // Another node at that address cannot speak for this one.
-            if (answer.Node != node || !answer.IsWhole)
-                return null;
-            if (answer.Configuration is { } configuration && answer.Cluster.Fingerprint == Fingerprint)
-                OnConfiguration(configuration);
-            return answer;
-        }
-        // An identity that no node can have is an argument exception.
-        catch (Exception exception)
-            when (exception is HttpRequestException or JsonException or OperationCanceledException or ArgumentException)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            _failures[node] = exception as HttpRequestException;
+        var path = start is null ? Wire.Describe : $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}";
+        var (_, answer, failure) = await NodeCalls.AskAsync(
+            node,
+            token => _client.GetAsync(address, node, path, WireJson.Default.NodeDescription, token),
+            messageTimeout,
+            time,
+            cancellationToken
+        );
+        if (failure is not null)
+            _failures[node] = failure as HttpRequestException;
+        // Another node at that address cannot speak for this one.
+        if (answer?.Node != node || !answer.IsWhole)
             return null;
-        }
+        if (answer.Configuration is { } configuration && answer.Cluster.Fingerprint == Fingerprint)
+            OnConfiguration(configuration);
+        return answer;
     }
 }

@@ -38,13 +38,6 @@ public sealed class LiveNodesTests
         Assert.Equal(["w5"], _nodes.GuestsIn(new ClusterManifest(new MajorMinorVersion(1, 0), grains)));
     }
 
-    [Fact]
-    public void Why_a_node_does_not_answer_is_one_line()
-    {
-        Assert.Equal("Node 'n1' does not answer.", LiveNodes.ReasonOf("n1", new TimeoutException("late")));
-        Assert.Equal("No way to it.", LiveNodes.ReasonOf("n1", new SiloUnavailableException("No way to it.\n   at Orleans.Connect()")));
-    }
-
     [Theory]
     [InlineData(1_000, 1_001)]
     [InlineData(1_001, 1_000)]

@@ -2,11 +2,11 @@ using System.Text.Json;
 using Actors.ClusterClient.Orleans10;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
+using Actors.Server.Calls;
 using Actors.Server.Declarations;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Orleans.Runtime.Services;
 using Orleans.Services;
 using Orleans.Timers;
 
@@ -113,15 +113,14 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
 
 /// <summary>Finds the silos that have the class of a grain, and their <see cref="IDataService"/>.</summary>
 internal sealed class DataServices(
-    IServiceProvider services,
+    SiloService<IDataService> service,
     DeclaredSilos silos,
     IClusterMembershipService members,
     IClusterManifestProvider manifests
-) : GrainServiceClient<IDataService>(services)
+)
 {
     /// <summary>Null if the silo runs 0.5, or has no registers.</summary>
-    public IDataService? Of(RunningSilo silo) =>
-        silo.Declaration?.Find(FeatureKinds.Registers) is null ? null : GetGrainService(silo.Address);
+    public IDataService? Of(RunningSilo silo) => silo.Declaration?.Find(FeatureKinds.Registers) is null ? null : service.At(silo.Address);
 
     /// <summary>The active silos with the class. One that has not answered may have it.</summary>
     /// <param name="grain">The id of a grain, as it is stored.</param>

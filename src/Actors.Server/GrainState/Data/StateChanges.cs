@@ -1,7 +1,6 @@
 using Actors.Protocol.Declarations;
 using Actors.Server.Census;
 using Actors.Server.Declarations;
-using Actors.Server.Features;
 
 namespace Actors.Server.Data;
 
@@ -26,9 +25,9 @@ internal sealed class StateChanges(
         if (await FindEditorAsync(change.Id, cancellationToken) is not { } silo)
             return await MakeWithoutClassAsync(change, cancellationToken).WaitAsync(cancellationToken);
         if (others.Of(silo) is { } service)
-            return await FeatureSilos.AskAsync(silo, () => service.ChangeAsync(change), cancellationToken);
+            return await silo.AskAsync(() => service.ChangeAsync(change), cancellationToken);
         return silo.Manifest!.HasClass(DataGrain.Type)
-            ? await FeatureSilos.AskAsync(silo, () => grains.GetGrain<IDataGrain>(silo.Name).ChangeAsync(change), cancellationToken)
+            ? await silo.AskAsync(() => grains.GetGrain<IDataGrain>(silo.Name).ChangeAsync(change), cancellationToken)
             : StateEditor.Refuse(change, "Only silos of an earlier release have the class of its grain. Upgrade one of them.");
     }
 

@@ -1,6 +1,7 @@
 using Actors.GrainState.Listing;
 using Actors.Infrastructure;
 using Actors.Operations;
+using Actors.Server.Calls;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -26,7 +27,7 @@ internal sealed class StoredData(
         );
         services.AddSingleton<UsageCounter>();
         services.AddSingleton<StateClasses>();
-        services.AddGrainService<DataService>();
+        services.AddSiloService<IDataService, DataService>();
         services.AddSingleton<DataServices>();
         services.AddSingleton<ActiveGrains>();
         services.AddSingleton<StateEditor>();

@@ -54,7 +54,7 @@ internal sealed class StoredReminders(
         silos.IsOwn(keeper)
             ? await ReminderList.ReadAsync(services.GetRequiredService<WriteOnceReminderTable>(), prefix, after, limit, time, token)
             : JsonSerializer.Deserialize(
-                await FeatureSilos.AskAsync(keeper, () => others.Of(keeper)!.ListRemindersAsync(prefix, after, limit), token),
+                await keeper.AskAsync(() => others.Of(keeper)!.ListRemindersAsync(prefix, after, limit), token),
                 OperatorJson.Default.ReminderPage
             )!;
 
@@ -76,8 +76,7 @@ internal sealed class StoredReminders(
 
     /// <inheritdoc cref="IDataService.MoveReminderAsync"/>
     public Task<bool> MoveAsync(RunningSilo keeper, ReminderStatus reminder, string target, bool overwrites) =>
-        FeatureSilos.AskAsync(
-            keeper,
+        keeper.AskAsync(
             () => others.Of(keeper)!.MoveReminderAsync(reminder.Grain, reminder.Name, target, reminder.Next, reminder.Period, overwrites),
             CancellationToken.None
         );
@@ -85,7 +84,7 @@ internal sealed class StoredReminders(
     /// <inheritdoc cref="IDataService.CountClasslessRemindersAsync"/>
     public async Task<Dictionary<string, int>> CountClasslessAsync(HashSet<string> classes, CancellationToken cancellationToken) =>
         await FindKeeperAsync(serviceId: null, cancellationToken) is { } keeper
-            ? await FeatureSilos.AskAsync(keeper, () => others.Of(keeper)!.CountClasslessRemindersAsync(classes), cancellationToken)
+            ? await keeper.AskAsync(() => others.Of(keeper)!.CountClasslessRemindersAsync(classes), cancellationToken)
             : [];
 
     public void Dispose() => _tables.CloseAfter(TimeSpan.Zero);
@@ -93,8 +92,7 @@ internal sealed class StoredReminders(
     private async Task<bool> RemoveAsync(string serviceId, GrainId grain, string name, CancellationToken cancellationToken)
     {
         if (await FindKeeperAsync(serviceId, cancellationToken) is { } keeper)
-            return await FeatureSilos.AskAsync(
-                keeper,
+            return await keeper.AskAsync(
                 () => grains.GetGrain<IDataGrain>(keeper.Name).RemoveReminderAsync(grain, name),
                 cancellationToken
             );

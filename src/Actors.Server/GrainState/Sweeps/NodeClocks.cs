@@ -1,3 +1,4 @@
+using Actors.Server.Calls;
 using Actors.Server.Census;
 using Actors.Server.Declarations;
 using Actors.Server.Grains;
@@ -17,8 +18,8 @@ internal sealed class NodeClocks(IGrainFactory grains, IOptions<WriteOnceOptions
     public async Task<AgreedTime> ReadAsync(IEnumerable<RunningSilo> silos, TimeSpan patience)
     {
         var nodes = silos.Where(silo => silo.Declaration is not null && silo.Manifest!.HasClass(WriteOnceGrain.TypeName));
-        var answers = await Task.WhenAll(nodes.Select(silo => silo.Name).Distinct().Select(node => AskAsync(node, patience)));
-        var clocks = Array.FindAll(answers, answer => answer.Nodes > 0);
+        var replies = await NodeCalls.AskAllAsync(nodes.Select(silo => silo.Name).Distinct(), AskAsync, patience, time, default);
+        var clocks = replies.Select(reply => reply.Value).Where(clock => clock.Nodes > 0).ToArray();
         return AgreedTime.Of(clocks.Select(clock => clock.Now), clocks.Select(clock => clock.Nodes).DefaultIfEmpty().Max())
             ?? throw new NoQuorumException(
                 $"States expire by the clocks of a majority of the nodes, and only {clocks.Length} have told their time.",
@@ -26,17 +27,8 @@ internal sealed class NodeClocks(IGrainFactory grains, IOptions<WriteOnceOptions
             );
     }
 
-    private async Task<(DateTimeOffset Now, int Nodes)> AskAsync(string node, TimeSpan patience)
-    {
-        try
-        {
-            return await grains.GetGrain<IExpiryGrain>(node).ReadClockAsync().WaitAsync(patience, time);
-        }
-        catch (Exception)
-        {
-            return default;
-        }
-    }
+    private Task<(DateTimeOffset Now, int Nodes)> AskAsync(string node, CancellationToken _) =>
+        grains.GetGrain<IExpiryGrain>(node).ReadClockAsync();
 }
 
 /// <summary>Bounds of the time that hold whatever a minority of the clocks shows.</summary>
