@@ -66,8 +66,7 @@ internal static class ProblemNames
         OrleansChanged = "orleans-changed",
         ClassMissing = "class-missing",
         DataStranded = "data-stranded",
-        ProblemsUnknown = "problems-unknown",
-        EarlierRelease = "earlier-release";
+        ProblemsUnknown = "problems-unknown";
 
     /// <summary>The names above.</summary>
     public static IReadOnlyList<string> All { get; } =
@@ -75,13 +74,5 @@ internal static class ProblemNames
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
     public static bool IsNotice(string name) =>
-        name
-            is SilosDiffer
-                or LayoutFragile
-                or ZonesUneven
-                or SingleNode
-                or EarlierRelease
-                or ClassMissing
-                or BackupMissing
-                or ProviderUnused;
+        name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or ClassMissing or BackupMissing or ProviderUnused;
 }

@@ -31,9 +31,6 @@ public sealed record ClusterStatus
 
     internal ProblemList ProblemList => new(Problems, MoreProblems);
 
-    /// <summary>Whether the node that was asked has no list of problems, and another one runs a later release.</summary>
-    internal bool HasProblemsElsewhere => _problems is null && Nodes.Any(node => node.LatestFormat > FormatRange.First);
-
     private ClusterProblem NotTold =>
         new()
         {
@@ -41,8 +38,8 @@ public sealed record ClusterStatus
             Subject = "all silos",
             Since = Nodes.Min(node => node.VotesSince) ?? DateTimeOffset.UtcNow,
             Silos = [],
-            Detail = "The node that was asked runs an earlier release, which has no list of problems.",
-            Remedy = "Upgrade it, or ask a node that is upgraded.",
+            Detail = "The node that was asked runs release 0.4 or earlier, which has no list of problems.",
+            Remedy = FormatRange.UpgradeSteps,
         };
 
     /// <summary>The id of the cluster: <c>ClusterOptions.ClusterId</c>. Null from nodes of earlier versions.</summary>
@@ -166,7 +163,6 @@ public sealed record ClusterStatus
 
     private int? LatestFormat => Nodes.Max(node => node.LatestFormat);
 
-    /// <summary>The same with these problems; null changes nothing.</summary>
-    internal ClusterStatus With(ProblemList? list) =>
-        list is null ? this : this with { Problems = list.Problems, MoreProblems = list.MoreProblems };
+    /// <summary>The same with these problems.</summary>
+    internal ClusterStatus With(ProblemList list) => this with { Problems = list.Problems, MoreProblems = list.MoreProblems };
 }

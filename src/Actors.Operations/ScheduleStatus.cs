@@ -46,15 +46,14 @@ public sealed record AbandonedJob
     public required string Node { get; init; }
 
     /// <summary>Whether the silo still holds the lock, for which the next occurrence waits unless they may overlap. After a cancellation
-    /// that lasts up to 5 s; on a silo of 0.4, until the job ends.</summary>
+    /// that lasts up to 5 s.</summary>
     public bool HoldsLock { get; init; }
 
     /// <summary>For people: what it means.</summary>
     [JsonIgnore]
     public string Summary =>
         HoldsLock
-            ? $"the job of {Planned:u} has not ended on {Node}, and keeps its lock. If that lasts, {Node} runs 0.4, which cannot "
-                + "cancel: restart it"
+            ? $"the job of {Planned:u} has not ended on {Node}, and keeps its lock for some seconds"
             : $"the job of {Planned:u} ignores its token and still runs on {Node}, until it returns or {Node} restarts. The schedule "
                 + "goes on without it";
 }

@@ -97,7 +97,7 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
                 }
             )
             .ConfigureAwait(false);
-        // A silo of 0.4 refuses it, and a queue may have no agent yet. The next look asks again, and the next event wakes a stream too.
+        // A queue may have no agent yet. The next look asks again, and the next event wakes a stream too.
         if (!_toWake.IsEmpty)
             await WakeAsync().WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return isSettled;

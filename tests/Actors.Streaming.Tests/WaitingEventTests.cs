@@ -73,14 +73,13 @@ public sealed class WaitingEventTests
     }
 
     [Theory]
-    [InlineData(100_000, 100_000, 0, true, false)]
-    [InlineData(100_000, 0, 0, true, true)]
-    [InlineData(10_000, 10_000, 0, true, true)]
-    [InlineData(10_000, 10_000, 0, false, false)]
-    [InlineData(10, 0, 5000, false, false)]
-    [InlineData(10, 0, 5000, true, true)]
-    public void One_stream_leaves_room_for_the_failures_of_others(int all, int own, long slotsAtRisk, bool wasOffered, bool takes) =>
-        Assert.Equal(takes, new FailureRoom(10_000).Takes(all, own, slotsAtRisk, wasOffered));
+    [InlineData(100_000, 100_000, true, false)]
+    [InlineData(100_000, 0, true, true)]
+    [InlineData(10_000, 10_000, true, true)]
+    [InlineData(10_000, 10_000, false, false)]
+    [InlineData(10_000, 0, false, true)]
+    public void One_stream_leaves_room_for_the_failures_of_others(int all, int own, bool wasOffered, bool takes) =>
+        Assert.Equal(takes, new FailureRoom(10_000).Takes(all, own, wasOffered));
 
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Another_silo_sees_a_queue_that_no_agent_delivers()

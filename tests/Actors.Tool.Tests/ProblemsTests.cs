@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Actors.Operations;
 using Microsoft.AspNetCore.Http;
 
@@ -58,19 +57,12 @@ public sealed class ProblemsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_of_an_earlier_release_passes_no_check_unless_another_one_has_the_list()
+    public async Task A_node_of_0_4_passes_no_check_and_the_status_has_the_upgrade_steps()
     {
-        await using var other = await FakeNode.StartAsync();
-        _node.Answers["GET cluster"] = context =>
-            context.Response.WriteAsync(
-                $$"""{"decides":true,"format":3,"nodes":[{"name":"n2","address":"{{other.Address}}","latestFormat":4}]}"""
-            );
+        _node.Answers["GET cluster"] = context => context.Response.WriteAsync("""{"decides":true,"format":3,"nodes":[{"name":"n1"}]}""");
         Assert.Equal(1, await _tool.RunAsync("status", "--check"));
         Assert.Contains("problems-unknown", _tool.Output, StringComparison.Ordinal);
-        other.Answers["GET problems"] = context =>
-            context.Response.WriteAsJsonAsync(new ProblemList([Fragile], new Dictionary<string, int>()), JsonSerializerOptions.Web);
-        Assert.Equal(0, await _tool.RunAsync("status", "--check"));
-        Assert.StartsWith("No problems, 1 notice:", _tool.Output, StringComparison.Ordinal);
+        Assert.Contains("Stop all nodes", _tool.Output, StringComparison.Ordinal);
     }
 
     [Fact]

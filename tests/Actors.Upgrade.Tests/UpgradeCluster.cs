@@ -15,7 +15,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(40);
 
     private readonly TempDirectory _data = new();
-    private readonly ConcurrentDictionary<string, (Process Process, Task<string[]> Output)> _running = new();
+    private readonly ConcurrentDictionary<string, (Process Process, ConcurrentQueue<string?> Output)> _running = new();
 
     public UpgradeCluster(Release application) => Application = application;
 
@@ -74,20 +74,45 @@ internal sealed class UpgradeCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts a node and returns when it votes and serves.</summary>
-    /// <exception cref="InvalidOperationException">It has ended, with what it printed.</exception>
-    public async Task StartAsync(string name, Build build)
+    /// <summary>Starts the process of a silo, and does not wait for it.</summary>
+    public Process Launch(string name, Build build)
     {
         var (data, url) = (Path.Combine(Data, name), $"{Clients[name].BaseAddress}");
         string[] arguments = build.IsServer
             ? [build.Path, "--node", name, "--cluster", Addresses, "--data", data, "--urls", url, CompactSoon]
             : [build.Path, "node", name, Addresses, data, url, build.Format.ToString(CultureInfo.InvariantCulture), Application.Name];
         var process = Signals.Start(new("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
-        _running[name] = (process, Task.WhenAll(process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync()));
+        var (_, output) = _running[name] = (process, new());
+        process.OutputDataReceived += (_, line) => output.Enqueue(line.Data);
+        process.ErrorDataReceived += (_, line) => output.Enqueue(line.Data);
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+        return process;
+    }
+
+    public Task PrintsAsync(string name, string text) =>
+        Eventually.IsAsync($"{name} prints '{text}'", () =>
+            Task.FromResult(_running[name].Output.Any(line => line?.Contains(text) == true))
+        );
+
+    public Task KillAsync(string name)
+    {
+        _running[name].Process.Kill();
+        return _running[name].Process.WaitForExitAsync();
+    }
+
+    /// <summary>Starts a node and returns when it votes and serves.</summary>
+    /// <exception cref="InvalidOperationException">It has ended, with what it printed.</exception>
+    public async Task StartAsync(string name, Build build)
+    {
+        var process = Launch(name, build);
         await Eventually.IsAsync($"{name} serves", async () =>
         {
             if (process.HasExited)
-                throw new InvalidOperationException(string.Concat(await _running[name].Output));
+            {
+                await process.WaitForExitAsync();
+                throw new InvalidOperationException(string.Join('\n', _running[name].Output));
+            }
             try
             {
                 return (await Clients[name].GetAsync(build.IsServer ? "/health/ready" : "/counter")).IsSuccessStatusCode;
@@ -101,7 +126,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     }
 
     /// <summary>Ends another process together with the nodes.</summary>
-    public Process Own(string name, Process process) => (_running[name] = (process, Task.FromResult<string[]>([]))).Process;
+    public Process Own(string name, Process process) => (_running[name] = (process, new())).Process;
 
     /// <summary>Stops a node in an orderly way, after no more calls are sent to it.</summary>
     public async Task StopAsync(string name)
@@ -115,11 +140,8 @@ internal sealed class UpgradeCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var (process, _) in _running.Values)
-        {
-            process.Kill();
-            await process.WaitForExitAsync();
-        }
+        foreach (var name in _running.Keys)
+            await KillAsync(name);
         foreach (var client in Clients.Values)
             client.Dispose();
         _data.Dispose();

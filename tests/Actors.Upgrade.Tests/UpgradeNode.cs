@@ -26,7 +26,7 @@ internal static class UpgradeNode
         var (name, nodes, data, url, format) = (args[0], args[1], args[2], args[3], int.Parse(args[4], CultureInfo.InvariantCulture));
         var release = new Release(args[5]);
         var builder = WebApplication.CreateBuilder();
-        builder.Logging.SetMinimumLevel(LogLevel.Warning);
+        builder.Logging.SetMinimumLevel(LogLevel.Warning).AddFilter("Actors.Server", LogLevel.Information);
         builder.WebHost.UseUrls(url);
         StoredApplication.Configure(builder, release, name, nodes, data);
         if (release.Has("0.4"))

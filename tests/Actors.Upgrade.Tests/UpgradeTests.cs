@@ -55,21 +55,37 @@ public sealed class UpgradeTests
         Assert.InRange((await counter.QueryAsync()).State, counted, long.MaxValue);
     }
 
-    [Fact(Explicit = true)]
-    public async Task A_node_works_beside_those_of_the_first_release_and_goes_back()
+    [Theory(Explicit = true), InlineData("0.3"), InlineData("0.4")]
+    public async Task Silos_of_an_old_release_are_refused_and_the_steps_in_the_refusal_keep_all_data(string name)
     {
         using var program = new TempDirectory();
-        var release = Build.Unpack(Release.All[0], program.Path);
-        await using var nodes = await UpgradeCluster.StartAsync(release);
-        using var client = await ConnectAsync(nodes.Addresses);
+        var old = Build.Unpack(new Release(name), program.Path);
+        await using var nodes = await UpgradeCluster.StartAsync(old);
         await nodes.AskAsync("n2", HttpMethod.Put, "/stored");
-        await using var load = await Load.StartAsync(nodes);
-        foreach (var build in new[] { Build.Present, release })
+        await nodes.StopAsync("n1");
+        foreach (var silo in new[] { "n1", UpgradeCluster.Guest })
         {
-            await nodes.ChangeAsync(build, "n1");
-            await WorksAsync(nodes, client, "n1");
+            var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => nodes.StartAsync(silo, Build.Present));
+            Assert.True(
+                refusal.Message.Contains("runs release 0.4 or earlier, which cannot work beside this release. Stop all nodes"),
+                refusal.Message
+            );
         }
-        await load.EndAsync();
+
+        // The operator forgets n3 and a guest, so the cluster stays in the format that both read.
+        await Task.WhenAll(nodes.StopAsync("n2"), nodes.StopAsync("n3"));
+        await Task.WhenAll(nodes.StartAsync("n1", Build.Present), nodes.StartAsync("n2", Build.Present));
+        nodes.Launch(UpgradeCluster.Guest, old);
+        await nodes.PrintsAsync("n1", "runs release 0.5 or earlier. Stop all nodes");
+        await nodes.KillAsync(UpgradeCluster.Guest);
+        nodes.Launch("n3", old);
+        await nodes.PrintsAsync("n3", "stop this node, and start it with that version");
+        await nodes.ChangeAsync(Build.Present, "n1");
+        await nodes.KillAsync("n3");
+
+        await nodes.StartAsync("n3", Build.Present);
+        using var client = await ConnectAsync(nodes.Addresses);
+        await WorksAsync(nodes, client, "n3");
     }
 
     private static async Task<ClusterStatus> StatusAsync(UpgradeCluster nodes, string name) =>

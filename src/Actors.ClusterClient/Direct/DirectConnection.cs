@@ -27,7 +27,6 @@ internal sealed class DirectConnection : IDisposable
     private readonly TimeProvider _time;
     private readonly FrameWriter _writer;
     private readonly IDisposable? _watch;
-    private Task<int>? _version;
     private uint _last;
     private int _batches;
     private long _silentSince;
@@ -123,17 +122,7 @@ internal sealed class DirectConnection : IDisposable
         };
     }
 
-    /// <summary>Whether the node appends entries that come by this connection. False until it has said so; one of 0.3 never
-    /// does.</summary>
-    public bool TakesEntries => Version >= 1;
-
-    /// <summary>Whether the node knows <see cref="Protocol.Register.Confirm"/>. False until it has said so; it would refuse the whole
-    /// batch.</summary>
-    public bool TakesConfirmations => Version >= 2;
-
-    private int Version => (_version ??= AskForVersionAsync()) is { IsCompletedSuccessfully: true, Result: var version } ? version : 0;
-
-    /// <summary>Has the node append entries to a log, if it <see cref="TakesEntries"/>.</summary>
+    /// <summary>Has the node append entries to a log.</summary>
     /// <exception cref="IOException">The node may have appended them.</exception>
     public async Task<ReadOnlyMemory<byte>> AppendAsync(byte[] entries)
     {
@@ -150,16 +139,6 @@ internal sealed class DirectConnection : IDisposable
     }
 
     public void Dispose() => End(new ObjectDisposedException(nameof(DirectConnection)));
-
-    private async Task<int> AskForVersionAsync()
-    {
-        var answer = AskAsync(FrameKind.Entries, []);
-        await ((Task)answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        // The first nodes that took entries answered without a version.
-        return answer is not { IsCompletedSuccessfully: true, Result: { Kind: FrameKind.Answer, Body: var body } } ? 0
-            : body.IsEmpty ? 1
-            : body.Span[0];
-    }
 
     private Task<Frame> AskAsync(FrameKind kind, ReadOnlySpan<byte> body)
     {

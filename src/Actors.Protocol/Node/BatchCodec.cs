@@ -29,7 +29,7 @@ internal static class BatchCodec
     /// <param name="request">The request.</param>
     /// <param name="layout">The layout of the sender.</param>
     /// <param name="confirmedFrom">Values with at least so many bytes are not sent again to an acceptor that holds them: it gets a
-    /// <see cref="Confirm"/>, which nodes of 0.3 do not know. Default: never.</param>
+    /// <see cref="Confirm"/>. Default: never.</param>
     /// <exception cref="OtherConfigurationException">The sender has moved to another epoch since it made the request.</exception>
     public static byte[] Encode(AcceptorRequest request, ClusterLayout layout, int confirmedFrom = int.MaxValue) =>
         WireBuffer.Finish(Write(request, layout, confirmedFrom));

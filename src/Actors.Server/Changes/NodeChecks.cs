@@ -44,9 +44,9 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
             return $"{node} names no zone, and this cluster has zones: "
                 + $"{string.Join(", ", members.Zones.Values.Distinct().Order(StringComparer.Ordinal))}. "
                 + "Start it with Zone or --zone, and ask again.";
-        return newcomer.Formats is { } formats
-            ? formats.Refusal(format) ?? _kinds.ProblemOfHeir(node, newcomer.KnownStores)
-            : $"{node} runs an earlier version, which cannot follow any change. Install the present version there first.";
+        return newcomer.IsTooOld
+            ? FormatRange.TooOld(node)
+            : newcomer.Formats!.Refusal(format) ?? _kinds.ProblemOfHeir(node, newcomer.KnownStores);
     }
 
     /// <summary>Why the removal of a node could never settle; null if it can.</summary>

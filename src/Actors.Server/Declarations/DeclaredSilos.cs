@@ -26,6 +26,12 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
     /// <summary>Whether it runs 0.5, which has settings but declares none.</summary>
     public bool IsEarlier { get; } = IsOfEarlier(Manifest);
 
+    /// <summary>Whether a silo runs 0.4 or earlier. Every release has the interface of the acceptors.</summary>
+    public static bool IsTooOld(GrainManifest manifest) =>
+        !manifest.HasClass(OfLibrary)
+        && !manifest.Interfaces.ContainsKey(DeclarationService.Interface)
+        && manifest.Interfaces.ContainsKey(GrainInterfaceType.Create("actors.acceptor"));
+
     /// <summary>Makes a call to this silo.</summary>
     /// <exception cref="UnknownOutcomeException">The silo does not answer.</exception>
     public async Task<T> AskAsync<T>(Func<Task<T>> call, CancellationToken cancellationToken)
@@ -64,6 +70,13 @@ internal sealed class DeclaredSilos(
 
     /// <summary>The declaration of this silo.</summary>
     public SiloDeclaration Own => own.Value;
+
+    /// <summary>The name of an active silo that is known to run 0.4 or earlier; null if there is none. Asks no silo.</summary>
+    public string? FindTooOld() =>
+        members
+            .CurrentSnapshot.Members.Values.Where(member => member.Status == SiloStatus.Active)
+            .FirstOrDefault(member => manifests.Current.Silos.TryGetValue(member.SiloAddress, out var known) && RunningSilo.IsTooOld(known))
+            ?.Name;
 
     /// <summary>All active silos, in the order of their names.</summary>
     /// <param name="patience">How long to wait for a silo that has never answered.</param>

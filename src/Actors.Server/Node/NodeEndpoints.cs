@@ -16,6 +16,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
 {
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly GuestEndpoint _guests = new(node);
+    private readonly OldSilos _old = new(node);
 
     private bool HasTls => node.Settings.Certificates is not null;
 
@@ -122,6 +123,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     {
         using var share = _bodies.Open();
         var request = await node.Registers.Epochs.DecodeAsync(await RequestBody.ReadAsync(context, Wire.BodyBytesMax, share));
+        _old.RefuseOldGuest(context, request.From);
         // A node that proposes in the name of another could use its ballots for other values.
         if (HasTls && IsNode(request.From) && CallerOf(context)?.Name != request.From)
         {
@@ -184,7 +186,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
         await WriteAsync(context, compact(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share)), "application/json");
     }
 
-    private Task AnswerDescribeAsync(HttpContext context)
+    private async Task AnswerDescribeAsync(HttpContext context)
     {
         var asked = context.Request.Query;
         var asker = asked["node"] is [{ Length: > 0 } name] && node.Cluster.Knows(name.Split('@')[0]) ? name : null;
@@ -194,11 +196,10 @@ internal sealed class NodeEndpoints(MembershipHost node)
                 ? new StartRecord(number, boot)
                 : null;
         var description = node.Reporter.Describe(asker, start);
-        // Only builds without epochs send an address as the host, and not a node's name. They cannot work beside this build. Of an
-        // answer they log only how its cluster differs, so the cluster's id carries the advice.
-        if (context.Request.Host.Value != node.Name)
+        // An old node waits for peers of its own cluster, and logs only how theirs differs. So the cluster's id carries the advice.
+        if (await _old.IsOldNodeAsync(context.Request, asker))
             description = description with { Cluster = Foreign(description.Cluster) };
-        return WriteAsync(context, JsonSerializer.SerializeToUtf8Bytes(description, WireJson.Default.NodeDescription), "application/json");
+        await WriteAsync(context, JsonSerializer.SerializeToUtf8Bytes(description, WireJson.Default.NodeDescription), "application/json");
     }
 
     private static ClusterIdentity Foreign(ClusterIdentity own) =>

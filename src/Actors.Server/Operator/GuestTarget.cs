@@ -4,7 +4,6 @@ using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Http;
 using Actors.Server.Membership;
-using Actors.Server.Problems;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Options;
 
@@ -13,7 +12,6 @@ namespace Actors.Server.Operator;
 /// <summary>Has the first node that answers carry out the operations of a guest.</summary>
 internal sealed class GuestTarget(
     MembershipGuest guest,
-    NodeLists lists,
     IOptions<WriteOnceClusteringOptions> options,
     ClusterCertificates? certificates = null
 ) : OperationTarget, IDisposable
@@ -33,10 +31,7 @@ internal sealed class GuestTarget(
         }
         var (node, status) = await FindAsync(call.Ended);
         if (operation == NodeOperations.Status)
-        {
-            var voters = status.Nodes.Where(voter => voter.Votes).Select(voter => voter.Name);
-            return status.HasProblemsElsewhere ? status.With(await lists.FindAsync(voters, call.Ended)) : status;
-        }
+            return status;
         try
         {
             var result = await node.InvokeAsync(call);

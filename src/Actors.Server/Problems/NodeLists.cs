@@ -46,7 +46,7 @@ internal sealed class NodeLists(
             }
             catch (Exception exception) when (exception is UnreachableException or RefusedException or OperationCanceledException)
             {
-                // It is down, its silo does not run, or it runs an earlier release.
+                // The node is down, or its silo does not run.
                 cancellationToken.ThrowIfCancellationRequested();
             }
         }

@@ -35,7 +35,7 @@ internal sealed record DirectService(
     {
         if (Append is null)
             throw new InvalidDataException("Only nodes forward entries.");
-        // The sender asks what this node takes.
+        // A node of 0.6 asks what this node takes.
         if (entries.Length == 0)
             return [Greeting.Version];
         // The log may be busy, and the thread that has received them also reads for others.

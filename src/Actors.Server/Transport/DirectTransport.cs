@@ -32,17 +32,15 @@ internal sealed class DirectTransport(
     public async Task<AcceptorAnswer> SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>
         LinkTo(node)?.Connection is { } direct
             ? await BatchCodec
-                .Send(request, layout(), direct.TakesConfirmations ? ConfirmedFrom : int.MaxValue, batch =>
-                    direct.ProcessAsync(batch, cancellationToken)
-                )
+                .Send(request, layout(), ConfirmedFrom, batch => direct.ProcessAsync(batch, cancellationToken))
                 .ConfigureAwait(false)
                 ?? throw new OtherConfigurationException($"'{node}' belongs to another cluster.")
             : await otherwise.SendAsync(node, request, cancellationToken).ConfigureAwait(false);
 
     /// <summary>Has another node append entries to a log.</summary>
-    /// <returns>Its answer; null if no direct connection takes them at present.</returns>
+    /// <returns>Its answer; null if there is no direct connection at present.</returns>
     public Task<DecidedSlots?>? AppendAsync(string node, ForwardedEntries entries) =>
-        LinkTo(node)?.Connection is { TakesEntries: true } direct ? AppendAsync(direct, entries) : null;
+        LinkTo(node)?.Connection is { } direct ? AppendAsync(direct, entries) : null;
 
     public void Dispose()
     {

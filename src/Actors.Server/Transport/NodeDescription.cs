@@ -58,6 +58,10 @@ internal sealed record NodeDescription(
     [JsonIgnore]
     public IReadOnlyList<string>? KnownStores => Stores ?? (Details?.Decided is null ? null : [StoreIds.Clustering, StoreIds.Registers]);
 
+    /// <summary>Whether the node runs 0.4 or earlier. Tests limit the formats of this build, which names its stores.</summary>
+    [JsonIgnore]
+    public bool IsTooOld => Formats is null or { Max: < FormatRange.Second } && Stores is null;
+
     /// <summary>Whether all is there that must be: JSON may have null anywhere. What nodes of earlier versions do not tell may be
     /// missing.</summary>
     [JsonIgnore]
@@ -81,7 +85,7 @@ internal sealed record NodeDescription(
             Binding is null ? null : new StoreIds(Binding),
             Opened,
             Stop is null ? null : new StopRecord(Stop),
-            Formats is null ? null : Configuration?.Epoch ?? 0
+            IsTooOld ? null : Configuration?.Epoch ?? 0
         );
 
     /// <param name="own">The cluster of the node that asks; null if it has none yet.</param>
@@ -91,8 +95,7 @@ internal sealed record NodeDescription(
             Answers: true,
             own?.DifferenceTo(Cluster) is { } difference
                     ? $"It {(own.ClusterId == Cluster.ClusterId ? "began with other nodes" : "is of another cluster")}: {difference}."
-                : Formats is null
-                    ? "It runs an earlier version, which has no part in this cluster any more. Stop it, and start it with this version."
+                : IsTooOld ? FormatRange.TooOld(Node)
                 : NotVotingReason,
             Incarnation,
             StoreId,

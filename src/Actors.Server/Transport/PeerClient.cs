@@ -134,7 +134,9 @@ internal sealed class PeerClient(
         CancellationToken cancellationToken
     )
     {
-        var path = start is null ? Wire.Describe : $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}";
+        var path = start is null
+            ? Wire.Describe
+            : $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}&format={FormatRange.Present.Max}";
         var (_, answer, failure) = await NodeCalls.AskAsync(
             node,
             token => _client.GetAsync(address, node, path, WireJson.Default.NodeDescription, token),

@@ -29,8 +29,7 @@ internal sealed record StreamDelay(StreamId Stream, TimeSpan Age, GrainId? Subsc
     }
 }
 
-/// <summary>Finds out from the stored progress whether a queue stands that this silo does not deliver. It may have no agent, or one of
-/// 0.4, which reports nothing.</summary>
+/// <summary>Finds out from the stored progress whether a queue stands that this silo does not deliver. It may have no agent.</summary>
 /// <param name="events">The log of the queue.</param>
 /// <param name="progress">The log of its progress.</param>
 /// <param name="time">The clock.</param>

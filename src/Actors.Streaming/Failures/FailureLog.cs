@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using Actors.Operations;
-using Actors.Protocol.Node.Identity;
 using Actors.Runtime.Metrics;
 using Actors.Server.Streaming;
 using Actors.Streaming.Queues;
@@ -62,13 +61,8 @@ internal sealed class FailureLog(
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<bool> HasRoomAsync(StreamId stream, bool wasOffered)
     {
-        var next = await log.NextAsync().ConfigureAwait(false);
-        var (all, own, oldest) = await _index
-            .LookAsync(left => (left.Count, left.CountOf(stream), left.Oldest), default)
-            .ConfigureAwait(false);
-        // In an earlier format, a silo may run that trims all but the last slots, as many as a stream may have failures.
-        var slotsAtRisk = log.Format < FormatRange.Second && oldest is { } first ? next - log.Positions.SlotOf(first) : 0;
-        return new FailureRoom(ofStreamMax()).Takes(all, own, slotsAtRisk, wasOffered);
+        var (all, own) = await _index.LookAsync(left => (left.Count, left.CountOf(stream)), default).ConfigureAwait(false);
+        return new FailureRoom(ofStreamMax()).Takes(all, own, wasOffered);
     }
 
     /// <summary>Records that a subscription did not take some events, unless that is on the list: the next agent may try them

@@ -11,9 +11,7 @@ internal readonly record struct FailureRoom(int OfStreamMax)
     /// <summary>Whether a stream may have one more.</summary>
     /// <param name="all">How many all streams have.</param>
     /// <param name="own">How many this one has.</param>
-    /// <param name="slotsAtRisk">The slots since the oldest failure, if a silo of 0.4 may trim them.</param>
-    /// <param name="wasOffered">Whether the subscriber has had its time for these very events. 0.4 records those too.</param>
-    public bool Takes(int all, int own, long slotsAtRisk, bool wasOffered) =>
-        all < Math.Max(AllMax, OfStreamMax) + (own < Few ? AllMax : 0)
-        && (wasOffered || (own < OfStreamMax && slotsAtRisk < OfStreamMax / 2));
+    /// <param name="wasOffered">Whether the subscriber has had its time for these very events.</param>
+    public bool Takes(int all, int own, bool wasOffered) =>
+        all < Math.Max(AllMax, OfStreamMax) + (own < Few ? AllMax : 0) && (wasOffered || own < OfStreamMax);
 }

@@ -6,8 +6,7 @@ namespace Actors.Tool;
 
 internal static class StatusCommand
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2),
-        OthersMax = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     public static Command Create(Runner runner, OperatorProgram program)
     {
@@ -96,20 +95,6 @@ internal static class StatusCommand
         }
     }
 
-    private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken)
-    {
-        var (_, status) = await LatestNode.FindAsync(cluster, cancellationToken);
-        if (!status.HasProblemsElsewhere)
-            return status;
-        using var late = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        late.CancelAfter(OthersMax);
-        var others = (await cluster.FindAsync(cancellationToken))
-            .Skip(1)
-            .Select(node => node.CallAsync(NodeOperations.Problems, new(), late.Token));
-        await foreach (var answer in Task.WhenEach(others))
-            if (answer.IsCompletedSuccessfully)
-                return status.With(await answer);
-        cancellationToken.ThrowIfCancellationRequested();
-        return status;
-    }
+    private static async Task<ClusterStatus> AskAsync(IClusterAccess cluster, CancellationToken cancellationToken) =>
+        (await LatestNode.FindAsync(cluster, cancellationToken)).Status;
 }

@@ -112,6 +112,7 @@ public sealed class FailingLoopTests : IAsyncDisposable
         _clock.Fail("RelayListener");
         await _nodes.StartGuestAsync("web", silo => _clock.AddTo(silo.Services));
         var waiting = _nodes.Services("web").GetRequiredService<IRegisters>().WaitAsync(new RegisterKey("answer"));
+        await _log.WaitAsync("The background loop for relayed decisions failed");
         await _clock.RecoverAsync();
         _clock.Fail("DecisionRelay");
         await _clock.RecoverAsync();

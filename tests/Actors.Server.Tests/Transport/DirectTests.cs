@@ -143,22 +143,16 @@ public sealed class DirectTests : IAsyncLifetime
         });
     }
 
-    /// <summary>A node of an earlier build refuses a batch that has one.</summary>
-    [Theory]
-    [InlineData(new byte[0], false)]
-    [InlineData(new byte[] { Greeting.Version }, true)]
-    public async Task Only_a_node_that_knows_confirmations_gets_them(byte[] answer, bool knows)
+    /// <summary>A node of 0.6 sends neither entries nor confirmations before this answer.</summary>
+    [Fact]
+    public async Task An_empty_append_is_answered_with_the_version()
     {
-        var (opened, accepted) = await OpenToSocketAsync();
-        using var node = accepted;
-        using var connection = opened;
+        var service = new DirectService(AnswerAsync, _ => throw new InvalidOperationException());
 
-        Assert.False(connection.TakesConfirmations);
-        var frame = new ArrayBufferWriter<byte>();
-        new Frame(1, FrameKind.Answer, answer).WriteTo(frame);
-        await node.GetStream().WriteAsync(frame.WrittenMemory, Token);
-        await Eventually.IsAsync("the node takes entries", () => Task.FromResult(connection.TakesEntries));
-        Assert.Equal(knows, connection.TakesConfirmations);
+        var answer = await service.AnswerAsync(new Frame(1, FrameKind.Entries, default));
+
+        Assert.Equal(FrameKind.Answer, answer.Kind);
+        Assert.Equal([2], answer.Body.ToArray());
     }
 
     /// <summary>That thread may be one of the sockets, which work for all callers.</summary>

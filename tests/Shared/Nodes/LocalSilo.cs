@@ -62,7 +62,7 @@ internal sealed class LocalSilo : IAsyncDisposable
         await Eventually.IsAsync("all silos report", async () =>
         {
             all = (await Services.GetRequiredService<IClusterOperator>().GetStatusAsync()).Problems;
-            return all.All(problem => problem.Name is not ("problems-unknown" or "earlier-release"));
+            return all.All(problem => problem.Name != "problems-unknown");
         });
         var found = all.Where(problem => problem.Name.StartsWith("provider-", StringComparison.Ordinal)).ToList();
         Assert.Equal(expected.Order(), found.Select(problem => $"{problem.Name}: {problem.Subject}").Order());

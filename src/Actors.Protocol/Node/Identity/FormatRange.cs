@@ -20,11 +20,20 @@ internal sealed record FormatRange(int Min, int Max)
     /// <summary>The format of 0.7. Everything that 0.6 cannot read waits for it.</summary>
     public const int Fourth = 15;
 
+    /// <summary>What to do about a running silo of 0.4 or earlier. Its program, stores and backups work with this release.</summary>
+    public const string UpgradeSteps =
+        "Stop all nodes, then start them with this version. Keep their data directories, and upgrade the guests with them. To avoid "
+        + "downtime, upgrade all silos one release at a time instead: see docs/compatibility.md.";
+
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
     public static FormatRange Present { get; } = new(First, Fourth);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
     public static (string Name, int Format) LastRelease { get; } = ("0.6", Third);
+
+    /// <summary>The refusal of a silo of 0.4 or earlier.</summary>
+    public static string TooOld(string silo) =>
+        $"Silo '{silo}' runs release 0.4 or earlier, which cannot work beside this release. {UpgradeSteps}";
 
     /// <summary>Why a build with this range cannot take part in a cluster, and what to do; null if it can.</summary>
     /// <param name="format">The format of the cluster; 0 if its nodes state none.</param>

@@ -1,4 +1,5 @@
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Clustering;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
 
@@ -64,6 +65,10 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
         while (true)
         {
             var answers = await cluster.Peers.DescribeAsync(start(), cancellationToken);
+            // An old node that does not vote counts as down, so it cannot keep an upgraded node from restarting.
+            foreach (var old in answers.Where(answer => answer is { IsTooOld: true, Formats: not null, NotVotingReason: null }))
+                if (old.Cluster.ClusterId == _identity.ClusterId)
+                    throw new ClusteringException(FormatRange.TooOld(old.Node));
             if (judge(answers) is { } enough)
             {
                 waits.End();
@@ -79,7 +84,7 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
         var states = cluster.Peers.Others.Select(node =>
             answers.FirstOrDefault(answer => answer.Node == node) is not { } answer ? cluster.Peers.SilenceOf(node)
             : _identity.DifferenceTo(answer.Cluster) is { } difference ? $"{node} is of another cluster ({difference})"
-            : answer.Formats is null ? $"{node} runs an earlier version, which has no part in this cluster any more"
+            : answer.IsTooOld ? $"{node} runs 0.4 or earlier and must be upgraded"
             : $"{node} is here"
         );
         return $"waits for {_nodes / 2 + 1} of {_nodes} nodes: {string.Join(", ", states.Prepend($"{settings.Node} is here"))}.";
