@@ -8,9 +8,14 @@ using Actors.Silo.Configuration;
 namespace Actors.Silo.Nodes;
 
 /// <summary>The registers through the nodes of this process, which take turns. All nodes get the same proposal id.</summary>
-internal sealed class LocalRegisters(LocalNodes nodes, NodeCuts cuts, SiloSettings settings, RunningMachines machines, TimeProvider time)
-    : ILogRegisters,
-        IClusterInspector
+internal sealed class LocalRegisters(
+    LocalNodes nodes,
+    NodeCuts cuts,
+    SiloSettings settings,
+    RunningMachines machines,
+    TimeProvider time,
+    ILogger<LocalRegisters> logger
+) : ILogRegisters, IClusterInspector
 {
     private static readonly Outcome NoNode = new(OutcomeKind.NoQuorum, null, 0, 0);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
@@ -65,6 +70,8 @@ internal sealed class LocalRegisters(LocalNodes nodes, NodeCuts cuts, SiloSettin
     public int Format => nodes.All.Max(node => node.Services?.Registers.Format) ?? FormatRange.First;
 
     public RunningMachines Machines => machines;
+
+    public ILogger Logger => logger;
 
     /// <summary>If there is one node, it stands for the process. Several have all logs in common, so none of them can forward entries to
     /// another.</summary>

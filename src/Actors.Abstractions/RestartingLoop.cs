@@ -12,15 +12,9 @@ internal static partial class RestartingLoop
 
     /// <summary>Runs the loop again after each exception, with exponential backoff, until it returns or is stopped. Never throws.</summary>
     /// <param name="loop">Must be able to begin again after a failure at any line.</param>
-    /// <param name="onFailure">Gets each exception; null if the loop has no log.</param>
     /// <param name="stopping">After its cancellation, an exception ends the loop.</param>
     /// <param name="keepsScheduler">Whether the loop must run on the caller's scheduler, such as that of a stream's agent.</param>
-    public static async Task RunAsync(
-        Func<Task> loop,
-        Action<Exception>? onFailure,
-        CancellationToken stopping,
-        bool keepsScheduler = false
-    )
+    public static async Task RunAsync(Func<Task> loop, Action<Exception> onFailure, CancellationToken stopping, bool keepsScheduler = false)
     {
         var (pause, failure) = (TimeSpan.Zero, default(Exception));
         while (!stopping.IsCancellationRequested)
@@ -46,12 +40,12 @@ internal static partial class RestartingLoop
     /// <summary>Logs the failures of a loop, whose name continues "The background loop for".</summary>
     public static Action<Exception> RestartsOf(this ILogger logger, string loop) => exception => LogRestart(logger, exception, loop);
 
-    private static void Report(Exception? failure, Action<Exception>? onFailure)
+    private static void Report(Exception? failure, Action<Exception> onFailure)
     {
         try
         {
             if (failure is not null)
-                onFailure?.Invoke(failure);
+                onFailure(failure);
         }
         catch (Exception)
         {

@@ -7,6 +7,8 @@ using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.ClusterClient;
 
@@ -23,6 +25,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     private readonly IGrainFactory _client;
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
+    private readonly ILogger _logger;
     private readonly ClusterProposers _proposers;
     private readonly ClusterRoom _room;
     private readonly RegisterAdmission _admission;
@@ -43,7 +46,9 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         Func<Handshake, DirectLink?>? linkTo = client is IClusterClient { ServiceProvider: var services }
             ? node => LinkTo(node, services)
             : null;
-        _proposers = new ClusterProposers(route => ClientEndpoint.Of(client, route, linkTo), _time);
+        _logger = (client as IClusterClient)?.ServiceProvider.GetService<ILogger<ClientRegisters>>()
+            ?? NullLogger<ClientRegisters>.Instance;
+        _proposers = new ClusterProposers(route => ClientEndpoint.Of(client, route, linkTo), _time, _logger);
         _room = new ClusterRoom(() => GetNodesAsync().WaitAsync(AskMax, _time), _time);
         Gate = new AdmissionGate(_time);
         _admission = new(
@@ -61,6 +66,8 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     int ILogRegisters.Format => _proposers.Format;
 
     RunningMachines ILogRegisters.Machines { get; } = new();
+
+    ILogger ILogRegisters.Logger => _logger;
 
     ValueTask<string?> ILogRegisters.WhyNoRoomAsync() => _room.WhyNotAsync(isLikely: false);
 

@@ -4,6 +4,7 @@ using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.ClusterClient;
 
@@ -37,13 +38,19 @@ internal sealed class ClusterProposer : IDisposable
     /// <param name="handshake">Its answer.</param>
     /// <param name="routes">Makes the endpoint of a route, by the route's number.</param>
     /// <param name="time">The clock.</param>
-    public ClusterProposer(ClientEndpoint endpoint, Handshake handshake, Func<long, ClientEndpoint> routes, TimeProvider time)
+    public ClusterProposer(
+        ClientEndpoint endpoint,
+        Handshake handshake,
+        Func<long, ClientEndpoint> routes,
+        TimeProvider time,
+        ILogger logger
+    )
     {
         (_waits, _time, _decided) = (endpoint.Waits, time, new SharedDecisions((key, winner) => _relayed?.OnDecided(key, winner)));
         if (_waits is not null && handshake.Format >= FormatRange.Second)
         {
             var nodes = new RelayNodes(route => GreetAsync(routes(route), handshake.Fingerprint), time);
-            _relayed = new RelayListener(nodes, _decided, LookAsync, End, time);
+            _relayed = new RelayListener(nodes, _decided, LookAsync, End, time, logger);
         }
         var layout = handshake.ToLayout();
         (Cluster, Format) = (ClusterOf(handshake), handshake.Format);

@@ -2,6 +2,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.ClusterClient;
 
@@ -11,7 +12,7 @@ namespace Actors.ClusterClient;
 /// used: what follows a log remembers its slots, and would apply the new cluster's later ones to the old one's state.</remarks>
 /// <param name="routes">Makes the endpoint of a route, by the route's number.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimeProvider time) : IDisposable
+internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimeProvider time, ILogger logger) : IDisposable
 {
     private static readonly TimeSpan HandshakeMax = TimeSpan.FromMilliseconds(500),
         Pause = TimeSpan.FromMilliseconds(20),
@@ -155,7 +156,7 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
                 refusal = FormatRange.Present.Refusal(handshake.Format);
                 if (refusal is null)
                 {
-                    var proposer = new ClusterProposer(endpoint, handshake, routes, time);
+                    var proposer = new ClusterProposer(endpoint, handshake, routes, time, logger);
                     Interlocked.Exchange(ref _current, proposer)?.Dispose();
                     // Ends the logs and leases at once, also if the caller asks about something else.
                     if (Volatile.Read(ref _ofLogs) is not null)

@@ -125,7 +125,11 @@ internal sealed class LogDriver : IAsyncDisposable
     {
         await ReachEndAsync(cancellationToken).ConfigureAwait(false);
         var follower = new LogFollower(_slots, this, _options, _time);
-        _following = RestartingLoop.RunAsync(() => follower.RunAsync(_stopping.Token), onFailure: null, _stopping.Token);
+        _following = RestartingLoop.RunAsync(
+            () => follower.RunAsync(_stopping.Token),
+            _slots.Logger.RestartsOf($"log '{_slots.Name}'"),
+            _stopping.Token
+        );
     }
 
     /// <summary>Completes when the turn of the entry has come. If a caller stops waiting, its entry is withdrawn, unless it is under way or

@@ -2,6 +2,7 @@ using System.Buffers;
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Log;
 
@@ -10,7 +11,7 @@ namespace Actors.Log;
 /// <param name="log">The name of the log.</param>
 /// <param name="generation">For a log that may be purged: names the life that all reads and trims must be of.</param>
 /// <exception cref="ArgumentException">The registers cannot hold logs: see <see cref="ILogRegisters"/>.</exception>
-internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration? generation = null)
+internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration? generation = null, ILogger? logger = null)
 {
     private readonly ILogRegisters _registers =
         registers as ILogRegisters
@@ -27,6 +28,9 @@ internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration?
 
     /// <inheritdoc cref="ILogRegisters.Machines"/>
     public RunningMachines? Machines => _registers.Machines;
+
+    /// <inheritdoc cref="ILogRegisters.Logger"/>
+    public ILogger Logger => logger ?? _registers.Logger;
 
     /// <inheritdoc cref="ILogRegisters.Ended"/>
     public CancellationToken Ended => _registers.Ended;

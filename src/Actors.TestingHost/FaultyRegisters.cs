@@ -2,6 +2,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Testing;
 
@@ -16,6 +17,8 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
     ILogPeers? ILogRegisters.Peers => calls.HasFault ? null : real.Peers;
 
     RunningMachines? ILogRegisters.Machines => real.Machines;
+
+    ILogger ILogRegisters.Logger => real.Logger;
 
     ValueTask<string?> ILogRegisters.WhyNoRoomAsync() => real.WhyNoRoomAsync();
 

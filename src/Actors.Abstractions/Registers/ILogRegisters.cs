@@ -3,6 +3,8 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Infrastructure;
 
@@ -28,6 +30,9 @@ public interface ILogRegisters : IRegisters
 
     /// <summary>Where machines tell of their health; null if nothing asks for it.</summary>
     internal RunningMachines? Machines => null;
+
+    /// <summary>Logs the failures of background loops that have no logger of their own.</summary>
+    internal ILogger Logger => NullLogger.Instance;
 
     /// <inheritdoc cref="ClusterRoom.WhyNotAsync" path="/summary"/>
     internal ValueTask<string?> WhyNoRoomAsync() => default;

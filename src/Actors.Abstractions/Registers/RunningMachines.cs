@@ -6,7 +6,7 @@ namespace Actors.Infrastructure;
 internal sealed class RunningMachines : IProblemSource
 {
     private readonly ConcurrentDictionary<IRunningMachine, bool> _machines = new();
-    private readonly ConcurrentDictionary<string, Finding> _failedStarts = new();
+    private readonly ConcurrentDictionary<object, Finding> _failedStarts = new();
 
     /// <summary>Why the silo is not ready, with what to do; null if it follows all machines of this library.</summary>
     public string? NotReadyBecause => _machines.Keys.Select(machine => machine.NotReadyBecause).Min(StringComparer.Ordinal);
@@ -16,13 +16,13 @@ internal sealed class RunningMachines : IProblemSource
     /// <summary>The process does not use a machine any more.</summary>
     public void Remove(IRunningMachine machine) => _machines.TryRemove(machine, out _);
 
-    /// <summary>Notes why a machine could not start; null once it has started.</summary>
-    public void OnStart(string name, Finding? failure)
+    /// <summary>Notes why one instance of a machine could not start; null once it has started or is disposed.</summary>
+    public void SetStartFailure(object instance, Finding? failure)
     {
         if (failure is null)
-            _failedStarts.TryRemove(name, out _);
+            _failedStarts.TryRemove(instance, out _);
         else
-            _failedStarts[name] = failure;
+            _failedStarts[instance] = failure;
     }
 
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>

@@ -2,6 +2,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.ClusterClient.Relay;
 
@@ -20,7 +21,8 @@ internal sealed class RelayListener(
     KnownDecisions decided,
     Func<RegisterKey, CancellationToken, Task<Proposal>> look,
     Action onForeign,
-    TimeProvider time
+    TimeProvider time,
+    ILogger logger
 )
 {
     /// <summary>A session counts as a success once it has outlasted the node's next check of itself. Otherwise nodes that fail soon after
@@ -41,7 +43,7 @@ internal sealed class RelayListener(
         lock (_lock)
         {
             if (!_isRunning)
-                Detached.Run(() => RestartingLoop.RunAsync(RunAsync, onFailure: null, CancellationToken.None));
+                Detached.Run(() => RestartingLoop.RunAsync(RunAsync, logger.RestartsOf("relayed decisions"), CancellationToken.None));
             _isRunning = true;
         }
         return winner;

@@ -36,7 +36,9 @@ internal sealed class KeyValueKeeper : IAsyncDisposable
     )
     {
         (_machine, _expiry, _time, _ended, _list) = (machine, expiry, time, ended, list);
-        _running = new(() => Task.Run(() => RestartingLoop.RunAsync(() => RunAsync(_stopping.Token), onFailure: null, _stopping.Token)));
+        _running = new(() =>
+            Task.Run(() => RestartingLoop.RunAsync(() => RunAsync(_stopping.Token), machine.RestartsOf("the expiry"), _stopping.Token))
+        );
         expiry.Begins = Begin;
     }
 

@@ -55,7 +55,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     /// <param name="quota">The most that the map may hold after a change through this object. Use the same quota in all processes. Default:
     /// <see cref="MachineQuota.Default"/>.</param>
     /// <param name="time">The clock; the system's if null.</param>
-    /// <param name="loggers">For warnings of the map; null for none.</param>
+    /// <param name="loggers">For warnings of the map; null for the log of the silo or client.</param>
     /// <exception cref="ArgumentException">The name, the options or the quota are not valid.</exception>
     public KeyValueMap(
         IRegisters registers,

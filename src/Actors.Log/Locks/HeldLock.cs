@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Log.Locks.Leases;
 
 namespace Actors.Log.Locks;
@@ -22,7 +21,7 @@ public sealed class HeldLock : IAsyncDisposable
         Rely(askedAt);
         // In a restored cluster all locks are free at once.
         _ended = locks.Ended.Register(Lose);
-        _keeping = RestartingLoop.RunAsync(() => locks.Keeper.KeepAsync(this, askedAt), onFailure: null, Lost);
+        _keeping = locks.Keeper.KeepAsync(this, askedAt);
     }
 
     /// <summary>The lock.</summary>

@@ -25,7 +25,10 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
     private int _held;
 
     /// <summary>Renews a lock until it is lost or disposed.</summary>
-    public async Task KeepAsync(HeldLock held, long askedAt)
+    public Task KeepAsync(HeldLock held, long askedAt) =>
+        RestartingLoop.RunAsync(() => RenewUntilLostAsync(held, askedAt), machine.OnRenewalFailure, held.Lost);
+
+    private async Task RenewUntilLostAsync(HeldLock held, long askedAt)
     {
         var lost = Task.Delay(Timeout.InfiniteTimeSpan, held.Lost);
         Interlocked.Increment(ref _held);
@@ -90,7 +93,7 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
             if (!_groups.TryGetValue(held.Lease, out var group))
             {
                 _groups.Add(held.Lease, group = new Group(held.Token, held.Lease) { Locks = { held }, AskedAt = askedAt });
-                _ = RestartingLoop.RunAsync(() => KeepAsync(group), onFailure: null, CancellationToken.None);
+                _ = RestartingLoop.RunAsync(() => KeepAsync(group), machine.OnRenewalFailure, CancellationToken.None);
             }
             else if (group.Locks.Add(held) && askedAt < group.AskedAt)
             {

@@ -32,6 +32,8 @@ internal sealed class LockMachine : IAsyncDisposable
     /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
     public CancellationToken Ended => _machine.Ended;
 
+    public Action<Exception> OnRenewalFailure => field ??= _machine.RestartsOf("the lock renewals");
+
     /// <summary>Whether the machine is known to have <see cref="LockAction.RenewGroup"/>. Then it always will.</summary>
     public bool HasGroups => _hasGroups;
 

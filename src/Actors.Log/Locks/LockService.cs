@@ -31,7 +31,7 @@ public sealed class LockService : IAsyncDisposable
     /// <param name="name">The name of the service and of the log of its grants.</param>
     /// <param name="options">The defaults if null.</param>
     /// <param name="time">Its timestamps measure the leases; its time of day is only shown. The system's clock if null.</param>
-    /// <param name="loggers">For warnings of the state machine; null for none.</param>
+    /// <param name="loggers">For warnings of the state machine; null for the log of the silo or client.</param>
     /// <exception cref="ArgumentException">The name or the options are not valid.</exception>
     public LockService(
         IRegisters registers,

@@ -30,8 +30,8 @@ internal sealed class MachineHealth(MachineHost host, SnapshotWatch snapshots, F
 
     /// <summary>The machine has caught up with its log, or failed to. One oversized command may exhaust the memory at each start.</summary>
     public void OnStart(Exception? failure) =>
-        host.Machines?.OnStart(
-            host.Name,
+        host.Machines?.SetStartFailure(
+            host.Registers,
             failure?.GetBaseException() is OutOfMemoryException
                 ? new(
                     ProblemNames.MachineStopped,

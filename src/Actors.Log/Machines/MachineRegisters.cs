@@ -4,9 +4,9 @@ using Microsoft.Extensions.Logging;
 namespace Actors.Log.Machines;
 
 /// <summary>All registers of a machine: the log of its commands, its snapshots, and the hashes of its states.</summary>
-internal sealed class MachineRegisters(IRegisters registers, string name, StateMachineOptions options)
+internal sealed class MachineRegisters(IRegisters registers, string name, StateMachineOptions options, ILogger? logger = null)
 {
-    public LogSlots Log { get; } = new(registers, name);
+    public LogSlots Log { get; } = new(registers, name, logger: logger);
 
     public SnapshotStore Snapshots { get; } =
         new(new LogSlots(registers, $"{name}/snapshots"), new LogSlots(registers, name), options.SnapshotBytesMax);
@@ -42,17 +42,17 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
 /// <param name="Formats">For each version of the rules after the first, the format of the cluster that it waits for.</param>
 /// <param name="IsOwn">Whether it is a machine of this library.</param>
 /// <param name="Time">The clock.</param>
-/// <param name="Logger">For events that no caller learns of.</param>
 internal sealed record MachineHost(
     MachineRegisters Registers,
     StateMachineOptions Options,
     IReadOnlyList<int> Formats,
     bool IsOwn,
-    TimeProvider Time,
-    ILogger Logger
+    TimeProvider Time
 )
 {
     public string Name => Registers.Log.Name;
+
+    public ILogger Logger => Registers.Log.Logger;
 
     /// <summary>Where the machine tells of its health; null if that is not the business of this process.</summary>
     public RunningMachines? Machines => Options.IsOnlyShown ? null : Registers.Log.Machines;

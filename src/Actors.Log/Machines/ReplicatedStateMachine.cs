@@ -1,7 +1,7 @@
 using System.Text.Json;
+using Actors.Infrastructure;
 using Actors.Protocol.Log;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Log.Machines;
 
@@ -40,7 +40,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// </param>
     /// <param name="options">The defaults if null.</param>
     /// <param name="time">The clock; the system's if null.</param>
-    /// <param name="loggers">Where the machine writes warnings that no caller sees, as of a snapshot that failed; nowhere if null.</param>
+    /// <param name="loggers">For failures that no caller sees, as of a snapshot; null for the log of the silo or client.</param>
     public ReplicatedStateMachine(
         IRegisters registers,
         string name,
@@ -56,8 +56,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         (_name, _options, _time) = (name, options with { Json = StrictJson.Of(options.Json) }, time ?? TimeProvider.System);
         // A state that cannot be written could never be put in a snapshot, and that would show long after.
         _ = JsonSerializer.Deserialize<TState>(JsonSerializer.SerializeToUtf8Bytes(initial, _options.Json), _options.Json);
-        _registers = new MachineRegisters(registers, name, _options);
-        var logger = (loggers ?? NullLoggerFactory.Instance).CreateLogger(typeof(ReplicatedStateMachine<,,>).Namespace!);
+        _registers = new MachineRegisters(registers, name, _options, loggers?.CreateLogger(typeof(ReplicatedStateMachine<,,>).Namespace!));
         _running = new(token =>
             MachineRun<TState, TResult>.StartAsync(
                 new MachineHost(
@@ -65,8 +64,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
                     _options,
                     [.. OwnRules?.Select(rules => rules.Format) ?? LaterRules.Select(_ => 0)],
                     IsOwn: OwnRules is not null,
-                    _time,
-                    logger
+                    _time
                 ),
                 new MachineRules<TState, TResult>(initial, Apply, Upgraded, Loaded, Role, IsPatient, Limit),
                 token
@@ -123,6 +121,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 
     /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
     internal CancellationToken Ended => _registers.Log.Ended;
+
+    /// <summary>Logs the failures of a background loop that works for this machine.</summary>
+    internal Action<Exception> RestartsOf(string work) => _registers.Log.Logger.RestartsOf($"{work} of '{_name}'");
 
     /// <summary>An id for a command: see <see cref="IReplicatedLog{T}.NewIdAsync"/>.</summary>
     public async Task<EntryId> NewIdAsync(Guid? value = null, CancellationToken cancellationToken = default) =>
@@ -217,7 +218,11 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     }
 
     /// <summary>Stops following. What is under way ends with "unknown outcome".</summary>
-    public ValueTask DisposeAsync() => _running.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await _running.DisposeAsync().ConfigureAwait(false);
+        _registers.Log.Machines?.SetStartFailure(_registers, null);
+    }
 
     private async Task<(MachineRun<TState, TResult> Run, AppliedEntry Applied)> AppendAsync(
         EntryId id,

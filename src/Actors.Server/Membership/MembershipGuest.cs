@@ -57,7 +57,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         _greet = $"{Wire.Greet}?cluster={Uri.EscapeDataString(clusterId)}&silo={Uri.EscapeDataString(name)}";
         _addresses = options.Nodes.ToImmutableSortedDictionary(node => node.Key, node => NodeAddress.Parse(node.Value));
         _client = new NodeClient(options.ConnectTimeout, certificates, byName: true);
-        _proposers = new ClusterProposers(RouteOf, time);
+        _proposers = new ClusterProposers(RouteOf, time, logger);
         _registers = new RetryingRegisters(
             (key, own, token) => _proposers.CallAsync(key, own, options.OperationTimeout, token),
             _ => Task.CompletedTask,

@@ -66,6 +66,8 @@ internal sealed class RegisterHost(
 
     public RunningMachines Machines { get; } = new();
 
+    public ILogger Logger { get; } = loggers.CreateLogger(LogCategories.Registers);
+
     /// <summary>Reads the pages of lists.</summary>
     public QuorumRanges Ranges { get; } = new(options, grains, nodes, time);
 
@@ -101,8 +103,8 @@ internal sealed class RegisterHost(
             disk.WhyNoVotes
         );
         _admission = new(Gate, value.OperationTimeout, value.HasDefaultTimeout, CallAsync, key => Node.Decided.Knows(key));
-        var node = _node = PaxosNode.Start(settings, store.Take(), loggers.CreateLogger(LogCategories.Registers), gate, memory);
-        Relay = new DecisionRelay(new RelaySource(this, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time);
+        var node = _node = PaxosNode.Start(settings, store.Take(), Logger, gate, memory);
+        Relay = new DecisionRelay(new RelaySource(this, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time, Logger);
     }
 
     /// <summary>Stops the Paxos node, which closes the store.</summary>

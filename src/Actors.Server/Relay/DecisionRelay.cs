@@ -3,6 +3,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Relay;
 
@@ -24,14 +25,15 @@ internal sealed class DecisionRelay
     private readonly SharedWaits _waits;
     private readonly KnownDecisions _decided;
     private readonly TimeProvider _time;
+    private readonly ILogger _logger;
     private bool _isChecking,
         _isClosed;
     private int _keys;
 
     /// <param name="node">What the node knows and can ask.</param>
     /// <param name="time">The clock.</param>
-    public DecisionRelay(RelaySource node, TimeProvider time) =>
-        (_waits, _decided, _time) = (new SharedWaits(node, _lock, End, time), node.Decided, time);
+    public DecisionRelay(RelaySource node, TimeProvider time, ILogger logger) =>
+        (_waits, _decided, _time, _logger) = (new SharedWaits(node, _lock, End, time), node.Decided, time, logger);
 
     /// <summary>How many sessions it has, and how many keys they hold.</summary>
     public (int Sessions, int Keys) Counts
@@ -100,7 +102,9 @@ internal sealed class DecisionRelay
             foreach (var key in added)
                 Join(session, key, request.Number);
             if (!_isChecking)
-                Detached.Run(() => RestartingLoop.RunAsync(CheckAsync, onFailure: null, CancellationToken.None));
+                Detached.Run(() =>
+                    RestartingLoop.RunAsync(CheckAsync, _logger.RestartsOf("the relay of decisions"), CancellationToken.None)
+                );
             _isChecking = true;
             return session;
         }

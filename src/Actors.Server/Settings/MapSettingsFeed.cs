@@ -74,7 +74,9 @@ internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(
-            _parts.Select(part => RestartingLoop.RunAsync(() => part.Follower.RunAsync(stoppingToken), onFailure: null, stoppingToken))
+            _parts.Select(part =>
+                RestartingLoop.RunAsync(() => part.Follower.RunAsync(stoppingToken), part.Follower.OnFailure, stoppingToken)
+            )
         );
 
     /// <summary>The cluster of this process.</summary>

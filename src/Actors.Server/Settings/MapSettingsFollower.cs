@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Log.KeyValues;
 using Actors.Server.Maps;
 using Actors.Server.Node;
@@ -16,6 +17,8 @@ internal sealed partial class MapSettingsFollower(
 )
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    public Action<Exception> OnFailure => _logger.RestartsOf("the settings from the map");
 
     /// <summary>An attempt that lasts longer has worked, so its end is news.</summary>
     private static readonly TimeSpan Worked = TimeSpan.FromMinutes(1);

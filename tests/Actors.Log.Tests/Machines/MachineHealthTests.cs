@@ -72,6 +72,24 @@ public sealed class MachineHealthTests
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_machine_that_lacks_memory_is_a_problem_until_it_is_disposed()
+    {
+        await using var starved = new ReplicatedStateMachine<int, int, int>(_silo, "sum", 0, (_, _) =>
+            throw new InsufficientMemoryException()
+        );
+        await using (var healthy = new ReplicatedStateMachine<int, int, int>(_silo, "sum", 0, (_, set) => (set, set)))
+        {
+            await healthy.ExecuteAsync(1, Token);
+            await Assert.ThrowsAnyAsync<Exception>(() => starved.QueryAsync(Token));
+        }
+        Assert.Equal(ProblemNames.MachineStopped, Assert.Single(await FindAsync()).Kind);
+
+        await starved.DisposeAsync();
+
+        Assert.Empty(await FindAsync());
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task A_machine_that_is_not_deterministic_is_a_problem()
     {
         await using (var first = Text(_silo.Connect(), Often))

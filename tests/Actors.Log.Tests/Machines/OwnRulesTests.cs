@@ -2,7 +2,6 @@ using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Log.Machines;
 using Actors.Protocol.Log;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Log.Tests;
@@ -103,7 +102,7 @@ public sealed class OwnRulesTests
     public void Larger_snapshots_wait_for_their_format()
     {
         var options = new StateMachineOptions { SnapshotBytesMax = 1L << 30, LargeSnapshotsFormat = 4 };
-        var host = new MachineHost(new(_cluster, "table", options), options, [], IsOwn: true, _time, NullLogger.Instance);
+        var host = new MachineHost(new(_cluster, "table", options), options, [], IsOwn: true, _time);
         Assert.Equal(256 << 20, host.SnapshotBytesMax);
         _cluster.Format = 4;
         Assert.Equal(1 << 30, host.SnapshotBytesMax);

@@ -8,6 +8,7 @@ using Actors.Server.Node;
 using Actors.Server.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Tests;
 
@@ -16,6 +17,7 @@ public sealed class FailingLoopTests : IAsyncDisposable
 {
     private readonly NodeSet _nodes = new(1);
     private readonly FailingClock _clock = new();
+    private readonly LogLines _log = new();
 
     private IRegisters Registers => _nodes.Services("n1").GetRequiredService<IRegisters>();
 
@@ -36,18 +38,33 @@ public sealed class FailingLoopTests : IAsyncDisposable
     }
 
     [Theory(Timeout = Hang.AfterMs)]
-    [InlineData("LockKeeper")]
-    [InlineData("KeyValueKeeper")]
-    [InlineData("LogFollower")]
-    public async Task A_loop_of_locks_and_maps_runs_again(string loop)
+    [InlineData("LockKeeper", "the lock renewals of 'locks'")]
+    [InlineData("KeyValueKeeper", "the expiry of 'kv'")]
+    [InlineData("LogFollower", "log '")]
+    public async Task A_loop_of_locks_and_maps_runs_again_and_logs_its_failure(string loop, string name)
     {
         _clock.Fail(loop);
         var registers = new MemoryRegisters();
-        await using var locks = new LockService(registers, time: _clock);
+        using var loggers = new LoggerFactory([_log]);
+        await using var locks = new LockService(registers, time: _clock, loggers: loggers);
         await using var held = await locks.AcquireAsync("nightly");
-        await using var map = new KeyValueMap(registers, time: _clock);
+        await using var map = new KeyValueMap(registers, time: _clock, loggers: loggers);
         await map.SetAsync("session", [1], TimeSpan.FromHours(1));
+
         await _clock.RecoverAsync();
+        await _log.WaitAsync($"The background loop for {name}");
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_loop_without_a_logger_uses_that_of_its_silo()
+    {
+        await StartAsync();
+        _clock.Fail("LockKeeper");
+        await using var locks = new LockService(Registers, time: _clock);
+        await using var held = await locks.AcquireAsync("nightly");
+
+        await _clock.RecoverAsync();
+        await _log.WaitAsync("The background loop for the lock renewals of 'locks' failed");
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -110,7 +127,7 @@ public sealed class FailingLoopTests : IAsyncDisposable
     {
         await StartAsync();
         _clock.Fail("RelayListener");
-        await _nodes.StartGuestAsync("web", silo => _clock.AddTo(silo.Services));
+        await _nodes.StartGuestAsync("web", silo => _clock.AddTo(silo.Services.AddSingleton<ILoggerProvider>(_log)));
         var waiting = _nodes.Services("web").GetRequiredService<IRegisters>().WaitAsync(new RegisterKey("answer"));
         await _log.WaitAsync("The background loop for relayed decisions failed");
         await _clock.RecoverAsync();
@@ -118,6 +135,8 @@ public sealed class FailingLoopTests : IAsyncDisposable
         await _clock.RecoverAsync();
         await Registers.WriteOnce<int>("answer").TryInitializeAsync(42);
         Assert.Equal("42"u8.ToArray(), (await waiting).Value.Bytes.ToArray());
+        await _log.WaitAsync("The background loop for relayed decisions failed");
+        await _log.WaitAsync("The background loop for the relay of decisions failed");
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -171,6 +190,7 @@ public sealed class FailingLoopTests : IAsyncDisposable
                     options.Acceptors = 1;
                 });
                 configure?.Invoke(silo);
+                silo.Services.AddSingleton<ILoggerProvider>(_log);
                 _clock.AddTo(silo.Services.AddKeyedSingleton<TimeProvider>(ScheduleStore.Clock, _clock));
             }
         );

@@ -4,6 +4,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Server.Relay;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Server.Tests;
@@ -89,7 +90,11 @@ internal sealed class RelayWorld : IDisposable
         public Node(RelayWorld world, string name)
         {
             (_world, Name, Decided) = (world, name, new SharedDecisions((key, winner) => Of(key).TrySetResult(winner)));
-            Relay = new DecisionRelay(new RelaySource(this, Decided, () => Task.FromResult(Votes), world.Time), world.Time);
+            Relay = new DecisionRelay(
+                new RelaySource(this, Decided, () => Task.FromResult(Votes), world.Time),
+                world.Time,
+                NullLogger.Instance
+            );
         }
 
         public string Name { get; }
@@ -138,7 +143,14 @@ internal sealed class RelayWorld : IDisposable
         {
             (_world, _known) = (world, new SharedDecisions((key, winner) => Listener!.OnDecided(key, winner)));
             var nodes = new RelayNodes(route => Task.FromResult<RelayNode?>(Greet(world.Nodes[route % 3])), world.Time);
-            Listener = new RelayListener(nodes, _known, LookAsync, () => Listener!.Stop(() => new NodeStoppedException("c")), world.Time);
+            Listener = new RelayListener(
+                nodes,
+                _known,
+                LookAsync,
+                () => Listener!.Stop(() => new NodeStoppedException("c")),
+                world.Time,
+                NullLogger.Instance
+            );
         }
 
         public RelayListener Listener { get; }
