@@ -142,7 +142,7 @@ internal sealed class App(TextWriter output, TextWriter error)
             );
         if (_options.Instead.Soak(parsed) is { } churned)
             return await ReportAsync(
-                new SoakRun(BenchOptions.Tool, churned, settings, progress).RunAsync,
+                new SoakRun(churned, settings, progress).RunAsync,
                 result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
                 json,
                 cancellationToken
@@ -156,7 +156,7 @@ internal sealed class App(TextWriter output, TextWriter error)
             );
         if (_options.Instead.Feed(parsed) is { } fed)
             return await ReportAsync(
-                new FeedRun(BenchOptions.Tool, fed, settings, progress).RunAsync,
+                new FeedRun(fed, settings, progress).RunAsync,
                 result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
                 json,
                 cancellationToken

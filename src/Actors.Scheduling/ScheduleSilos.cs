@@ -15,6 +15,8 @@ internal sealed class ScheduleSilos(SiloView silos, string serviceId, string nam
 {
     private static readonly GrainType OfNodes = GrainType.Create(WriteOnceGrain.TypeName);
 
+    private readonly Feature _own = own.ToFeature(name);
+
     /// <summary>Whether the silos with the schedule report what is due, guests included, by the <see cref="NodeTime"/>. They do once a
     /// node lacks it. A node of 0.5 knows only the reports of all nodes.</summary>
     public bool CountsHolders =>
@@ -43,7 +45,7 @@ internal sealed class ScheduleSilos(SiloView silos, string serviceId, string nam
     /// another one.</summary>
     public ScheduleOptions ForAttempts()
     {
-        var all = silos.FeaturesOf(serviceId, FeatureKinds.Schedule, name).Append(own.ToFeature(name)).ToList();
+        var all = silos.FeaturesOf(serviceId, FeatureKinds.Schedule, name).Append(_own).ToList();
         var limits = all.ConvertAll(static each => each.TimeOf(nameof(own.TimeLimit)));
         return new()
         {
@@ -58,5 +60,5 @@ internal sealed class ScheduleSilos(SiloView silos, string serviceId, string nam
     private Feature? FeatureOf(RunningSilo silo) => silo.Find(serviceId, FeatureKinds.Schedule, name);
 
     private bool IsAlike(RunningSilo other, params string[] settings) =>
-        Array.TrueForAll(settings, setting => FeatureOf(other)!.ValueOf(setting) == own.ToFeature(name).ValueOf(setting));
+        Array.TrueForAll(settings, setting => FeatureOf(other)!.ValueOf(setting) == _own.ValueOf(setting));
 }

@@ -11,7 +11,7 @@ internal sealed class RegisterDatabase : IDisposable
     private const string CountProperty = "rocksdb.estimate-num-keys";
 
     /// <summary>A slot of this size is probably a part of a larger value, and so not the last one.</summary>
-    private const int PartBytesMin = 60 * 1024;
+    private const int PartBytesMin = RegisterValue.PartBytes;
 
     private readonly Database _database;
     private readonly string _directory;

@@ -7,11 +7,10 @@ using Actors.Bench.Systems;
 namespace Actors.Bench.Feeds;
 
 /// <summary>Measures feeds of state. Each part has a new cluster, because the stores note changes for a paused feed too.</summary>
-/// <param name="tool">The path of the command <c>actors</c>.</param>
 /// <param name="states">How many states the lists have.</param>
 /// <param name="settings">For how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class FeedRun(string tool, int states, BenchSettings settings, Progress progress)
+internal sealed class FeedRun(int states, BenchSettings settings, Progress progress)
 {
     private readonly SiloCluster _silos = new(typeof(FeedRun).Assembly.Location) { Sweeps = false };
     private readonly LoadTimes _times = new(settings.FirstWarmUp / 2, 2 * settings.Times.Window);
@@ -68,7 +67,7 @@ internal sealed class FeedRun(string tool, int states, BenchSettings settings, P
         await new StateFiller(states).FillAsync(directory, SiloSettings.Count, cancellationToken);
         await using var running = await (_silos with { Feeds = feeds }).StartAsync(directory, cancellationToken);
         var started = Stopwatch.GetTimestamp();
-        await ActorsAsync(["state", "export", "--output", Path.Combine(directory, "export")], cancellationToken);
+        await SiloCluster.ToolOutputAsync(["state", "export", "--output", Path.Combine(directory, "export")], cancellationToken);
         var (exported, before) = (
             states / Stopwatch.GetElapsedTime(started).TotalSeconds,
             running.ProcessIds.Select(Memory.PeakMiB).ToList()
@@ -103,15 +102,6 @@ internal sealed class FeedRun(string tool, int states, BenchSettings settings, P
         }
     }
 
-    private Task EachAsync(string command, string[] feeds, CancellationToken cancellationToken) =>
-        Task.WhenAll(feeds.Select(feed => ActorsAsync(["feed", command, feed], cancellationToken)));
-
-    private Task<string> ActorsAsync(string[] arguments, CancellationToken cancellationToken) =>
-        Tool.RunAsync(
-            "dotnet",
-            [tool, .. arguments, "--connect-timeout", "60", "--node", SiloSettings.LoopbackOf(0)],
-            "actors",
-            "see global.json",
-            cancellationToken
-        );
+    private static Task EachAsync(string command, string[] feeds, CancellationToken cancellationToken) =>
+        Task.WhenAll(feeds.Select(feed => SiloCluster.ToolOutputAsync(["feed", command, feed], cancellationToken)));
 }

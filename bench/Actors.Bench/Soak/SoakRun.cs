@@ -9,11 +9,10 @@ namespace Actors.Bench.Soak;
 
 /// <summary>Has many states come and go while nodes are killed, and compares the cluster at the end with that after the first
 /// tenth.</summary>
-/// <param name="tool">The path of the command <c>actors</c>.</param>
 /// <param name="states">How many states come and go. A hundredth of them is alive at a time.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class SoakRun(string tool, int states, BenchSettings settings, Progress progress)
+internal sealed class SoakRun(int states, BenchSettings settings, Progress progress)
 {
     private const int WithGuest = SiloSettings.Count + 1;
 
@@ -117,14 +116,14 @@ internal sealed class SoakRun(string tool, int states, BenchSettings settings, P
         await running.LoseAsync(SiloCluster.Faulty);
         var replace = await ReplaceAsync(token);
         await AwaitAllAsync(running);
-        await ToolAsync(["compact"], token);
+        await SiloCluster.ToolOutputAsync(["compact"], token);
         var level = new SoakLevel(rows, disk, await DiskMiBAsync(directory), memory, backup, replace);
         progress.Say($"{level}");
         return level;
     }
 
     /// <summary>The cluster refuses until the node runs.</summary>
-    private async Task<double> ReplaceAsync(CancellationToken token)
+    private static async Task<double> ReplaceAsync(CancellationToken token)
     {
         for (var started = Stopwatch.GetTimestamp(); ; await Task.Delay(Poll / 10, token))
             try
@@ -137,25 +136,16 @@ internal sealed class SoakRun(string tool, int states, BenchSettings settings, P
     private static async Task<double> DiskMiBAsync(string directory) =>
         await Disk.UsedAsync(Path.Combine(directory, ActorsHosts.NameOf(0))) / (1024.0 * 1024);
 
-    private async Task<long> CountRowsAsync(CancellationToken token)
+    private static async Task<long> CountRowsAsync(CancellationToken token)
     {
-        using var usage = JsonDocument.Parse(await ToolAsync(["usage", "--count", "--json"], token));
+        using var usage = JsonDocument.Parse(await SiloCluster.ToolOutputAsync(["usage", "--count", "--json"], token));
         return usage.RootElement.GetProperty("groups").EnumerateArray().Sum(group => group.GetProperty("rows").GetInt64());
     }
 
-    private async Task<double> TimeAsync(string[] arguments, CancellationToken token)
+    private static async Task<double> TimeAsync(string[] arguments, CancellationToken token)
     {
         var started = Stopwatch.GetTimestamp();
-        await ToolAsync(arguments, token);
+        await SiloCluster.ToolOutputAsync(arguments, token);
         return Stopwatch.GetElapsedTime(started).TotalSeconds;
     }
-
-    private Task<string> ToolAsync(string[] arguments, CancellationToken token) =>
-        Tool.RunAsync(
-            "dotnet",
-            [tool, .. arguments, "--node", SiloSettings.LoopbackOf(0)],
-            "The tool",
-            "dotnet build src/Actors.Tool -c Release",
-            token
-        );
 }

@@ -20,10 +20,12 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         RetryMax = TimeSpan.FromMinutes(1);
 
     private readonly IGrainFactory _grains = services.GetRequiredService<IGrainFactory>();
-    private (TaskCompletionSource End, Task<Measurement> Writes)? _begun;
-    private long _scattered;
 
     private SiloWork Work => field ??= new(services);
+
+    private SiloOpenWrites Open => field ??= new(this);
+
+    private SiloColdStates Cold => field ??= new(_grains);
 
     /// <returns>Its numbers, without round and load.</returns>
     public Task<Measurement> RunAsync(SiloOrder order, CancellationToken cancellationToken) =>
@@ -45,9 +47,9 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.List list => new SiloFeeds(services).ListAsync(list.Feed, cancellationToken),
             SiloOrder.Transfer transfer => new SiloTransfers(services, transfer).RunAsync(cancellationToken),
             SiloOrder.Large large => new SiloLargeStates(_grains, large).RunAsync(cancellationToken),
-            SiloOrder.Scatter scatter => ScatterAsync(scatter, cancellationToken),
-            SiloOrder.Begin begin => BeginAsync(begin, cancellationToken),
-            SiloOrder.End => EndAsync(),
+            SiloOrder.Scatter scatter => Cold.ScatterAsync(scatter, cancellationToken),
+            SiloOrder.Begin begin => Open.BeginAsync(begin, cancellationToken),
+            SiloOrder.End => Open.EndAsync(),
             SiloOrder.Work work => Work.RunAsync(work, cancellationToken),
             _ => throw new UnreachableException(),
         };
@@ -59,7 +61,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         return Measurement.None;
     }
 
-    private async Task<Measurement> WriteAsync(
+    public async Task<Measurement> WriteAsync(
         SiloOrder.Write order,
         CancellationToken cancellationToken,
         Action? onWindow = null,
@@ -86,37 +88,6 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         {
             CpuSPer1000 = Per1000(order, result.Cpu, result.Latencies.TotalCount),
         };
-    }
-
-    /// <summary>Ends when the calls count.</summary>
-    private async Task<Measurement> BeginAsync(SiloOrder.Begin order, CancellationToken cancellationToken)
-    {
-        var (counts, end) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource());
-        var write = new SiloOrder.Write(StoringGrains.WriteOnce, order.Callers, new(TimeSpan.Zero, Timeout.InfiniteTimeSpan));
-        _begun = (end, WriteAsync(write, cancellationToken, counts.SetResult, end.Task));
-        await await Task.WhenAny(counts.Task, _begun.Value.Writes);
-        return Measurement.None;
-    }
-
-    private Task<Measurement> EndAsync()
-    {
-        _begun!.Value.End.SetResult();
-        return _begun.Value.Writes;
-    }
-
-    private async Task<Measurement> ScatterAsync(SiloOrder.Scatter order, CancellationToken cancellationToken)
-    {
-        var result = await ClosedLoop.RunAsync(order.Callers, (_, _) => CallAsync(), order.Times, [], null, cancellationToken);
-        return Measurement.Of(0, order.Way, "", order.Callers, result) with { CpuSPer1000 = null };
-
-        async Task CallAsync()
-        {
-            var grain = _grains.Get<IStateGrain>(order.Way, ColdStates.KeyOf(Interlocked.Increment(ref _scattered), order.States));
-            if (order.Writes)
-                await grain.StoreRandomAsync(ColdStates.ValueLength, deactivates: true);
-            else if (await grain.MeasureAsync() is not ColdStates.ValueLength and var read)
-                throw new BenchException($"A grain has read {read} characters from {order.Way}; it must be {ColdStates.ValueLength}.");
-        }
     }
 
     private static double? Per1000(SiloOrder order, CpuUsage used, long calls) =>

@@ -92,10 +92,14 @@ internal sealed record SiloCluster(string Program) : IServers
 
     /// <summary>Runs the command <c>actors</c> against the silos that run.</summary>
     public static Task<(double Seconds, double MiB)> ToolAsync(string[] arguments, CancellationToken cancellationToken) =>
-        Tool.MeasureAsync(
-            [BenchOptions.Tool, .. arguments, "--node", SiloSettings.LoopbackOf(0), "--connect-timeout", "30"],
-            cancellationToken
-        );
+        Tool.MeasureAsync(ToolCommand(arguments), cancellationToken);
+
+    /// <summary>Runs the same command, and returns what it prints.</summary>
+    public static Task<string> ToolOutputAsync(string[] arguments, CancellationToken cancellationToken) =>
+        Tool.RunAsync("dotnet", ToolCommand(arguments), "actors", "dotnet build src/Actors.Tool -c Release", cancellationToken);
+
+    private static string[] ToolCommand(string[] arguments) =>
+        [BenchOptions.Tool, .. arguments, "--node", SiloSettings.LoopbackOf(0), "--connect-timeout", "60"];
 
     /// <summary>Starts a fourth node, which waits to be added.</summary>
     public Task<RunningSystem> StartJoinerAsync(string directory, CancellationToken cancellationToken) =>

@@ -32,6 +32,12 @@ internal sealed class StateCursor(StateQuery query, string? token)
     /// <summary>Lets another cursor go on from here; null at the end.</summary>
     public string? Token => _after is { } after ? Paging.TokenOf(after.Value) : null;
 
+    /// <summary>Whether the cursor stands at a grain with the query's prefix. A list with another prefix never stops there.</summary>
+    public bool IsAtPrefix =>
+        _after?.Value is { } key
+        && SectionOf(key) is { } section and not Hashed
+        && key.StartsWith(section + _grains, StringComparison.Ordinal);
+
     /// <summary>Whether the list has come past a key.</summary>
     public bool HasPassed(RegisterKey key) => !(_after?.CompareTo(key) < 0);
 

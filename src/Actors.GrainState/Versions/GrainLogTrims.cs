@@ -32,16 +32,16 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     private bool _waits;
 
     /// <summary>The writer has won a slot with a version of a state. Parts are forgotten with their version.</summary>
-    public void OnVersion(long before, long latest, RegisterValue record, bool replacesParts = false) =>
-        OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length, replacesParts);
+    public void OnVersion(long before, long latest, RegisterValue record, long? replacedFrom = null) =>
+        OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length, replacedFrom);
 
     /// <summary>The writer has won a slot. Unless readers ask for the last slot, it trims only now and then.</summary>
     /// <param name="before">The slot that counted before.</param>
     /// <param name="latest">The slot that counts now.</param>
     /// <param name="needed">The first slot that is still needed.</param>
     /// <param name="bytes">The size of the value.</param>
-    /// <param name="replacesParts">Whether the version before has parts in earlier slots.</param>
-    public void OnWritten(long before, long latest, long needed, int bytes, bool replacesParts = false)
+    /// <param name="replacedFrom">The first slot of the version before, with its parts; null for <paramref name="before"/>.</param>
+    public void OnWritten(long before, long latest, long needed, int bytes, long? replacedFrom = null)
     {
         var isDue = latest / Every > before / Every;
         if (!slots.ReadsLast)
@@ -66,7 +66,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
             // Another writer's slot stays for one more write: that writer may still ask whether it has won.
             floor = isOwn ? needed : Math.Min(needed, before);
             from =
-                isDue || replacesParts || latest - before != 1 ? null
+                isDue || latest - (replacedFrom ?? before) != 1 ? null
                 : isOwn ? _floor
                 : floor - 1;
             (_floor, _trimmedAt) = (floor, isOwn ? _writtenAt : null);

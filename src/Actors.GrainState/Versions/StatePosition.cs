@@ -33,8 +33,8 @@ internal sealed class StatePosition
     /// <summary>Whether it has no state. Unlike <see cref="ETag"/>, this follows an own write that is found to have won.</summary>
     public bool IsAbsent { get; private set; }
 
-    /// <summary>Whether that version has parts in earlier slots.</summary>
-    public bool HasParts { get; private set; }
+    /// <summary>The first slot of the version, with its parts; null if there is no version.</summary>
+    public long? FirstSlot { get; private set; }
 
     /// <summary>The id of that version if it has a state; otherwise null.</summary>
     public ProposalId? StateId => IsAbsent ? null : VersionId;
@@ -71,7 +71,7 @@ internal sealed class StatePosition
     {
         (Version, VersionId, ClosedFor, Since) = (slot, record?.Id, StateRecord.GenerationOf(record), Life.Time.GetTimestamp());
         IsAbsent = !StateRecord.IsState(record);
-        HasParts = record is not null && StateRecord.FirstSlotOf(record.Value, slot) < slot;
+        FirstSlot = record is null ? null : StateRecord.FirstSlotOf(record.Value, slot);
     }
 }
 

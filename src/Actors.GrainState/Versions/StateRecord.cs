@@ -14,7 +14,7 @@ namespace Actors.GrainState.Versions;
 internal static class StateRecord
 {
     /// <summary>The most bytes of a part: 60 KiB.</summary>
-    public const int PartBytesMax = 60 * 1024;
+    public const int PartBytesMax = RegisterValue.PartBytes;
 
     private const string StateType = "application/vnd.actors.grain-state",
         ClearedType = "application/vnd.actors.grain-state-cleared";

@@ -37,15 +37,15 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
     {
         if (position.IsAbsent && position.Life.Time.GetElapsedTime(position.Since) > AbsentMax)
             await ReadAgainAsync().ConfigureAwait(false);
-        (long Slot, bool HasParts) before;
+        (long Slot, long? FirstSlot) before;
         do
         {
-            before = (position.Version, position.HasParts);
+            before = (position.Version, position.FirstSlot);
             if (!await TryWriteAsync().ConfigureAwait(false))
                 await ReadAgainAsync().ConfigureAwait(false);
         } while (!HasWon);
         position.ETag = state is null ? null : StateETag.Of(position.Version, _id);
-        position.Life.Trims.OnVersion(before.Slot, position.Version, _record!, before.HasParts);
+        position.Life.Trims.OnVersion(before.Slot, position.Version, _record!, before.FirstSlot);
     }
 
     private async Task<bool> TryWriteAsync()

@@ -9,9 +9,7 @@ internal static class HttpServer
         builder.Host.ConfigureContainer<IServiceCollection>(
             (_, services) =>
             {
-                var server = services.Single(service =>
-                    service.ServiceType == typeof(IHostedService) && service.ImplementationType?.Namespace == "Microsoft.AspNetCore.Hosting"
-                );
+                var server = services.Last(service => service.ServiceType == typeof(IHostedService));
                 services.Remove(server);
                 services.AddKeyedSingleton(typeof(IHostedService), nameof(HttpServer), server.ImplementationType!);
             }

@@ -6,6 +6,9 @@ public sealed class RegisterValue : IEquatable<RegisterValue>
     /// <summary>The greatest size of the bytes: 64 KiB.</summary>
     public const int MaxBytes = 64 * 1024;
 
+    /// <summary>The bytes of a large grain state in each of its full parts.</summary>
+    internal const int PartBytes = 60 * 1024;
+
     /// <summary>The greatest length of the content type in characters: 256.</summary>
     public const int MaxContentTypeLength = 256;
 

@@ -50,20 +50,21 @@ internal sealed class StoredData(
         int limit,
         bool withBytes,
         CancellationToken cancellationToken
-    ) => await states.ReadAsync(await ResolveAsync(query, cancellationToken), after, limit, withBytes, cancellationToken);
+    ) => await states.ReadAsync(await ResolveAsync(query, cancellationToken, after), after, limit, withBytes, cancellationToken);
 
     /// <summary>Lets <c>box</c> select the states of <c>BoxGrain&lt;T&gt;</c>, whose type is <c>box`1</c> with its arguments, unless a
     /// class or a state has the plain name.</summary>
-    public async ValueTask<StateQuery> ResolveAsync(StateQuery query, CancellationToken cancellationToken) =>
-        !query.IsExact
-        && GenericOf(query.Prefix) is { } generic
-        && !await states.HasAnyAsync(query, cancellationToken)
-        && await states.HasAnyAsync(query with { Prefix = generic }, cancellationToken)
-            ? query with
-            {
-                Prefix = generic,
-            }
-            : query;
+    /// <param name="after">The token of a later page. It mostly shows which prefix the first page chose, and saves the probes.</param>
+    public async ValueTask<StateQuery> ResolveAsync(StateQuery query, CancellationToken cancellationToken, string? after = null)
+    {
+        if (query.IsExact || GenericOf(query.Prefix) is not { } prefix || new StateCursor(query, after).IsAtPrefix)
+            return query;
+        var generic = query with { Prefix = prefix };
+        var isGeneric =
+            new StateCursor(generic, after).IsAtPrefix
+            || (!await states.HasAnyAsync(query, cancellationToken) && await states.HasAnyAsync(generic, cancellationToken));
+        return isGeneric ? generic : query;
+    }
 
     /// <inheritdoc/>
     public Task<Usage> GetUsageAsync(bool recount, CancellationToken cancellationToken) => usage.GetAsync(recount, cancellationToken);
