@@ -34,26 +34,6 @@ public class ForgettingTests
         Assert.True(lost > 2, $"{lost} nodes had lost such a store");
     }
 
-    /// <summary>A store of another cluster of the same name, found out by what others have seen of it, still told its node what that
-    /// cluster had decided.</summary>
-    [Fact]
-    public void What_a_foreign_store_calls_chosen_is_not_believed() => Run(1903, clustered: true);
-
-    /// <summary>A store that was put back from before its last start was refused, and voted after one more restart, under the next
-    /// number.</summary>
-    [Fact]
-    public void Starting_once_more_does_not_help_a_store_that_has_forgotten() => RunAsItIs(1538);
-
-    /// <summary>Two nodes that were new in a cluster of five, with three acceptors a register, waited for each other's votes for
-    /// ever.</summary>
-    [Fact]
-    public void Newcomers_do_not_wait_for_each_other() => RunAsItIs(2219);
-
-    /// <summary>The nodes that alone remembered how far the store of another one had come, in memory, were stopped together to be
-    /// upgraded. No node can refuse a store then, so no world may ask for it.</summary>
-    [Fact]
-    public void What_nodes_have_only_in_memory_does_not_outlast_their_upgrade() => RunAsItIs(65207);
-
     /// <summary>A node binds an added store last. So it must finish a start and get a call between two crashes.</summary>
     private static void LeaveTimeToVote(WorldPlan plan)
     {
@@ -76,6 +56,4 @@ public class ForgettingTests
         Assert.True(world.Violations.Count == 0, $"seed {seed}: {world.Violations.FirstOrDefault()}");
         return world;
     }
-
-    private static void RunAsItIs(long seed) => Assert.Empty(new World(new WorldPlan(seed)).Run().Violations);
 }

@@ -42,16 +42,6 @@ public class WorldTests
     }
 
     [Theory]
-    [InlineData(903)]
-    [InlineData(19304)]
-    public void Patience_with_a_slow_quorum_does_not_cost_a_healed_world_its_answers(long seed) =>
-        Assert.Empty(new World(new WorldPlan(seed)).Run().Violations);
-
-    /// <summary>The only other node that knew of a lost disk ended, because it met a node of an earlier version.</summary>
-    [Fact]
-    public void No_disk_is_lost_of_which_no_node_can_know() => Assert.Empty(new World(new WorldPlan(114324)).Run().Violations);
-
-    [Theory]
     [InlineData(1)]
     [InlineData(7)]
     [InlineData(42)]

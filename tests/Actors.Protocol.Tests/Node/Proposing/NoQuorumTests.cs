@@ -37,6 +37,25 @@ public sealed class NoQuorumTests
         Assert.Equal(OutcomeKind.Unknown, caller.Outcome?.Kind);
     }
 
+    /// <summary>Only a slow quorum gets longer rounds. Otherwise a call would still wait for lost messages after the network has
+    /// healed.</summary>
+    [Fact]
+    public void Without_a_quorum_no_round_outlasts_the_maximum_patience()
+    {
+        var options = new ProposerOptions { NoQuorumAfter = Ms(20_000) };
+        var (engine, rounds) = (NewEngine(options: options), new List<TimeSpan>());
+        engine.Propose(new TestCaller(), Key(), Proposal(), Ms(20_000), Ms(0));
+
+        Drive(engine, until: Ms(15_000), batch =>
+        {
+            if (batch.Node == "n1" && batch.Messages.Any(sent => sent.Message is Prepare))
+                rounds.Add(batch.SentAt);
+            return null;
+        });
+
+        Assert.InRange(rounds.Zip(rounds.Skip(1), (one, next) => next - one).Max(), options.PatienceMax / 2, options.PatienceMax);
+    }
+
     [Fact]
     public void A_quorum_that_is_gone_is_told_as_soon_as_it_has_been_silent_long_enough()
     {
