@@ -37,7 +37,6 @@ internal sealed class ClusterProposer : IDisposable
     /// <param name="endpoint">The endpoint at which a node answered the handshake.</param>
     /// <param name="handshake">Its answer.</param>
     /// <param name="routes">Makes the endpoint of a route, by the route's number.</param>
-    /// <param name="time">The clock.</param>
     public ClusterProposer(
         ClientEndpoint endpoint,
         Handshake handshake,

@@ -11,7 +11,6 @@ namespace Actors.ClusterClient;
 /// <remarks>Only single registers go on in a cluster that was set up anew. Logs stay bound to the cluster in which the first of them was
 /// used: what follows a log remembers its slots, and would apply the new cluster's later ones to the old one's state.</remarks>
 /// <param name="routes">Makes the endpoint of a route, by the route's number.</param>
-/// <param name="time">The clock.</param>
 internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimeProvider time, ILogger logger) : IDisposable
 {
     private static readonly TimeSpan HandshakeMax = TimeSpan.FromMilliseconds(500),

@@ -50,7 +50,6 @@ internal sealed class Routes : IDisposable
     /// <param name="layout">The nodes.</param>
     /// <param name="endpoint">The endpoint at which a node answered the handshake.</param>
     /// <param name="handshake">Its answer.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="onOver">Called when a node has another fingerprint.</param>
     public Routes(
         Func<long, ClientEndpoint> routes,

@@ -10,7 +10,6 @@ namespace Actors.Journaling;
 /// writer has that slot, this one is refused, and must read the journal again.
 /// </summary>
 /// <param name="slots">The log.</param>
-/// <param name="time">The clock.</param>
 /// <param name="stopping">Fires when the silo begins to stop.</param>
 internal sealed class JournalLog(LogSlots slots, TimeProvider time, CancellationToken stopping)
 {

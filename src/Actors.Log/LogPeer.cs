@@ -14,7 +14,6 @@ namespace Actors.Log;
 /// </summary>
 /// <param name="slots">The log.</param>
 /// <param name="append">Appends entries of other nodes.</param>
-/// <param name="time">The clock.</param>
 internal sealed class LogPeer(LogSlots slots, AppendForPeer append, TimeProvider time) : IDisposable
 {
     /// <summary>How the ids of a node's proposals begin. Hashed once for each node, because each slot is compared with all.</summary>

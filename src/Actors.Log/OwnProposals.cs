@@ -19,7 +19,6 @@ internal sealed class OwnProposals(string log)
     }
 
     /// <summary>A slot is decided. The follower or a reader may learn of a win before the proposal is answered.</summary>
-    /// <param name="slot">The slot.</param>
     /// <param name="winner">Its decision.</param>
     /// <param name="won">The driver's batch, if that has won. It need not be decoded.</param>
     /// <returns>Whether the driver had an open proposal for the slot.</returns>

@@ -9,7 +9,6 @@ namespace Actors.Scheduling;
 /// <summary>What follows for a schedule from the silos that have it.</summary>
 /// <param name="silos">The active silos.</param>
 /// <param name="serviceId">The service of the schedule.</param>
-/// <param name="name">Its name.</param>
 /// <param name="own">Its options on this silo.</param>
 internal sealed class ScheduleSilos(SiloView silos, string serviceId, string name, ScheduleOptions own)
 {

@@ -13,7 +13,6 @@ namespace Actors.Streaming;
 /// <summary>Subscribes an Orleans client again. An agent that finds no route to a client removes its subscription, and cannot tell it. So
 /// the client looks for its subscriptions after it has lost a connection.</summary>
 /// <param name="provider">The stream provider.</param>
-/// <param name="services">Those of the client.</param>
 internal sealed partial class Resubscriber(string provider, IServiceProvider services)
     : ClientLoop(services.GetRequiredService<ILogger<Resubscriber>>()),
         IClusterConnectionStatusObserver

@@ -36,7 +36,6 @@ internal sealed class MemorySilo : IHostedLifecycleService, IDisposable
     private FaultyCalls Calls { get; }
 
     /// <summary>Orleans' test clusters set names and ports after all other configuration, so these options are set later still.</summary>
-    /// <param name="silo">The silo.</param>
     /// <param name="cluster">Its nodes.</param>
     /// <param name="name">Its name in Orleans' test cluster, which ends with its number; null outside one.</param>
     public static void Add(ISiloBuilder silo, MemoryCluster cluster, string? name)

@@ -46,7 +46,6 @@ internal sealed class ProviderClaim(IServiceCollection services, ProviderKind ki
         services.LastOrDefault(service => service.ServiceType == kind.Service && Equals(service.ServiceKey, name));
 
     /// <summary>Registers our provider, unless an earlier provider stays. Calls may repeat.</summary>
-    /// <param name="services">The services of the silo or client.</param>
     /// <param name="kind">The kind of provider.</param>
     /// <param name="name">The provider's name; null for a kind without names.</param>
     /// <param name="demand">What this call asks for.</param>

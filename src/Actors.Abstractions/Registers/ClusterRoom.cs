@@ -5,7 +5,6 @@ namespace Actors.Infrastructure;
 /// <summary>Tells whether the cluster takes writes that need more disk. It does while at most one of several nodes is in its reserve: the
 /// others are a quorum.</summary>
 /// <param name="inspect">Asks all nodes.</param>
-/// <param name="time">The clock.</param>
 internal sealed class ClusterRoom(Func<Task<IReadOnlyList<NodeView>>> inspect, TimeProvider time)
 {
     private const string Advice = "Reads, locks and clearing states still work. Free space on these disks, or give the nodes larger ones.";

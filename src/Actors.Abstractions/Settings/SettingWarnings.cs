@@ -16,8 +16,6 @@ internal sealed partial class SettingWarnings(IServiceProvider services, IEnumer
     private readonly ConcurrentDictionary<string, bool> _logged = [];
 
     /// <summary>Has the start warn of the unknown keys in the section of a provider.</summary>
-    /// <param name="services">Those of the silo or client.</param>
-    /// <param name="section">The section.</param>
     /// <param name="keys">What the provider reads there, in a silo or in a client: both may have one file.</param>
     public static void Add(IServiceCollection services, IConfigurationSection section, params string[] keys)
     {
@@ -26,7 +24,6 @@ internal sealed partial class SettingWarnings(IServiceProvider services, IEnumer
     }
 
     /// <summary>Has the start warn of times that .NET reads in another unit than people do.</summary>
-    /// <param name="services">Those of the silo or client.</param>
     /// <param name="section">The section of a provider.</param>
     /// <param name="options">Its options. Each of their times is a key of the section.</param>
     public static void AddTimes(IServiceCollection services, IConfigurationSection section, Type options)

@@ -15,7 +15,6 @@ internal static class OrleansConnections
     public const string TlsCategory = "Orleans.Connections.Security";
 
     /// <summary>Has a client connect to gateways with TLS.</summary>
-    /// <param name="client">The client.</param>
     /// <param name="certificates">Those of this process; null without TLS.</param>
     /// <param name="port">What connects, for the log.</param>
     public static IClientBuilder UseTlsToGateways(
@@ -54,7 +53,6 @@ internal static class OrleansConnections
             );
 
     /// <summary>Puts middleware before all that a silo does with a connection that another process has opened.</summary>
-    /// <param name="silo">The silo.</param>
     /// <param name="middleware">Made once for each port, <c>silo</c> and <c>gateway</c>.</param>
     public static void UseAtPorts(
         this ISiloBuilder silo,

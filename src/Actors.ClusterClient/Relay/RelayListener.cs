@@ -15,7 +15,6 @@ namespace Actors.ClusterClient.Relay;
 /// <param name="decided">The decisions that the client remembers. Call <see cref="OnDecided"/> for each one that it takes.</param>
 /// <param name="look">Waits for a register without a relay.</param>
 /// <param name="onForeign">Called when the node belongs to another cluster or epoch. It must call <see cref="Stop"/>.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RelayListener(
     RelayNodes nodes,
     KnownDecisions decided,

@@ -4,7 +4,6 @@ namespace Actors.ClusterClient.Relay;
 /// One caller at a time.</summary>
 /// <param name="greet">Makes a handshake on a route, by the route's number. Returns null if the node belongs to another cluster or
 /// epoch.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RelayNodes(Func<long, Task<RelayNode?>> greet, TimeProvider time)
 {
     /// <summary>Orleans chooses the node of a route, so some routes are tried at once. Each route costs a node an activation.</summary>

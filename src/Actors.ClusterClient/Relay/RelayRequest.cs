@@ -39,7 +39,6 @@ internal sealed record RelayAnswer([property: Id(0)] RelayState State, [property
 }
 
 /// <summary>A decided register.</summary>
-/// <param name="Key">The register.</param>
 /// <param name="Winner">Null if the node no longer has it in memory. Then the client reads it.</param>
 [GenerateSerializer, Immutable, Alias("actors.relayed-decision")]
 internal readonly record struct RelayedDecision([property: Id(0)] string Key, [property: Id(1)] Proposal? Winner);

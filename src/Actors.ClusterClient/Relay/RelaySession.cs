@@ -5,7 +5,6 @@ namespace Actors.ClusterClient.Relay;
 
 /// <summary>A client's side of one session at one node: keeps a request there, and tells the node which registers it waits for.</summary>
 /// <param name="ask">Sends a request to the node.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RelaySession(Func<RelayRequest, Task<RelayAnswer>> ask, TimeProvider time)
 {
     /// <summary>How late an answer may be. With <see cref="RelayRequest.Hold"/>, this leaves time to object to new rules.</summary>
@@ -46,7 +45,6 @@ internal sealed class RelaySession(Func<RelayRequest, Task<RelayAnswer>> ask, Ti
     /// <summary>Polls until the node ends the session, or until it is not needed.</summary>
     /// <param name="onNews">Takes the news of each answer.</param>
     /// <param name="isNeeded">Whether the client waits for any register.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <returns><see cref="RelayState.Open"/> if it is not needed.</returns>
     /// <exception cref="Exception">An answer is missing, and with it perhaps some news.</exception>
     public async Task<RelayState> RunAsync(Action<RelayedDecision[]> onNews, Func<bool> isNeeded, CancellationToken cancellationToken)

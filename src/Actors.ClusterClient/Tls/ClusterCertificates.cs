@@ -38,7 +38,6 @@ internal sealed partial class ClusterCertificates : IDisposable
     /// <param name="options">Where the files are.</param>
     /// <param name="cluster">The id of the cluster.</param>
     /// <param name="logger">Told of changed files, certificates that end, and refused callers.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="import">Replaces <see cref="ShownCertificate.Import"/> in tests.</param>
     /// <exception cref="InvalidDataException">The files cannot be used; the message says why.</exception>
     public ClusterCertificates(

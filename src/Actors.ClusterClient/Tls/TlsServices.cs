@@ -9,8 +9,6 @@ namespace Actors.ClusterClient.Tls;
 internal static class TlsServices
 {
     /// <summary>Adds <see cref="ClusterCertificates"/>, which is null without TLS.</summary>
-    /// <param name="services">Those of the silo or client.</param>
-    /// <param name="tls">The setting.</param>
     public static void AddClusterCertificates(this IServiceCollection services, Func<IServiceProvider, ClusterTlsOptions?> tls) =>
         services.AddSingleton(services =>
             tls(services) is { } options

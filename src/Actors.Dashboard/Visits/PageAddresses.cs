@@ -22,7 +22,6 @@ internal sealed record PageAddresses(string Root)
 
     /// <summary>All are relative, because a proxy may have removed or changed the beginning of the path.</summary>
     /// <param name="path">The path of the page that is shown.</param>
-    /// <param name="part">Its part.</param>
     public static PageAddresses From(string path, string part)
     {
         var depth = part.Count('/') + (path.EndsWith('/') ? 1 : 0);

@@ -11,7 +11,6 @@ namespace Actors.GrainState.Listing;
 /// </summary>
 /// <param name="registers">Have the rows.</param>
 /// <param name="logs">Confirm them.</param>
-/// <param name="time">The clock.</param>
 internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, TimeProvider time)
 {
     /// <summary>About how many bytes of states a page has. It ends with the rows at hand, or at twice this size.</summary>

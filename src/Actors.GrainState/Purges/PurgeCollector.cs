@@ -9,7 +9,6 @@ namespace Actors.GrainState.Purges;
 /// generation earlier, and proposes the list of those that no writer has taken meanwhile. It may stop at any point, and several may work at
 /// the same time. For one caller at a time.
 /// </summary>
-/// <param name="logs">The logs.</param>
 /// <param name="generations">Asks all nodes of one epoch for their generations; null for a node that cannot take part at present.</param>
 /// <param name="time">The clock, on which no safety depends.</param>
 internal sealed class PurgeCollector(
@@ -40,7 +39,6 @@ internal sealed class PurgeCollector(
     /// <summary>Purges those of some logs whose states are cleared: now, or in a later call.</summary>
     /// <param name="names">The logs.</param>
     /// <param name="isLast">Whether to finish all that it was given, and to trim the lists, which hold the names.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="PurgeWaitsException">A node cannot take part. After any exception, it has forgotten what it was given.</exception>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task TakeAsync(IEnumerable<string> names, bool isLast, CancellationToken cancellationToken)

@@ -25,8 +25,6 @@ internal sealed class StateCopies(WriteOnceGrainStorage here, IGrainStorage othe
     /// <remarks>It reads the other storage first. If a later version is copied there meanwhile, the ETag that it has read is stale, and it
     /// begins again. So however many callers copy at the same time, the latest version stays. One case is left to the next sweep: the state
     /// was cleared before its first copy, and that copy comes late.</remarks>
-    /// <param name="stateName">The name of the state.</param>
-    /// <param name="grainId">The grain.</param>
     /// <param name="isNew">Whether the caller has just written a version.</param>
     public async Task<Leveled> LevelAsync<T>(string stateName, GrainId grainId, bool isNew)
     {

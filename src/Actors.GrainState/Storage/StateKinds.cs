@@ -29,8 +29,6 @@ internal sealed class StateKinds
 
     private readonly ConcurrentDictionary<(GrainType, string State), StateKind> _declared = new();
 
-    /// <param name="stateName">The name of the state.</param>
-    /// <param name="grainId">Its grain.</param>
     /// <param name="caller">The activation that calls, if any. A wrapper may have left its scheduler.</param>
     public StateKind Of<T>(string stateName, GrainId grainId, IGrainContext? caller) =>
         OfClass<T>.Kind is not StateKind.Plain ? OfClass<T>.Kind

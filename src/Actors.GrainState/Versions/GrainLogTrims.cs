@@ -6,7 +6,6 @@ namespace Actors.GrainState.Versions;
 /// <summary>Makes the nodes forget the old slots of a grain's log, for one writer. A trim that is lost costs only space: a later one
 /// includes its slots, and so does the sweep.</summary>
 /// <param name="slots">Those of the log, as this writer reaches them.</param>
-/// <param name="time">The clock.</param>
 internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
 {
     /// <summary>The number of slots between two trims that go to all nodes.</summary>

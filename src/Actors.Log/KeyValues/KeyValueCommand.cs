@@ -5,7 +5,6 @@ namespace Actors.Log.KeyValues;
 
 /// <summary>Sets or removes an item, with or without a condition. Or, from the second version of the rules on, another action: then there
 /// is no key, so that the first version refuses it.</summary>
-/// <param name="Key">The key.</param>
 /// <param name="Value">The new value; null to remove the item.</param>
 /// <param name="ContentType">The media type of the value.</param>
 /// <param name="IfVersion">Only if the item exists with this version; null for any.</param>
@@ -47,7 +46,6 @@ internal sealed record KeyValueChoice(
 );
 
 /// <summary>A condition on an item.</summary>
-/// <param name="Key">The key.</param>
 /// <param name="Version">The version of the item; 0 if there must be none, and null if any version will do.</param>
 internal sealed record KeyValueCondition(string Key, long? Version)
 {

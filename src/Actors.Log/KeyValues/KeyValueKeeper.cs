@@ -23,7 +23,6 @@ internal sealed class KeyValueKeeper : IAsyncDisposable
 
     /// <param name="machine">The map.</param>
     /// <param name="expiry">Observes it.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="ended">Is told why this process can never follow the map again.</param>
     /// <param name="list">Tells the nodes that the map has items that expire, which 0.4 did not when it set them. Null if they
     /// know.</param>

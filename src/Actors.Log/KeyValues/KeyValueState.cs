@@ -40,7 +40,6 @@ internal sealed record KeyValueState(long Version, ImmutableDictionary<string, K
     public long Bytes => _bytes >= 0 ? _bytes : _bytes = Items.Sum(item => SizeOf(item.Key, item.Value));
 
     /// <summary>The state after a command, and the result for its caller. It is the same object if nothing has changed.</summary>
-    /// <param name="command">The command.</param>
     /// <param name="rules">The version of the rules. Only the second one has expiry and transactions, and gives a version to
     /// removals.</param>
     public (KeyValueState State, KeyValueResult Result) Apply(KeyValueCommand command, int rules = 1)

@@ -19,7 +19,6 @@ internal sealed class PrefixSignals
     }
 
     /// <summary>One more watcher of a prefix.</summary>
-    /// <param name="prefix">The prefix.</param>
     /// <param name="latest">The place up to which the keys may have changed, for all that a new signal knows.</param>
     public PrefixWatcher Join(string prefix, long latest)
     {

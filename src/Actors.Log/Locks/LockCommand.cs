@@ -4,7 +4,6 @@ using Actors.Log.Machines;
 namespace Actors.Log.Locks;
 
 /// <summary>Acquires, renews, releases or ends locks. It carries no time: no node's clock decides what another node holds.</summary>
-/// <param name="Action">The action.</param>
 /// <param name="Name">The lock; empty for a group.</param>
 /// <param name="Owner">The owner that acquires the lock.</param>
 /// <param name="Token">The grant to renew or release, or the group to renew.</param>

@@ -5,7 +5,6 @@ namespace Actors.Log.Locks;
 
 /// <summary>Renews the locks that a process holds: all with the same lease together, or each alone while the machine has no
 /// groups.</summary>
-/// <param name="machine">The machine.</param>
 /// <param name="renewAlone">Renews one lock.</param>
 /// <param name="time">The clock of the leases.</param>
 internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAnswer>> renewAlone, TimeProvider time)

@@ -176,11 +176,8 @@ public sealed class LockLeases
     }
 
     /// <summary>Asks for a lock, repeatedly while another owner holds it.</summary>
-    /// <param name="lockName">The lock.</param>
-    /// <param name="owner">The owner.</param>
     /// <param name="wait">How long to keep asking.</param>
     /// <param name="ask">Asks once.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     internal async Task<LockAnswer> WaitAsync(
         string lockName,
         string owner,

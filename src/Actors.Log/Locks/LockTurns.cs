@@ -22,7 +22,6 @@ internal sealed class LockTurns(string service, TimeSpan patienceMin)
     /// <param name="call">Sends a command.</param>
     /// <param name="isHolder">Whether it renews or releases a lock.</param>
     /// <param name="patience">How long the caller waits, if that is longer than the usual time.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="UnknownOutcomeException">The turn did not come in time.</exception>
     public async Task<T> RunAsync<T>(Func<Task<T>> call, bool isHolder, TimeSpan patience, CancellationToken cancellationToken)
     {

@@ -17,7 +17,6 @@ internal sealed class SharedLockQueue(LockService locks, string name)
     /// <param name="excludedBy">The kind that excludes the caller; null for all.</param>
     /// <param name="beside">How many of these may hold the lock beside the caller.</param>
     /// <param name="timeout">How long to wait.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>The caller's part of the lock; null if its turn did not come in time.</returns>
     public async Task<HeldLock?> TryAcquireAsync(
         string kind,

@@ -58,7 +58,6 @@ internal sealed class MachineHealth(MachineHost host, SnapshotWatch snapshots, F
 }
 
 /// <summary>The quota of a machine, and what to tell people about it.</summary>
-/// <param name="Quota">The quota.</param>
 /// <param name="SizeOf">What a state counts against it.</param>
 /// <param name="Keys">What its keys are, such as <c>locks</c>.</param>
 /// <param name="Remedy">What to do if the machine is full, or nearly.</param>

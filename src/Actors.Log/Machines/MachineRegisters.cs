@@ -19,7 +19,6 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
     /// <summary>Trims all that the two newest snapshots make unnecessary. They are decided, so a quorum holds them. The newest must be the
     /// caller's own, and the other one must be valid; otherwise, or under a veto, nothing is trimmed.</summary>
     /// <param name="own">The first slot after those in the snapshot that the caller has written.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     public async Task TrimAsync(long own, CancellationToken cancellationToken)
     {
         var kept = await Snapshots.FindAsync(cancellationToken).ConfigureAwait(false);
@@ -37,11 +36,9 @@ internal sealed class MachineRegisters(IRegisters registers, string name, StateM
 }
 
 /// <summary>The surroundings of a state machine.</summary>
-/// <param name="Registers">Its registers.</param>
 /// <param name="Options">Valid options.</param>
 /// <param name="Formats">For each version of the rules after the first, the format of the cluster that it waits for.</param>
 /// <param name="IsOwn">Whether it is a machine of this library.</param>
-/// <param name="Time">The clock.</param>
 internal sealed record MachineHost(
     MachineRegisters Registers,
     StateMachineOptions Options,

@@ -6,7 +6,6 @@ using Actors.Protocol.Log;
 namespace Actors.Log.Machines;
 
 /// <summary>The content of a snapshot.</summary>
-/// <param name="State">The state.</param>
 /// <param name="Commands">The commands to recognise if they are repeated, in the order in which they are forgotten.</param>
 /// <param name="Version">The version of the machine's rules; null if the log has never mentioned one.</param>
 internal sealed record SnapshotBody<TState, TResult>(
@@ -20,7 +19,6 @@ internal sealed record SnapshotBody<TState, TResult>(
     /// <param name="bytesMax">The most bytes to unpack.</param>
     /// <param name="isNullable">Whether the state may be null.</param>
     /// <param name="json">The options with which it was written.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="Exception">The bytes are no snapshot: see <see cref="TolerantJson.IsUnreadable"/>.</exception>
     public static async Task<SnapshotBody<TState, TResult>> UnpackAsync(
         Stream packed,

@@ -67,7 +67,6 @@ internal sealed class SnapshotStore(
     /// <param name="stateHash">See <see cref="SnapshotManifest.StateHash"/>.</param>
     /// <param name="body">The compressed content.</param>
     /// <param name="size">See <see cref="SnapshotManifest.Size"/>.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>Whether the snapshot is complete.</returns>
     /// <exception cref="RegisterException">It is unknown whether the snapshot is complete.</exception>
     public async Task<bool> SaveAsync(

@@ -28,7 +28,6 @@ internal sealed record DirectoryState(ImmutableDictionary<string, TimeSpan> Leas
     public (DirectoryState State, DirectoryEntry? Other) Apply(DirectoryCommand command) => Apply(command, rules: 1);
 
     /// <summary>The state after a command.</summary>
-    /// <param name="command">The command.</param>
     /// <param name="rules">The version of the rules. By version 1, an activation that registers from another silo replaces its own entry.
     /// By version 2, the first entry stays.</param>
     /// <returns>The new state. Also the entry that the grain has and that therefore did not change; null if the command took full
@@ -55,7 +54,6 @@ internal sealed record DirectoryState(ImmutableDictionary<string, TimeSpan> Leas
         Apply(commands, rules: 1);
 
     /// <summary>The state after several commands, in order.</summary>
-    /// <param name="commands">The commands.</param>
     /// <param name="rules">See <see cref="Apply(DirectoryCommand, int)"/>.</param>
     /// <param name="allows">Whether the quota allows a change from one state to another; null for rules without a quota.</param>
     /// <returns>The new state. Also, for each command, what it returns alone, or <see cref="DirectoryEntry.Refused"/>.</returns>

@@ -19,14 +19,12 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
         select silo.Id;
 
     /// <summary>Why it must not start, with the remedy; null if it may.</summary>
-    /// <param name="roster">The roster.</param>
     /// <param name="logs">The names of the logs in its <see cref="NewScopes"/>.</param>
     /// <param name="running">Its <see cref="Rivals"/> that run.</param>
     public string? Refusal(Roster roster, IReadOnlyCollection<string> logs, IReadOnlyCollection<SiloId> running) =>
         ServiceIdRefusal(roster, logs) ?? MoveRefusal(roster) ?? DirectoryRefusal(roster, running);
 
     /// <summary>The roster with it, in place of its earlier start and of the rules that were kept for its classes.</summary>
-    /// <param name="roster">The roster.</param>
     /// <param name="logs">The names of the logs in its <see cref="NewScopes"/>.</param>
     public Roster Enter(Roster roster, IReadOnlyCollection<string> logs)
     {

@@ -25,7 +25,6 @@ internal sealed class Gathering
     /// <summary>A slot has ended the wait of some entries.</summary>
     /// <param name="answered">How many.</param>
     /// <param name="open">How many entries still wait for their turn.</param>
-    /// <param name="now">The time.</param>
     public void OnAnswered(int answered, int open, TimeSpan now)
     {
         if (_hasWaited)
@@ -42,7 +41,6 @@ internal sealed class Gathering
     /// <summary>Asked before entries are sent while none are under way.</summary>
     /// <param name="open">How many entries wait.</param>
     /// <param name="fillSlot">Whether they leave no room for more.</param>
-    /// <param name="now">The time.</param>
     /// <returns>How long to wait for more at most; null if they are sent now.</returns>
     public TimeSpan? TakeWait(int open, bool fillSlot, TimeSpan now)
     {

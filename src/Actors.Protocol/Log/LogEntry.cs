@@ -1,7 +1,6 @@
 namespace Actors.Protocol.Log;
 
 /// <summary>An entry that a caller appends to a log.</summary>
-/// <param name="id">Its id.</param>
 /// <param name="payload">Its bytes, at most <see cref="SlotBatch.BytesMax"/>; must not be changed afterwards.</param>
 internal sealed class LogEntry(EntryId id, ReadOnlyMemory<byte> payload)
 {

@@ -164,7 +164,6 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
 }
 
 /// <summary>A slot whose turn has come: it and all slots before it are decided.</summary>
-/// <param name="Slot">The slot.</param>
 /// <param name="Entries">All its entries, also those that count for nothing.</param>
 internal sealed record AppliedSlot(long Slot, IReadOnlyList<AppliedEntry> Entries)
 {
@@ -173,7 +172,6 @@ internal sealed record AppliedSlot(long Slot, IReadOnlyList<AppliedEntry> Entrie
 }
 
 /// <summary>An entry of a slot whose turn has come.</summary>
-/// <param name="Entry">The entry.</param>
 /// <param name="Admission">What it counts for.</param>
 /// <param name="FirstSlot">The slot where it is in the log: this one, or an earlier one if it is repeated.</param>
 internal readonly record struct AppliedEntry(LogEntry Entry, Admission Admission, long FirstSlot);

@@ -19,7 +19,6 @@ internal static class RestoreMark
     public static RegisterKey Key { get; } = new($"{KeySpace.Log}restored");
 
     /// <summary>The batch of a slot with only this entry.</summary>
-    /// <param name="slot">The slot.</param>
     /// <param name="least">A number greater than any that a machine can have given out before. Each restore has another one.</param>
     public static SlotBatch At(long slot, long least)
     {

@@ -26,7 +26,6 @@ internal static class BatchCodec
         MessageBytesMin = 3,
         ReplyBytesMin = 1;
 
-    /// <param name="request">The request.</param>
     /// <param name="layout">The layout of the sender.</param>
     /// <param name="confirmedFrom">Values with at least so many bytes are not sent again to an acceptor that holds them: it gets a
     /// <see cref="Confirm"/>. Default: never.</param>
@@ -36,7 +35,6 @@ internal static class BatchCodec
 
     /// <summary>Encodes a request for a sender that copies it. A large one costs no memory then.</summary>
     /// <inheritdoc cref="Encode(AcceptorRequest, ClusterLayout, int)"/>
-    /// <param name="request">The request.</param>
     /// <param name="layout">The layout of the sender.</param>
     /// <param name="confirmedFrom">See there.</param>
     /// <param name="send">Gets bytes that change once it has returned.</param>

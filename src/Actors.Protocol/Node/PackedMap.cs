@@ -33,7 +33,6 @@ internal sealed class PackedMap
         return index < 0 ? default : ValueOf(in _entries[index]);
     }
 
-    /// <param name="key">The key.</param>
     /// <param name="value">At least one byte, not of this map.</param>
     public void Set(RegisterKey key, ReadOnlySpan<byte> value)
     {

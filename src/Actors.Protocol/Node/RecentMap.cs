@@ -21,7 +21,6 @@ internal sealed class RecentMap<T>(int bytesMax, RecentMap<T>.Writer write, Rece
 
     public delegate T Reader(ref WireReader input);
 
-    /// <param name="key">The key.</param>
     /// <param name="expected">See <see cref="WireReader.Expected"/>.</param>
     public T? Get(RegisterKey key, Proposal? expected = null)
     {

@@ -11,7 +11,6 @@ public sealed class SystemKey
     private readonly object? _ownedAt;
     private object? _usedAt;
 
-    /// <param name="slot">The slot.</param>
     /// <param name="won">The key under which this writer has won the slot before, with a proposal whose id no other writer uses; null if
     /// there is none. It makes at most one owner.</param>
     internal SystemKey(SlotKey slot, SystemKey? won = null)

@@ -20,7 +20,6 @@ internal static class WellFormed
 
     /// <summary>What is wrong with <paramref name="text"/>; null if nothing is.</summary>
     /// <param name="what">What the text is. The message begins with it.</param>
-    /// <param name="text">The text.</param>
     public static string? Problem(string what, ReadOnlySpan<char> text) =>
         Is(text) ? null : $"{what} must be well-formed Unicode; this one has an unpaired surrogate.";
 }

@@ -39,7 +39,6 @@ internal sealed record Occurrence(TimeSpan Planned)
     /// How long a node that sees this waits before it asks for the lock. After a failure the pause doubles each time, up to a day.
     /// The node of the latest attempt goes first: the others ask only if it does not.
     /// </summary>
-    /// <param name="node">The node.</param>
     /// <param name="pause">The pause after the first failure.</param>
     /// <param name="lease">The lease of the lock.</param>
     public TimeSpan PatienceOf(string node, TimeSpan pause, TimeSpan lease)

@@ -3,7 +3,6 @@ namespace Actors.Protocol.Scheduling;
 /// <summary>The part of one node in a schedule: what it tells the others, by its own calendar and clock.</summary>
 /// <param name="schedule">The name of the schedule.</param>
 /// <param name="node">The name of the node.</param>
-/// <param name="calendar">Its calendar.</param>
 /// <param name="missed">What becomes of occurrences that could not begin in time.</param>
 /// <param name="mayOverlap">Whether an occurrence may begin while another one is open.</param>
 internal sealed class ScheduleNode(string schedule, string node, ICalendar calendar, Missed missed, bool mayOverlap)

@@ -14,7 +14,6 @@ namespace Actors.Server.Background;
 internal sealed record Failure(string Subject, string Reason, string? Remedy, long At, long Since, int Count = 1, bool IsNews = true);
 
 /// <summary>Remembers what fails, and since when, until it succeeds.</summary>
-/// <param name="time">The clock.</param>
 /// <param name="log">Gets each failure.</param>
 internal sealed class Failures(TimeProvider time, Action<Failure>? log = null)
 {
@@ -48,7 +47,6 @@ internal sealed class Failures(TimeProvider time, Action<Failure>? log = null)
 
     /// <summary>Notes how work ends that no <see cref="Runner"/> runs, and throws what it throws.</summary>
     /// <param name="subject">What it is for.</param>
-    /// <param name="work">The work.</param>
     /// <param name="failureOf">Why its result is a failure; null if it is none.</param>
     /// <param name="cancellationToken">Once it is cancelled, an exception is no failure.</param>
     public async Task<T> WatchAsync<T>(string subject, Func<Task<T>> work, Func<T, string?>? failureOf, CancellationToken cancellationToken)

@@ -3,7 +3,6 @@ namespace Actors.Server.Background;
 /// <summary>Keeps open what visitors look at, each thing once, until no visitor has looked at it for a while. So a page that asks every
 /// second reads no log from its beginning.</summary>
 /// <param name="open">Opens the thing of a name.</param>
-/// <param name="time">The clock.</param>
 internal sealed class Watched<T>(Func<string, T> open, TimeProvider time)
     where T : IAsyncDisposable
 {

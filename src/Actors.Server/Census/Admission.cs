@@ -32,7 +32,6 @@ internal sealed partial class Admission(
 
     /// <summary>Asks until the cluster answers, and never fails.</summary>
     /// <param name="onFailure">Is called after each attempt without an answer.</param>
-    /// <param name="stopping">Ends it.</param>
     public async Task RepeatAsync(Action onFailure, CancellationToken stopping)
     {
         while (!stopping.IsCancellationRequested)

@@ -11,7 +11,6 @@ namespace Actors.Server.Census;
 /// work and leaves no row in the membership.</summary>
 /// <param name="services">Those of the silo. The admission needs parts that do not exist before the start.</param>
 /// <param name="options">The options of the registers.</param>
-/// <param name="time">The clock.</param>
 internal sealed class AdmissionStart(IServiceProvider services, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>,
         IDisposable

@@ -23,7 +23,6 @@ internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions>
 
     /// <summary>Linearizable.</summary>
     /// <param name="change">Returns its argument if there is nothing to write. It is called again if another writer was first.</param>
-    /// <param name="cancellationToken">Ends the repetitions.</param>
     public Task<Roster> ChangeAsync(Func<Roster, Task<Roster>> change, CancellationToken cancellationToken) =>
         _failures.WatchAsync("roster", () => RepeatAsync(change, cancellationToken), failureOf: null, cancellationToken);
 

@@ -19,7 +19,6 @@ namespace Actors.Server.Changes;
 /// <param name="zone">The zone in this node's settings; null if they name none.</param>
 /// <param name="members">The present nodes; null while this node does not know the acceptors of all stores.</param>
 /// <param name="logger">Gets the steps that fail.</param>
-/// <param name="time">The clock.</param>
 internal sealed partial class AutomaticChanges(
     Reconfiguration reconfiguration,
     RetryingRegisters registers,

@@ -5,7 +5,6 @@ namespace Actors.Server.Changes;
 /// <summary>Remembers the Orleans clients that a new format would leave behind: while their connection is open, and for
 /// <see cref="Patience"/> after their last request.</summary>
 /// <param name="reconfiguration">Knows the present format and the latest one.</param>
-/// <param name="time">The clock.</param>
 internal sealed class ClientWatch(Reconfiguration reconfiguration, TimeProvider time)
 {
     /// <summary>Further clients are not remembered. The format waits for the others anyway.</summary>

@@ -26,7 +26,6 @@ internal sealed class FormatHold(Reconfiguration reconfiguration, Func<RetryingR
     /// <summary>Announces that this node will propose a later format as the next configuration.</summary>
     /// <param name="present">The configuration before, which must be settled.</param>
     /// <param name="followed">The order on which that decision rests.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>False if there is another order now. Then the node must not propose.</returns>
     /// <exception cref="Clustering.ClusteringException">No quorum answers.</exception>
     public async Task<bool> TryLeaveAsync(ClusterConfiguration present, FormatOrder followed, CancellationToken cancellationToken) =>

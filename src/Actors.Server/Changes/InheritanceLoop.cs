@@ -16,13 +16,11 @@ namespace Actors.Server.Changes;
 /// Has the stores of a node inherit what the others hold, part by part in the order of the keys. Each part is noted with how far it
 /// reaches, so a crash only interrupts it, and neither side has more than a few parts in memory.
 /// </summary>
-/// <param name="node">The node.</param>
 /// <param name="configuration">The one in which it inherits.</param>
 /// <param name="epoch">The one in which its stores are new, or in which they get more registers.</param>
 /// <param name="peers">The other nodes.</param>
 /// <param name="onProgress">Told how far it has come, and what it waits for.</param>
 /// <param name="logger">For what it waits for.</param>
-/// <param name="time">The clock.</param>
 internal sealed partial class InheritanceLoop(
     string node,
     ClusterConfiguration configuration,
@@ -79,7 +77,6 @@ internal sealed partial class InheritanceLoop(
     /// <summary>Says why the node cannot go on, and waits until it is cancelled.</summary>
     /// <param name="name">The name of the store that it cannot inherit.</param>
     /// <param name="problem">The cause and the remedy.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     public Task StallAsync(string name, string problem, CancellationToken cancellationToken)
     {
         Say(name, problem);

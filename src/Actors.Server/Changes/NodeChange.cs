@@ -31,7 +31,6 @@ internal sealed class NodeChange(
     /// <summary>Has the new stores of a node count in the place of those that it has lost.</summary>
     /// <param name="node">Its name.</param>
     /// <param name="address">Where its cluster transport is from now on; null if that does not change.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>Why that is not done, with what to do; null if it is decided, by this call or before.</returns>
     /// <exception cref="ClusteringException">No quorum answers.</exception>
     public async Task<string?> ReplaceAsync(string node, NodeAddress? address, CancellationToken cancellationToken)
@@ -67,7 +66,6 @@ internal sealed class NodeChange(
     /// <param name="node">Its name.</param>
     /// <param name="address">Where its cluster transport is.</param>
     /// <param name="newcomer">How it is; null if it does not answer there.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <inheritdoc cref="ReplaceAsync" path="/returns|/exception"/>
     public async Task<string?> AddAsync(string node, NodeAddress address, NodeDescription? newcomer, CancellationToken cancellationToken)
     {
@@ -130,7 +128,6 @@ internal sealed class NodeChange(
 
     /// <summary>Begins a move to other zones. <see cref="AutomaticChanges"/> takes its steps.</summary>
     /// <param name="asked">The nodes that get another zone; null or empty for those that the nodes' settings name.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <inheritdoc cref="ReplaceAsync" path="/returns|/exception"/>
     public async Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? asked, CancellationToken cancellationToken)
     {
@@ -180,7 +177,6 @@ internal sealed class NodeChange(
 
     /// <summary>The nodes that have not inherited yet all that they must; none if the present configuration is settled.</summary>
     /// <param name="replaced">See <see cref="ClusterConfiguration.ProofsOf"/>.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     private async Task<List<string>> FindHeirsAsync(string[] replaced, CancellationToken cancellationToken)
     {
         var heirs = new List<string>();

@@ -17,7 +17,6 @@ namespace Actors.Server.Changes;
 /// <param name="peers">The other nodes.</param>
 /// <param name="memory">What the node knows of its further store on all nodes.</param>
 /// <param name="logger">For what changes.</param>
-/// <param name="time">The clock.</param>
 internal sealed partial class Reconfiguration(string node, PeerClient peers, StoreMemory memory, ILogger logger, TimeProvider time)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1),
@@ -174,7 +173,6 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
     /// <param name="onReplaced">Called before the stores of this node move to a configuration in which other ones count in their place,
     /// with what moves them.</param>
     /// <param name="onRefused">Called with the reason if the cluster goes on without this node, which does not read its format.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     public async Task FollowAsync(Func<Func<Task>, Task> onReplaced, Func<string, Task> onRefused, CancellationToken cancellationToken)
     {
         await foreach (var told in _heard.Reader.ReadAllAsync(cancellationToken))

@@ -10,7 +10,6 @@ namespace Actors.Server.Changes;
 /// <param name="identity">The cluster, once the node has found it.</param>
 /// <param name="reconfiguration">The configuration that this node is in.</param>
 /// <param name="logger">Tells the operator.</param>
-/// <param name="time">The clock.</param>
 internal sealed partial class Removal(
     string node,
     Func<ClusterIdentity> identity,
@@ -36,7 +35,6 @@ internal sealed partial class Removal(
 
     /// <param name="registers">The registers of the clustering.</param>
     /// <param name="hasRegisters">Whether the node has a store for the application's registers.</param>
-    /// <param name="stopping">Ends it.</param>
     public async Task RunAsync(RetryingRegisters registers, bool hasRegisters, CancellationToken stopping)
     {
         // The signal first: the stores may move at any moment.

@@ -17,7 +17,6 @@ internal sealed class NoteErasure(IServiceProvider services, [OwnClock] TimeProv
     public string? Doing => _doing;
 
     /// <param name="patience">How long readers get to pass the last purge. One that does not must read everything again.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="Protocol.Node.StoreException">Some of them may be left.</exception>
     public async Task RunAsync(TimeSpan patience, CancellationToken cancellationToken)
     {

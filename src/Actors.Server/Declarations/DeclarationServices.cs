@@ -18,7 +18,6 @@ internal static class DeclarationServices
     }
 
     /// <summary>Adds features to the declaration of the silo. Of two with one kind and name, the first counts.</summary>
-    /// <param name="services">Those of the silo.</param>
     /// <param name="features">Is called once, while the silo starts and after its options were validated.</param>
     public static void Declare(this IServiceCollection services, Func<IServiceProvider, IEnumerable<Feature>> features) =>
         services.AddSingleton(new FeatureSource(features));

@@ -8,7 +8,6 @@ namespace Actors.Server.Declarations;
 
 /// <summary>An active silo.</summary>
 /// <param name="Name">Its name. Guests may share one.</param>
-/// <param name="Address">Its address.</param>
 /// <param name="Manifest">Its grain classes and interfaces; null if it has not answered.</param>
 /// <param name="Declaration">Null if it has not answered, or declares nothing: it runs 0.5, or has no part of this library.</param>
 internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManifest? Manifest, SiloDeclaration? Declaration)
@@ -80,7 +79,6 @@ internal sealed class DeclaredSilos(
 
     /// <summary>All active silos, in the order of their names.</summary>
     /// <param name="patience">How long to wait for a silo that has never answered.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     public Task<RunningSilo[]> AllAsync(TimeSpan patience, CancellationToken cancellationToken) =>
         Task.WhenAll(
             members
@@ -92,7 +90,6 @@ internal sealed class DeclaredSilos(
     /// <summary>One active silo.</summary>
     /// <param name="member">Its row in the membership.</param>
     /// <param name="patience">How long to wait if it has never answered.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     public async Task<RunningSilo> FindAsync(ClusterMember member, TimeSpan patience, CancellationToken cancellationToken)
     {
         var address = member.SiloAddress;

@@ -40,7 +40,6 @@ internal sealed class FeatureSilos(
     /// <summary>The features of a kind that active silos keep in the registers, by name.</summary>
     /// <param name="kind">One of <see cref="FeatureKinds"/>.</param>
     /// <param name="serviceId">Only those of one application; null for all.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     public async Task<ILookup<string, RunningSilo>> RunningAsync(string kind, string? serviceId, CancellationToken cancellationToken) =>
         (
             from silo in await declared.AllAsync(Patience, cancellationToken)

@@ -80,7 +80,6 @@ internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposabl
     /// <param name="address">The activation.</param>
     /// <param name="previousAddress">The activation that it replaces: one that has ended, or one on a dead silo. In the second case, the
     /// call waits until the lease of that silo is over.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>The activation that is registered now.</returns>
     /// <exception cref="QuotaExceededException">The directory has no room. Orleans passes this on to the caller of the grain.</exception>
     public async Task<GrainAddress?> Register(GrainAddress address, GrainAddress? previousAddress, CancellationToken cancellationToken)

@@ -9,8 +9,6 @@ namespace Actors.Server.Hosting;
 internal static partial class MergedNodes
 {
     /// <summary>Warns if that has happened.</summary>
-    /// <param name="services">Those of the silo.</param>
-    /// <param name="nodes">The list.</param>
     public static void Warn(IServiceProvider services, IConfigurationSection nodes)
     {
         if (services.GetService<IConfiguration>() is IConfigurationRoot root && Problem(root, nodes.Path) is { } problem)

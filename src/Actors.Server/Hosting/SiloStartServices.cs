@@ -10,7 +10,6 @@ namespace Actors.Server.Hosting;
 /// <summary>Gives a silo one <see cref="SiloStart"/>, whether it has the clustering, the registers, or both in any order.</summary>
 internal static class SiloStartServices
 {
-    /// <param name="services">The services of the silo.</param>
     /// <param name="membership">Finds the membership that the start runs; null if the caller adds none.</param>
     public static void AddSiloStart(this IServiceCollection services, Func<IServiceProvider, ISiloMembership>? membership = null)
     {

@@ -4,7 +4,6 @@ using Actors.Log.KeyValues;
 namespace Actors.Server.Maps;
 
 /// <summary>The items of a map whose keys begin with a prefix, as they change.</summary>
-/// <param name="map">The map.</param>
 /// <param name="prefix">What the keys begin with.</param>
 internal sealed class MapCopy(KeyValueMap map, string prefix)
 {

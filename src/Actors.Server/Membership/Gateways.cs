@@ -7,7 +7,6 @@ namespace Actors.Server.Membership;
 /// <param name="versions">The versions of the table.</param>
 /// <param name="registers">Reads the table. The node itself must not need them, because clients can keep them busy.</param>
 /// <param name="refusal">Why the node does not vote; null if it votes.</param>
-/// <param name="time">The clock.</param>
 internal sealed class Gateways(TableVersions versions, RetryingRegisters registers, Func<string?> refusal, TimeProvider time)
 {
     /// <summary>The role of <c>actors-node</c> in the table: Orleans writes the name of the program there.</summary>

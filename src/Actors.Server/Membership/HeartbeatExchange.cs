@@ -10,7 +10,6 @@ namespace Actors.Server.Membership;
 /// <param name="post">Posts a body to <see cref="Wire.Alive"/> of a node.</param>
 /// <param name="heartbeats">The heartbeats to tell, which also takes those of other nodes.</param>
 /// <param name="timeout">How long each node may take.</param>
-/// <param name="time">The clock.</param>
 internal sealed class HeartbeatExchange(
     Func<IEnumerable<string>> others,
     Func<string, byte[], CancellationToken, Task<byte[]>> post,

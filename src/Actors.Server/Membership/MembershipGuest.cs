@@ -41,7 +41,6 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     /// <param name="clusterId">The cluster's id.</param>
     /// <param name="options">Valid options, with at least one node.</param>
     /// <param name="logger">Logs what the start waits for.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="certificates">Those of this process; null without TLS.</param>
     public MembershipGuest(
         string name,

@@ -10,7 +10,6 @@ namespace Actors.Server.Membership;
 /// <param name="forget">Makes this node's acceptor forget the slots of a log below one.</param>
 /// <param name="silent">The nodes that do not answer.</param>
 /// <param name="timeout">The deadline of a call.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RetryingRegisters(
     Func<RegisterKey, Proposal?, CancellationToken, Task<Outcome>> call,
     Func<SlotKey, Task> forget,
@@ -22,7 +21,6 @@ internal sealed class RetryingRegisters(
     /// <param name="node">The node of the registers.</param>
     /// <param name="proposer">The proposer that asks.</param>
     /// <param name="timeout">The deadline of a call.</param>
-    /// <param name="time">The clock.</param>
     public RetryingRegisters(PaxosNode node, ProposerLoop proposer, TimeSpan timeout, TimeProvider time)
         : this(
             (key, own, token) => node.CallAsync(proposer, key, own, token),

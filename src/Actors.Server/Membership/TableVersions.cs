@@ -65,7 +65,6 @@ internal sealed class TableVersions(string clusterId, RetryingRegisters register
 
     /// <inheritdoc cref="LatestAsync(CancellationToken)"/>
     /// <param name="through">The registers for reading. Callers with their own registers do not delay the silo's reads and changes.</param>
-    /// <param name="cancellationToken">Ends the search.</param>
     public async Task<MemberTable> LatestAsync(RetryingRegisters through, CancellationToken cancellationToken)
     {
         if (_last is { } last)
@@ -112,9 +111,7 @@ internal sealed class TableVersions(string clusterId, RetryingRegisters register
     }
 
     /// <summary>Claims a version that is not written yet. This binds no silo: see <see cref="JoinTurns"/>.</summary>
-    /// <param name="version">The version.</param>
     /// <param name="attempt">How many of its claims were not used.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>Whether no other caller has claimed it in this attempt.</returns>
     /// <exception cref="ClusteringException">No quorum answered in time.</exception>
     public async Task<bool> TryClaimAsync(int version, int attempt, CancellationToken cancellationToken)

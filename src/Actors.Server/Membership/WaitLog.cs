@@ -5,8 +5,6 @@ namespace Actors.Server.Membership;
 /// <summary>What a start waits for. The log says it after a second, and again when it changes. Once the start has had its time, the log
 /// warns.</summary>
 /// <param name="who">What starts, as in "Node n1".</param>
-/// <param name="logger">The log.</param>
-/// <param name="time">The clock.</param>
 internal sealed partial class WaitLog(string who, ILogger logger, TimeProvider time)
 {
     private static readonly TimeSpan First = TimeSpan.FromSeconds(1),

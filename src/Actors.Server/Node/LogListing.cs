@@ -47,6 +47,5 @@ internal static class LogListing
 }
 
 /// <summary>A part of a list of logs.</summary>
-/// <param name="Names">Their names.</param>
 /// <param name="Next">The token for the next page; null if this is the last one.</param>
 internal sealed record LogPage(IReadOnlyList<string> Names, string? Next);

@@ -20,7 +20,6 @@ internal delegate Task<IPAddress[]> HostNames(string host, CancellationToken can
 /// <param name="node">The node's name.</param>
 /// <param name="options">Valid options.</param>
 /// <param name="logger">Logs the wait for an address.</param>
-/// <param name="time">The clock.</param>
 /// <param name="names">Resolves names; null for the system's resolver.</param>
 /// <param name="stopping">Cancelled when the process is to stop.</param>
 internal sealed class OwnAddress(

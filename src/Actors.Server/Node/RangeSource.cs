@@ -7,7 +7,6 @@ namespace Actors.Server.Node;
 /// <summary>Reads pages of lists from this node's store: one at a time, and at a rate that leaves the disk and the cores to the
 /// callers.</summary>
 /// <param name="bytesPerSecond">How much all lists together may read.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RangeSource(Func<int> bytesPerSecond, TimeProvider time)
 {
     /// <summary>How far lists may run ahead of the rate. So a few small pages never wait for a timer.</summary>

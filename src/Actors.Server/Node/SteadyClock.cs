@@ -21,7 +21,6 @@ internal sealed class SteadyClock(TimeProvider time) : TimeProvider
     public override TimeZoneInfo LocalTimeZone => time.LocalTimeZone;
 
     /// <summary>Gives a part of Orleans this clock, unless the application has given it another one.</summary>
-    /// <param name="services">The services of the silo.</param>
     /// <param name="part">The key under which that part looks for its clock.</param>
     /// <param name="isOwn">Whether it follows the clock of <see cref="OwnClockAttribute"/>, and not the application's.</param>
     public static void Add(IServiceCollection services, string part, bool isOwn = false) =>

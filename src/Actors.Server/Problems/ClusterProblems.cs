@@ -29,7 +29,6 @@ internal sealed class ClusterProblems : ILifecycleParticipant<ISiloLifecycle>
 
     /// <summary>A status with the whole list.</summary>
     /// <param name="asked">The status with the problems of nodes. The silos are asked meanwhile.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     public async Task<ClusterStatus> CompleteAsync(Task<ClusterStatus> asked, CancellationToken cancellationToken)
     {
         var answers = _isMember ? _answers.GetAsync() : null;

@@ -20,7 +20,6 @@ internal sealed partial class SiloProblems
     /// <param name="silo">The name of the silo.</param>
     /// <param name="sources">Makes them, at the first question.</param>
     /// <param name="patience">When the token of a source is cancelled. It has half as long again to answer.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="logger">Gets the exceptions of sources.</param>
     public SiloProblems(
         string silo,

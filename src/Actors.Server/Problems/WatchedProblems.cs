@@ -19,7 +19,6 @@ internal sealed class WatchedProblems
 
     /// <param name="silo">The name of this silo.</param>
     /// <param name="fetch">Gets the list before, if there is one. Returns null if no node has a list.</param>
-    /// <param name="time">The clock.</param>
     public WatchedProblems(string silo, Func<ProblemList?, Task<ProblemList?>> fetch, TimeProvider time)
     {
         (Silo, _time) = (silo, time);

@@ -31,7 +31,6 @@ internal sealed class DecisionRelay
     private int _keys;
 
     /// <param name="node">What the node knows and can ask.</param>
-    /// <param name="time">The clock.</param>
     public DecisionRelay(RelaySource node, TimeProvider time, ILogger logger) =>
         (_waits, _decided, _time, _logger) = (new SharedWaits(node, _lock, End, time), node.Decided, time, logger);
 

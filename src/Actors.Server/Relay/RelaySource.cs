@@ -8,7 +8,6 @@ namespace Actors.Server.Relay;
 /// <param name="registers">The node's. It remembers the decisions that they tell.</param>
 /// <param name="decided">Those decisions.</param>
 /// <param name="votes">Asks the node's own acceptors whether they vote.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RelaySource(IRegisters registers, KnownDecisions decided, Func<Task<bool>> votes, TimeProvider time)
 {
     private const int BlockMax = 256;

@@ -7,7 +7,6 @@ namespace Actors.Server.Relay;
 /// <param name="node">What the node knows and can ask.</param>
 /// <param name="sessions">The lock of all sessions. Hold it for <see cref="Join"/> and <see cref="Leave"/>.</param>
 /// <param name="end">Ends a session, under that lock.</param>
-/// <param name="time">The clock.</param>
 internal sealed class SharedWaits(RelaySource node, Lock sessions, Action<Subscriber> end, TimeProvider time)
 {
     /// <summary>How many registers one check reads. They take turns.</summary>

@@ -28,7 +28,6 @@ internal sealed class MapSettingsFeed(IServiceProvider services, MapSettingsFeed
     ];
 
     /// <summary>Adds it to a silo or a client. Without settings in a map, it does nothing.</summary>
-    /// <param name="services">Those of the silo or client.</param>
     /// <param name="nodes">The addresses of the cluster's nodes, as this process is configured with them.</param>
     public static void Add(IServiceCollection services, Func<IServiceProvider, IEnumerable<string>> nodes)
     {

@@ -30,7 +30,6 @@ internal static class RunningSilos
 /// <summary>Follows the membership for the features that share work among silos, from its first use on. A silo that joins counts once it
 /// has told what it is.</summary>
 /// <param name="services">Those of the silo. The silo needs some of these features, so its own parts are looked up later.</param>
-/// <param name="time">The clock.</param>
 /// <param name="logger">For operators.</param>
 internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] TimeProvider time, ILogger<KnownSilos> logger) : IDisposable
 {

@@ -5,7 +5,6 @@ using Actors.Streaming.Queues;
 namespace Actors.Streaming.Agents;
 
 /// <summary>A stream whose events wait.</summary>
-/// <param name="Stream">The stream.</param>
 /// <param name="Age">That of its oldest undelivered event.</param>
 /// <param name="Subscriber">Which one lacks that event; null if it is not known.</param>
 /// <param name="State">Why it has no cursor; null if it has one.</param>
@@ -32,7 +31,6 @@ internal sealed record StreamDelay(StreamId Stream, TimeSpan Age, GrainId? Subsc
 /// <summary>Finds out from the stored progress whether a queue stands that this silo does not deliver. It may have no agent.</summary>
 /// <param name="events">The log of the queue.</param>
 /// <param name="progress">The log of its progress.</param>
-/// <param name="time">The clock.</param>
 internal sealed class QueueWatch(LogSlots events, LogSlots progress, TimeProvider time)
 {
     private readonly ProgressLog _progress = new(progress);

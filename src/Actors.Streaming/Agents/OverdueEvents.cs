@@ -16,7 +16,6 @@ namespace Actors.Streaming.Agents;
 /// <param name="failures">Where the events go.</param>
 /// <param name="deliveryMax">Orleans' <c>MaxEventDeliveryTime</c>.</param>
 /// <param name="serializer">Reads the events.</param>
-/// <param name="time">The clock.</param>
 /// <param name="logger">For operators.</param>
 internal sealed partial class OverdueEvents(
     QueueLog log,

@@ -10,7 +10,6 @@ namespace Actors.Streaming.Agents;
 /// <param name="lastEvents">Where their streams end.</param>
 /// <param name="cache">Where the subscriptions are.</param>
 /// <param name="limits">The retention that counts now.</param>
-/// <param name="time">The clock.</param>
 /// <param name="logger">For what no caller learns.</param>
 internal sealed partial class ProgressRecorder(
     QueueLog log,

@@ -16,7 +16,6 @@ namespace Actors.Streaming.Agents;
 /// <param name="cache">The events in memory, and where the subscriptions are.</param>
 /// <param name="overdue">Moves events to the failures.</param>
 /// <param name="serializer">Reads the events.</param>
-/// <param name="time">The clock.</param>
 /// <param name="logger">Gets the failures of its loops.</param>
 internal sealed class StreamQueue(
     QueueLog log,

@@ -35,7 +35,6 @@ internal readonly record struct FailureEntry(StreamFailure? Failure, long Over)
 
     /// <summary>Reads an entry; null if it is of another kind.</summary>
     /// <param name="serializer">Reads the events.</param>
-    /// <param name="entry">The entry.</param>
     /// <param name="id">Its position.</param>
     public static FailureEntry? Decode(Serializer serializer, ReadOnlyMemory<byte> entry, long id)
     {

@@ -10,11 +10,8 @@ namespace Actors.Streaming.Failures;
 
 /// <summary>The failures of a provider, in a log. An entry is a failure, or the end of an earlier one. Only entries before the oldest
 /// failure that is left are trimmed.</summary>
-/// <param name="provider">The provider.</param>
-/// <param name="log">The log.</param>
 /// <param name="ofStreamMax">See <see cref="WriteOnceStreamOptions.FailuresMax"/>.</param>
 /// <param name="serializer">Reads the events.</param>
-/// <param name="time">The clock.</param>
 /// <param name="send">Appends an entry of a stream to its queue, once for its id.</param>
 internal sealed class FailureLog(
     string provider,
@@ -56,7 +53,6 @@ internal sealed class FailureLog(
     private long _trimAt;
 
     /// <summary>Whether events of a stream may be recorded.</summary>
-    /// <param name="stream">Their stream.</param>
     /// <param name="wasOffered">Whether the subscriber has had its time for these very events. Such failures come slowly.</param>
     /// <exception cref="RegisterException">There was no answer.</exception>
     public async Task<bool> HasRoomAsync(StreamId stream, bool wasOffered)

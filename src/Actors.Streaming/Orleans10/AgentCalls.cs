@@ -4,9 +4,7 @@ namespace Actors.Streaming.Orleans10;
 /// Watches the calls of our agents to subscribers. It notes their exceptions, and ends the wait for them when the agent ends: until then,
 /// the silo would take no other queue, and would not stop.
 /// </summary>
-/// <param name="services">Those of the silo.</param>
 /// <param name="classes">A call waits for a class that has just left.</param>
-/// <param name="time">The clock.</param>
 internal sealed class AgentCalls(IServiceProvider services, SubscriberClasses classes, [OwnClock] TimeProvider time)
     : IOutgoingGrainCallFilter
 {

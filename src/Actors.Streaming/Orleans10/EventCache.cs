@@ -29,7 +29,6 @@ internal sealed class EventCache : IQueueCache
 
     /// <param name="bytesMax">About how many bytes of events to keep.</param>
     /// <param name="groupSize">How many batches Orleans delivers to a subscription together.</param>
-    /// <param name="time">The clock.</param>
     public EventCache(long bytesMax, int groupSize, TimeProvider time) =>
         (_bytesMax, _groupSize, Ages, Troubles, Subscriptions) = (bytesMax, groupSize, new(time), new(time), new(this, time));
 

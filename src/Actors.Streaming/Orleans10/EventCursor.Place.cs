@@ -33,7 +33,6 @@ internal sealed partial class EventCursor
 
     /// <summary>Tells the cursor whom it is for. What the subscriber has asked for counts; if that was nothing, or a token in its turn,
     /// the cursor may have skipped events that the subscription lacks.</summary>
-    /// <param name="subscription">The subscription.</param>
     /// <param name="subscriber">Its grain or client.</param>
     /// <param name="lacksFrom">What it lacked under an earlier cursor or agent; the greatest number if nothing.</param>
     public void Bind(Guid subscription, GrainId? subscriber, long lacksFrom)

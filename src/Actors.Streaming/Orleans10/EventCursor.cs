@@ -9,7 +9,6 @@ namespace Actors.Streaming.Orleans10;
 /// </summary>
 /// <param name="cache">Its lock guards all cursors.</param>
 /// <param name="stream">The events of the stream.</param>
-/// <param name="streamId">The stream.</param>
 /// <param name="groupSize">How many batches Orleans takes, at most, before it delivers them together.</param>
 internal sealed partial class EventCursor(EventCache cache, StreamEvents stream, StreamId streamId, int groupSize)
     : IQueueCacheCursor,

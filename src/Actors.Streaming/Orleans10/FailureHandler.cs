@@ -8,7 +8,6 @@ namespace Actors.Streaming.Orleans10;
 /// <summary>Records what a subscription did not take, before Orleans goes on with the next event.</summary>
 /// <param name="failures">Where to record it.</param>
 /// <param name="queue">The cache of their queue. Its agent asks for the handler first.</param>
-/// <param name="time">The clock.</param>
 /// <param name="logger">For operators.</param>
 internal sealed partial class FailureHandler(FailureLog failures, Func<EventCache> queue, TimeProvider time, ILogger logger)
     : IStreamFailureHandler

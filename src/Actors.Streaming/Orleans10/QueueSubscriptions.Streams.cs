@@ -107,7 +107,6 @@ internal sealed partial class QueueSubscriptions
 }
 
 /// <summary>A subscription of a stream.</summary>
-/// <param name="Id">Its id.</param>
 /// <param name="Subscriber">Its grain or client.</param>
 /// <param name="Filter">What it has for the filter of the provider.</param>
 /// <param name="Problem">Why there is no such grain; null if there is one.</param>

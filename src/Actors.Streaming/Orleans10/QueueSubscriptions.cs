@@ -12,7 +12,6 @@ namespace Actors.Streaming.Orleans10;
 /// <remarks>Orleans does not say whom a cursor is for. That follows from the order of its calls within one turn: it makes a cursor, and
 /// then reports the subscription as attached, or disposes of the subscription's earlier cursor.</remarks>
 /// <param name="cache">Has the cursors. Its lock guards this class too.</param>
-/// <param name="time">The clock.</param>
 internal sealed partial class QueueSubscriptions(EventCache cache, TimeProvider time)
 {
     private readonly Channel<StreamId> _wakes = Channel.CreateUnbounded<StreamId>();

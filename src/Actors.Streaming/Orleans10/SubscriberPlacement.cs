@@ -8,7 +8,6 @@ namespace Actors.Streaming.Orleans10;
 /// <summary>Keeps the grains of streams off silos that lack their provider. There, a subscriber refuses its events, or Orleans drops
 /// them.</summary>
 /// <param name="services">Those of the silo. The balancers need the call filters, so they are looked up later.</param>
-/// <param name="time">The clock.</param>
 internal sealed class SubscriberPlacement(IServiceProvider services, TimeProvider time)
 {
     private const int MovesMax = 20;
@@ -23,7 +22,6 @@ internal sealed class SubscriberPlacement(IServiceProvider services, TimeProvide
     private static readonly MethodInfo Lookup = Internals.MethodOf(Locator, "Lookup", typeof(GrainId));
 
     /// <summary>Makes a call. If it activates its grain, it does so on a silo that has the provider.</summary>
-    /// <param name="context">The call.</param>
     /// <param name="provider">The stream provider.</param>
     /// <param name="mayMove">Whether to move an activation that another caller has made on the wrong silo.</param>
     public Task InvokeAsync(IOutgoingGrainCallContext context, string provider, bool mayMove) =>

@@ -24,7 +24,6 @@ internal sealed class Troubles(TimeProvider time)
         _all[(subscription, subscriber)] = After(_all.GetValueOrDefault((subscription, subscriber)), exception);
 
     /// <summary>Orleans goes on with the next event.</summary>
-    /// <param name="subscription">The subscription.</param>
     /// <param name="subscriber">Its grain or client.</param>
     /// <param name="exception">Why no call was made; null if there were calls.</param>
     public Trouble? OnGivenUp(Guid subscription, GrainId? subscriber, Exception? exception)

@@ -104,7 +104,6 @@ internal sealed class EventBatch : IBatchContainer
 
     /// <summary>An entry of the log.</summary>
     /// <param name="serializer">Writes the events.</param>
-    /// <param name="stream">Their stream.</param>
     /// <param name="events">One event or more.</param>
     /// <param name="context">The producer's request context, if there is one.</param>
     public static ReadOnlyMemory<byte> Encode(

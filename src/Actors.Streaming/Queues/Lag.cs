@@ -34,7 +34,6 @@ internal sealed record Delivery(long End, IReadOnlyList<Lag> Lags)
 }
 
 /// <summary>A subscription may lack the events of its stream from a position on.</summary>
-/// <param name="Stream">The stream.</param>
 /// <param name="Subscription">Empty for all subscriptions of the stream.</param>
 /// <param name="Position">The first event that it may lack.</param>
 internal readonly record struct Lag(StreamId Stream, Guid Subscription, long Position)

@@ -27,7 +27,6 @@ internal sealed class ProgressLog(LogSlots slots)
 
     /// <summary>Makes this agent the one whose progress counts.</summary>
     /// <param name="end">The position behind all events of the queue.</param>
-    /// <param name="cancellationToken">Ends the claim.</param>
     /// <returns>How far the queue was delivered.</returns>
     /// <exception cref="RegisterException">The outcome is unknown. Claim again.</exception>
     public async Task<QueueProgress> ClaimAsync(long end, CancellationToken cancellationToken)

@@ -48,7 +48,6 @@ internal sealed record QueueProgress(Guid Agent, long Delivered, long Kept, IRea
     /// <summary>The progress once more was delivered.</summary>
     /// <param name="delivered">All subscriptions have the events before this position.</param>
     /// <param name="bytes">The bytes of all events so far.</param>
-    /// <param name="now">The time.</param>
     /// <param name="retention">For how long to keep events that were delivered.</param>
     /// <param name="retentionBytes">About how many bytes of them to keep at most.</param>
     public QueueProgress To(long delivered, long bytes, DateTimeOffset now, TimeSpan retention, long retentionBytes)

@@ -23,7 +23,6 @@ internal sealed class QueueReader(LogSlots log, QueueLog queue)
     /// <summary>Reads some slots, in order.</summary>
     /// <param name="from">The first slot to read.</param>
     /// <param name="end">The slot to stop at. All slots before it are decided.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
     public async Task<SlotsRead> ReadAsync(long from, long end, CancellationToken cancellationToken)
     {
         var next = Math.Clamp(end, from, from + BlockMax);
@@ -45,7 +44,6 @@ internal sealed class QueueReader(LogSlots log, QueueLog queue)
     /// <param name="from">The first position that is needed.</param>
     /// <param name="end">A later position, before which all slots are decided.</param>
     /// <param name="serializer">Reads the events.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
     /// <returns>The events, the position behind all that was read, and whether it has jumped there because the slots are gone.</returns>
     public async Task<(IReadOnlyList<EventBatch> Events, long Next, bool AreTrimmed)> ReadEventsAsync(
         long from,

@@ -15,7 +15,6 @@ internal sealed class ClusterConnection : IRegisterConnection
 
     /// <param name="cluster">The cluster. It is disposed of with the connection.</param>
     /// <param name="timeout">How long a call may take.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends the search for nodes.</param>
     /// <exception cref="UnreachableException">No node answers.</exception>
     public static async Task<ClusterConnection> ConnectAsync(

@@ -8,7 +8,6 @@ namespace Actors.Tool;
 /// <param name="given">The addresses that were given: base ports, or those of the cluster transport.</param>
 /// <param name="clientOf">Makes a client of a port of the cluster transport.</param>
 /// <param name="answerMax">How long a node may take to show that it answers.</param>
-/// <param name="time">The clock.</param>
 internal sealed class ClusterNodes(
     IReadOnlyList<NodeAddress> given,
     Func<NodeAddress, OperatorClient> clientOf,

@@ -23,7 +23,6 @@ internal static class Invocation
     /// <param name="json">The option with which every command prints JSON.</param>
     /// <param name="terminal">Where commands read and write.</param>
     /// <param name="arguments">What was typed.</param>
-    /// <param name="cancellationToken">Interrupts the command.</param>
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(
         Command root,

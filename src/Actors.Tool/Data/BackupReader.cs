@@ -12,9 +12,7 @@ internal sealed class BackupReader : IStoredData, IAsyncDisposable
     private IBackupPages? _file;
     private BackupData? _data;
 
-    /// <param name="backup">The backup.</param>
     /// <param name="tell">Gets how far the backup is read.</param>
-    /// <param name="time">The clock.</param>
     public BackupReader(IBackup backup, Action<string> tell, TimeProvider time)
     {
         _backup = backup;

@@ -5,7 +5,6 @@ namespace Actors.Tool;
 /// <summary>The data of a cluster through any of its nodes. Calls stay with one node until it fails, and then go on at the next.</summary>
 /// <param name="nodes">Finds the nodes.</param>
 /// <param name="timeout">How long a call is repeated after its first failure.</param>
-/// <param name="time">The clock.</param>
 internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, TimeSpan timeout, TimeProvider time) : ILiveData
 {
     private static readonly TimeSpan RoundDelay = TimeSpan.FromMilliseconds(200);
@@ -71,7 +70,6 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
     }
 
     /// <param name="call">Gets a node, and whether an earlier attempt has failed.</param>
-    /// <param name="cancellationToken">Ends the attempts.</param>
     private async Task<T> AskAsync<T>(Func<ILiveData, bool, Task<T>> call, CancellationToken cancellationToken)
     {
         var all = await nodes.Value;

@@ -42,7 +42,6 @@ internal sealed class ListOptions
     /// <param name="source">The list.</param>
     /// <param name="form">How its items are shown.</param>
     /// <param name="whyEmpty">What to tell a person if it has none.</param>
-    /// <param name="cancellationToken">Ends the list.</param>
     public async Task<Answer> PrintAsync<T>(
         ParseResult parsed,
         PageSource<T> source,

@@ -27,7 +27,6 @@ internal static class Pages
     /// <param name="after">The token to begin with; null for the begin.</param>
     /// <param name="limit">The most items in all.</param>
     /// <param name="pageMax">The most items of a page.</param>
-    /// <param name="cancellationToken">Ends the list.</param>
     public static async IAsyncEnumerable<Page<T>> ReadAsync<T>(
         this PageSource<T> source,
         string? after,

@@ -15,7 +15,6 @@ internal static class ImportFile
     /// <param name="name">For the begin of a message.</param>
     /// <param name="states">Gets its states.</param>
     /// <param name="tell">Gets how far it is.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
     /// <exception cref="UsageException">The file is bad.</exception>
     public static async Task ReadAsync(
         Stream file,

@@ -16,7 +16,6 @@ internal interface IMapAccess : IAsyncDisposable
     /// <param name="prefix">What the keys begin with.</param>
     /// <param name="after">The version behind which to begin; null for the items that are present, and then their changes.</param>
     /// <param name="tell">Gets each change once, in order.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     Task WatchAsync(string prefix, long? after, Action<MapChange> tell, CancellationToken cancellationToken);
 
     /// <summary>Sets an item.</summary>
@@ -26,7 +25,6 @@ internal interface IMapAccess : IAsyncDisposable
     Task<KeyValueResult> SetAsync(MapItem item, MapCondition condition, CancellationToken cancellationToken);
 
     /// <summary>Removes an item.</summary>
-    /// <param name="key">The key.</param>
     /// <param name="version">Only if the item has this version; any if null.</param>
     /// <param name="cancellationToken">Ends the call. The item may be removed all the same.</param>
     Task<KeyValueResult> RemoveAsync(string key, long? version, CancellationToken cancellationToken);

@@ -4,7 +4,6 @@ using Actors.Log.KeyValues;
 namespace Actors.Tool;
 
 /// <summary>Runs a command whose body asks the map.</summary>
-/// <param name="command">The command.</param>
 /// <param name="body">Gets what was typed, and opens the map when it needs it.</param>
 internal delegate void MapHandler(Command command, Func<ParseResult, Func<Task<IMapAccess>>, CancellationToken, Task<Answer>> body);
 

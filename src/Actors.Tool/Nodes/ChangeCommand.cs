@@ -24,7 +24,6 @@ internal sealed record ChangeCommand(
     /// <summary>Makes the command.</summary>
     /// <param name="runner">Runs it.</param>
     /// <param name="program">The program that has it.</param>
-    /// <param name="name">Its name.</param>
     /// <param name="description">For the help.</param>
     /// <param name="what">Its argument.</param>
     /// <param name="of">The change that the argument names.</param>

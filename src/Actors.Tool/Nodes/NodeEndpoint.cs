@@ -3,7 +3,6 @@ using System.Globalization;
 namespace Actors.Tool;
 
 /// <summary>Where a node is.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Host">A host name or an address.</param>
 /// <param name="Port">Its base port; the gateway for clients is the one above.</param>
 internal sealed record NodeEndpoint(string Name, string Host, int Port)

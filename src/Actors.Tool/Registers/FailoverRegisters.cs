@@ -10,7 +10,6 @@ namespace Actors.Tool;
 /// <param name="nodes">The registers through each node.</param>
 /// <param name="timeout">How long a call may take in all.</param>
 /// <param name="attemptMax">How long to wait for one node.</param>
-/// <param name="time">The clock.</param>
 internal sealed class FailoverRegisters(IReadOnlyList<IRegisters> nodes, TimeSpan timeout, TimeSpan attemptMax, TimeProvider time)
     : IRegisters
 {

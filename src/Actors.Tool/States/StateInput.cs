@@ -15,7 +15,6 @@ internal sealed class StateInput(string name, byte[] bytes)
 
     /// <param name="value">JSON, a file or <c>-</c>; null if none is given.</param>
     /// <param name="terminal">Has the standard input.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
     /// <exception cref="UsageException">It cannot be read.</exception>
     public static async Task<StateInput> ReadAsync(string? value, Terminal terminal, CancellationToken cancellationToken)
     {

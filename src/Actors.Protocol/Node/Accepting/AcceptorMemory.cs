@@ -53,7 +53,6 @@ internal sealed class AcceptorMemory(IRegisterStore store)
 
     /// <summary>What an acceptor holds. A slot that was forgotten must not look like one that was never heard of: it would be open for
     /// another value.</summary>
-    /// <param name="key">The register.</param>
     /// <param name="expected">A proposal that it probably holds: see <see cref="WireReader.Expected"/>.</param>
     public AcceptorState Read(RegisterKey key, Proposal? expected = null) =>
         SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || IsTrimmed(key)

@@ -96,7 +96,6 @@ internal sealed class NodeRules
 
     /// <summary>A request of the present epoch.</summary>
     /// <param name="seen">The node whose store it tells what was seen of; null for none.</param>
-    /// <param name="messages">The messages.</param>
     public AcceptorRequest Request(string? seen, params IReadOnlyList<RegisterMessage> messages)
     {
         // What was seen of a lost store must not be told in an epoch where another one is in its place.

@@ -80,7 +80,6 @@ internal sealed class StoreGeneration(long number, Proposal? list)
 
 /// <summary>A store at one moment: see <see cref="IRegisterStore.Freeze"/>.</summary>
 /// <param name="Generation">Its generation then.</param>
-/// <param name="Rows">Its rows.</param>
 internal sealed record FrozenStore(StoreGeneration Generation, IStoreView Rows) : IDisposable
 {
     /// <summary>Reads a page with its generation.</summary>

@@ -27,7 +27,6 @@ internal sealed record InheritanceRecord(
     public long Generation => Since ?? Epoch;
 
     /// <summary>The record of a store that has inherited nothing yet in an epoch.</summary>
-    /// <param name="epoch">The epoch.</param>
     /// <param name="since">See <see cref="Since"/>.</param>
     public static InheritanceRecord Begin(long epoch, long? since) => new(epoch, null, [], HasRegisters: false, IsWhole: false, since);
 

@@ -54,7 +54,6 @@ internal sealed class StoreHistory(ClusterConfiguration present, IReadOnlyList<s
 
     /// <summary>The epoch in which a node should have inherited registers into a store that it has added later, and did not; null if the
     /// store may vote. Without them, the store would deny votes on which decisions rest.</summary>
-    /// <param name="node">The node.</param>
     /// <param name="noted">The record of that store.</param>
     /// <param name="hasVoted">Whether the store may have voted already. If 0.5 has admitted it, only proof refuses it: the whole cluster
     /// may have added the store after its last change.</param>

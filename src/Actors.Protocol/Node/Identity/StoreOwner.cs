@@ -7,7 +7,6 @@ namespace Actors.Protocol.Node.Identity;
 /// The node whose votes a store holds, and the layout and epoch in which it votes. Another layout has other acceptors or other quorums:
 /// three of five could decide differently from two of three, and no node would notice. So a store moves to later epochs only.
 /// </summary>
-/// <param name="Node">The node.</param>
 /// <param name="Nodes">The names of all nodes in ordinal order.</param>
 /// <param name="Acceptors">The number of acceptors of each register.</param>
 /// <param name="Epoch">See <see cref="ClusterLayout.Epoch"/>.</param>

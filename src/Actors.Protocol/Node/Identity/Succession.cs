@@ -62,7 +62,6 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
 
     /// <summary>Matches the registers for which a node that keeps its store must not answer yet; null if there are none. A node with new
     /// stores answers for no register at all.</summary>
-    /// <param name="node">The node.</param>
     /// <param name="noted">The inheritance record of the node's store.</param>
     public Predicate<RegisterKey>? AwaitedBy(string node, InheritanceRecord? noted) =>
         Inherits(node) && !IsNew(node) && !IsNarrowing && !(noted is { IsWhole: true } && noted.Epoch == present.Epoch)

@@ -36,7 +36,6 @@ internal static class ZoneRules
 
     /// <summary>For each node, the index of the first node of its zone. Equal results place all registers alike.</summary>
     /// <param name="nodes">In ordinal order.</param>
-    /// <param name="zones">Their zones.</param>
     public static int[] GroupsOf(IReadOnlyList<string> nodes, IReadOnlyDictionary<string, string> zones)
     {
         var (groups, firsts) = (new int[nodes.Count], new Dictionary<string, int>());

@@ -7,7 +7,6 @@ namespace Actors.Protocol.Node.Listing;
 
 /// <summary>Reads one store's answer to a <see cref="RangeRequest"/>, while the store is written. It freezes nothing, so it disturbs no
 /// backup.</summary>
-/// <param name="store">The store.</param>
 /// <param name="request">What to read.</param>
 internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
 {

@@ -62,7 +62,6 @@ internal sealed class ProposerEngine
     /// new proposer, for the same proposal, callers and deadlines. Replies to old batches are ignored.</summary>
     /// <param name="next">A decided configuration of a later epoch.</param>
     /// <param name="marks">What is known of the stores in that epoch. It takes what this engine knows.</param>
-    /// <param name="now">The time.</param>
     public void Move(ClusterLayout next, StoreMarks marks, TimeSpan now)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(next.Epoch, _peers.Layout.Epoch, nameof(next));
@@ -217,7 +216,6 @@ internal sealed class ProposerEngine
     public TimeSpan NoQuorumAfter => _options.NoQuorumAfter;
 
     /// <summary>Time has passed.</summary>
-    /// <param name="now">The time.</param>
     /// <param name="wasStalled">Whether this process was too busy to read answers within <see cref="NoQuorumAfter"/>. Then silence ends no
     /// call before its deadline.</param>
     public void OnTimer(TimeSpan now, bool wasStalled = false)

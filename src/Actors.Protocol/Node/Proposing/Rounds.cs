@@ -15,9 +15,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     public Operation? TakeEnded() => _ended.TryDequeue(out var operation) ? operation : null;
 
     /// <summary>Sends the first messages of an operation.</summary>
-    /// <param name="operation">The operation.</param>
     /// <param name="owned">Its key, if its caller owns the slot.</param>
-    /// <param name="now">The time.</param>
     public void Begin(Operation operation, SystemKey? owned, TimeSpan now)
     {
         // Proposals that never wait for a silent node would never notice that it is silent.

@@ -20,7 +20,6 @@ internal sealed class ClasslessStates(SiloRegisters silo, StateListing states, [
     private const char Last = '\x7f';
 
     /// <param name="classes">The grain types that have one.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>By type: the count, and whether there may be more.</returns>
     public async Task<Dictionary<string, (long States, bool HasMore)>> CountAsync(
         HashSet<string> classes,

@@ -125,7 +125,6 @@ internal sealed class DataServices(
     /// <summary>The active silos with the class. One that has not answered may have it.</summary>
     /// <param name="grain">The id of a grain, as it is stored.</param>
     /// <param name="patience">How long to wait for such a silo. It does not wait for one that is known to lack the class.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     public async Task<List<RunningSilo>> HostsOfAsync(string grain, TimeSpan patience, CancellationToken cancellationToken)
     {
         var known = manifests.Current.Silos;

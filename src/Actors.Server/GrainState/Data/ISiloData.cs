@@ -10,6 +10,5 @@ internal interface ISiloData : ILiveData
     /// <param name="prefix">What the names begin with.</param>
     /// <param name="after">The token of the page before; null for the first page.</param>
     /// <param name="limit">The most names, 1 to 10,000.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     Task<LogPage> ListLogsAsync(string prefix, string? after, int limit, CancellationToken cancellationToken);
 }

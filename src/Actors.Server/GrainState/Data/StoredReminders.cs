@@ -31,7 +31,6 @@ internal sealed class StoredReminders(
 
     /// <summary>A keeper that answers, this silo if possible; null if there is none.</summary>
     /// <param name="serviceId">That of the table; null for any.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
     public async Task<RunningSilo?> FindKeeperAsync(string? serviceId, CancellationToken cancellationToken) =>
         await silos.ChooseAsync((await silos.RunningAsync(FeatureKinds.Reminders, serviceId, cancellationToken))[""], cancellationToken);
 

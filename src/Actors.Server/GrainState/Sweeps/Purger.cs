@@ -13,10 +13,8 @@ namespace Actors.Server.Sweeps;
 
 /// <summary>Has the logs of cleared states purged, if the silos consent. Reports purges that have waited long.</summary>
 /// <param name="host">The node that runs the sweep.</param>
-/// <param name="options">Its options.</param>
 /// <param name="consent">Asks the silos.</param>
 /// <param name="health">Counts.</param>
-/// <param name="time">The clock.</param>
 internal sealed class Purger(
     RegisterHost host,
     IOptions<WriteOnceOptions> options,

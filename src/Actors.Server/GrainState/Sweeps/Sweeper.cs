@@ -35,7 +35,6 @@ internal sealed class Sweeper(
     /// <summary>Runs a whole pass on this node, at the full rate of lists. It begins after the call, and ends one in the
     /// background.</summary>
     /// <param name="onLogs">Is told now and then how many logs of states it has passed.</param>
-    /// <param name="cancellationToken">Ends the pass.</param>
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
     /// <exception cref="NotSupportedException">The cluster has not reached the format of lists.</exception>
     public async Task<SweepResult> RunAsync(Action<long>? onLogs, CancellationToken cancellationToken)

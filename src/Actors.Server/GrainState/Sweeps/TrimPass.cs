@@ -10,7 +10,6 @@ namespace Actors.Server.Sweeps;
 /// <summary>Takes the next logs of cleared states. The pass waits for it, and two nodes may sweep at the same time.</summary>
 /// <param name="logs">As the stores showed them some time ago: each may have been written since.</param>
 /// <param name="isLast">Whether the pass has no more. It makes this call also without logs.</param>
-/// <param name="cancellationToken">Ends the pass.</param>
 /// <returns>Why names stay; null if none does, or only those that are meant to.</returns>
 internal delegate Task<string?> Collector(IReadOnlyList<ClearedLog> logs, bool isLast, CancellationToken cancellationToken);
 

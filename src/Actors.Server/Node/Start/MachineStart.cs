@@ -9,7 +9,6 @@ namespace Actors.Server.Node.Start;
 /// silo that cannot follow the machine is never ready.</summary>
 /// <param name="read">Reads the machine.</param>
 /// <param name="options">The options of the registers.</param>
-/// <param name="time">The clock.</param>
 internal sealed class MachineStart(Func<CancellationToken, Task> read, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>,
         IDisposable

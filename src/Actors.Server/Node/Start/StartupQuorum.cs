@@ -21,7 +21,6 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
 
     /// <summary>Asks the other nodes until enough of them answer, and returns the engine's next step.</summary>
     /// <param name="engine">Judges the answers.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<StartStep> WaitAsync(StartEngine engine, CancellationToken cancellationToken) =>
         UntilAsync(
             () => engine.Start,
@@ -33,7 +32,6 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
     /// <summary>Asks the other nodes for the cluster of a node with an unused store.</summary>
     /// <param name="find">Finds the cluster in their answers; null if they do not tell it yet.</param>
     /// <param name="joins">Whether the node waits until a cluster adds it.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<ClusterIdentity> FindAsync(
         Func<IReadOnlyList<NodeDescription>, ClusterIdentity?> find,
         bool joins,
