@@ -39,6 +39,10 @@ internal static class ProblemNames
         DiskNearlyFull = "disk-nearly-full",
         BackupOld = "backup-old",
         BackupMissing = "backup-missing",
+        BackupDamaged = "backup-damaged",
+        BackupClock = "backup-clock",
+        BackupKept = "backup-kept",
+        Drill = "drill",
         CleanupBehind = "cleanup-behind",
         CompactionFailed = "compaction-failed",
         CompactionOverdue = "compaction-overdue",
@@ -74,5 +78,14 @@ internal static class ProblemNames
 
     /// <summary>Whether a problem of this name is only worth knowing.</summary>
     public static bool IsNotice(string name) =>
-        name is SilosDiffer or LayoutFragile or ZonesUneven or SingleNode or ClassMissing or BackupMissing or ProviderUnused;
+        name
+            is SilosDiffer
+                or LayoutFragile
+                or ZonesUneven
+                or SingleNode
+                or ClassMissing
+                or BackupMissing
+                or BackupKept
+                or Drill
+                or ProviderUnused;
 }

@@ -45,6 +45,16 @@ public sealed record ClusterStatus
     /// <summary>The id of the cluster: <c>ClusterOptions.ClusterId</c>. Null from nodes of earlier versions.</summary>
     public string? ClusterId { get; init; }
 
+    /// <summary>The random id that the cluster has drawn. It survives replaced disks and restores, and backups carry it. Null if the node
+    /// has not reached a quorum, and from nodes before 0.7.</summary>
+    public string? Identity { get; init; }
+
+    /// <summary>The id of the cluster's timeline: each restore begins a new one. Null if <see cref="Identity"/> is.</summary>
+    public string? Timeline { get; init; }
+
+    /// <summary>Whether the cluster is a restore drill, which runs no background work of the application until it is promoted.</summary>
+    public bool IsDrill { get; init; }
+
     /// <summary>How many nodes keep each register.</summary>
     public int Acceptors { get; init; } = 3;
 

@@ -22,6 +22,9 @@ internal sealed class StoreHold(TimeSpan max, string? reader) : IDisposable
     /// <summary>The epoch of the acceptors.</summary>
     public long Epoch { get; private set; }
 
+    /// <summary>The store's count of durable writes.</summary>
+    public long Sequence { get; private set; }
+
     /// <summary>The last note in <see cref="View"/>, if there is a reader.</summary>
     public NoteCursor Cursor { get; private set; }
 
@@ -44,7 +47,7 @@ internal sealed class StoreHold(TimeSpan max, string? reader) : IDisposable
     {
         if (reader is not null)
             Cursor = engine.OpenNotes().Bookmark(reader, Guid.NewGuid());
-        (_view, Epoch) = (engine.Freeze(), engine.Epoch);
+        (_view, Epoch, Sequence) = (engine.Freeze(), engine.Epoch, engine.Mark.Sequence);
         _begun.SetResult();
         _wasHeld.SetResult(_released.Wait(max));
     }

@@ -4,6 +4,7 @@ using Actors.Runtime;
 using Actors.Server.Background;
 using Actors.Server.Scheduling;
 using Actors.Server.Sharing;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -18,6 +19,7 @@ internal sealed partial class ScheduleService(
     ScheduleStore store,
     IServiceProvider services,
     IOptionsMonitor<ScheduleOptions> options,
+    DrillGate drill,
     JobHost host,
     ILoggerFactory loggers
 ) : ServingWork(host, "schedules")
@@ -31,11 +33,12 @@ internal sealed partial class ScheduleService(
 
     private NodeTime NodeTime => field ??= ActivatorUtilities.CreateInstance<NodeTime>(services);
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        await drill.PassAsync(stoppingToken);
         store.Serve();
         _silos?.Follow(_ => store.Wake());
-        return Task.WhenAll(jobs.Select(job => RunAsync(job, stoppingToken)));
+        await Task.WhenAll(jobs.Select(job => RunAsync(job, stoppingToken)));
     }
 
     private async Task RunAsync(AddedJob job, CancellationToken stopping)

@@ -5,6 +5,7 @@ using Actors.Scheduling;
 using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Scheduling;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -62,6 +63,7 @@ public static class ScheduleServiceCollectionExtensions
         services.TryAddSingleton<ScheduleStore>();
         services.TryAddSingleton<ISchedules, ScheduleBoard>();
         services.TryAddSingleton<JobHost>();
+        services.TryAddSingleton<DrillGate>();
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IProblemSource, ScheduleProblems>());
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, ScheduleService>());
         return services;

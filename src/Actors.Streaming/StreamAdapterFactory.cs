@@ -6,6 +6,7 @@ using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Actors.Server.Sharing;
+using Actors.Server.Timelines;
 using Actors.Streaming.Agents;
 using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
@@ -176,7 +177,10 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
             logger
         );
         var overdue = new OverdueEvents(log, cache, Failures, agents.MaxEventDeliveryTime, _serializer, _time, logger);
-        _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time, logger);
+        _delivered[queueId] = new StreamQueue(log, recorder, cache, overdue, _serializer, _time, logger)
+        {
+            Drill = _services.GetService<DrillGate>(),
+        };
         var agent = PullingAgent.TakeOver(_services, Name, cache);
         if (queueId == _mapper.GetAllQueues().First())
         {

@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
+using Actors.Server.Timelines;
 using Actors.Streaming.Agents;
 using Actors.Streaming.Failures;
 using Actors.Streaming.Orleans10;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Streaming;
 
@@ -38,7 +40,7 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
                 .GetOrAdd(number, _ => new(provider.SlotsOf($"{number}"), provider.SlotsOf($"{number}/progress"), _time))
                 .LookAsync(cancellationToken)
                 .ConfigureAwait(false);
-        return age < _bound
+        return age < _bound || (services.GetService<DrillGate>() is { } drill && await drill.IsDrillAsync().ConfigureAwait(false))
             ? null
             : new(
                 ProblemNames.StreamDelayed,

@@ -53,6 +53,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         register.Add(RegisterListCommand.Create(data));
         var operations = OperatorCommands(runner, program).ToList();
         operations.Single(command => command.Name == "backup").Add(BackupExpectCommand.Create(runner, program));
+        operations.Insert(operations.FindIndex(command => command.Name == "restore") + 1, PromoteCommand.Create(runner, program));
         return new ToolCommand(
             Name,
             "Operates the cluster of any application with UseWriteOnce.",

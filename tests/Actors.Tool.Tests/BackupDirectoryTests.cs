@@ -53,6 +53,15 @@ public sealed class BackupDirectoryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_backup_of_another_cluster_stays()
+    {
+        File.Move((await new FakeChains(TimeSpan.FromDays(1)).WriteAsync(_directory.Path, 0)).PathOf(0), PathOf("backup-1"));
+        Assert.Equal(0, await KeepAsync(1));
+        Assert.Contains("backup-1", Files);
+        Assert.Contains("of cluster production", _tool.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Other_files_stay()
     {
         await WriteAsync("before-upgrade", "backup-monday", "backup-1.gz", "shop-backup-1");

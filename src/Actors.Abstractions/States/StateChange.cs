@@ -28,6 +28,11 @@ internal sealed record StateChange(
     [Id(6)]
     public bool IsRevert { get; init; }
 
+    /// <summary>For the undo of a clear: the lineage that the state's tombstone must have, also in a dry run. After any other clear, or
+    /// after a purge, the change is a conflict, because a customer may have been erased.</summary>
+    [Id(7)]
+    public uint? ClearedLineage { get; init; }
+
     /// <summary>Its outcome if it is made.</summary>
     public StateChangeOutcome Effect =>
         Bytes is null ? StateChangeOutcome.Cleared

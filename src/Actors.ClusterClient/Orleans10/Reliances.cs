@@ -70,6 +70,13 @@ internal static class Reliances
             Core,
             "Orleans.Runtime.Constants StreamPullingAgentType=sys.svc.stream.agent"
         ),
+        new(
+            "DrillCalls",
+            GuardsData: true,
+            "a restore drill could run durable jobs",
+            "Orleans.DurableJobs",
+            "Orleans.DurableJobs.IDurableJobReceiverExtension HandleDurableJobAsync(IJobRunContext,CancellationToken)"
+        ),
     ];
 
     public static Reliance[] OfLease { get; } =

@@ -28,6 +28,8 @@ internal static class StateReplacement
         var etag = latest.ETag;
         if (etag != change.ETag && !change.IsDryRun && (!isSame || change.IsStrict))
             return Conflict(change, etag);
+        if (!isSame && change.ClearedLineage is { } cleared && (latest.Record is null || StateLineage.Of(latest.Record.Id) != cleared))
+            return Conflict(change, etag);
         var outcome =
             isSame ? StateChangeOutcome.Unchanged
             : change.Bytes is null ? StateChangeOutcome.Cleared

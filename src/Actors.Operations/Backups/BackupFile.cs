@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
+using Actors.Protocol.Node.Identity;
 
 namespace Actors.Operations;
 
@@ -83,7 +84,7 @@ internal sealed class BackupFile : IBackupPages
     public BackupFile RequireFull() =>
         Link?.Number > 0
             ? throw new BackupException(
-                $"{Name} is an increment. Name the directory of the backups, and the time {Moments.Show(Header.TakenAt)}."
+                $"{Name} is an increment. Name the directory of the backups, and give --at {RestoreRecord.MomentOf(Header.Id)}."
             )
             : this;
 
@@ -143,6 +144,34 @@ internal sealed class BackupFile : IBackupPages
             throw Cut();
         (_hash, Bytes, Stream.Position) = (frame[..SHA256.HashSizeInBytes], begin, begin);
         return await ReadEndAsync(cancellationToken);
+    }
+
+    /// <summary>Finds the timeline among the registers, by binary searches over the pages. Call it before any page is read.</summary>
+    /// <returns>Null if the file lacks these registers.</returns>
+    /// <inheritdoc cref="ReadEndAsync" path="/exception"/>
+    public async Task<Timeline?> FindTimelineAsync(CancellationToken cancellationToken)
+    {
+        var parts = new List<(long At, byte[] HashBefore)>();
+        while (await ReadAsync(FrameBytes, cancellationToken) is { } frame && Stream.Position < Stream.Length)
+        {
+            parts.Add((Bytes, _hash));
+            (Bytes, _hash) = (Stream.Seek(BinaryPrimitives.ReadUInt32BigEndian(frame), SeekOrigin.Current), frame[sizeof(int)..]);
+        }
+        return await Timeline.ReadAsync(async key =>
+        {
+            // The last part in the file of a chain is no page.
+            for (var (first, end) = (0, parts.Count - (Link is null ? 0 : 1)); first < end; )
+            {
+                var middle = (first + end) / 2;
+                (Bytes, _hash) = parts[middle];
+                Stream.Position = Bytes;
+                var page = await ReadAsync(cancellationToken);
+                if (page.Registers.FirstOrDefault(register => register.Key == key).Value is { } found)
+                    return found.Chosen;
+                (first, end) = page.Upto?.CompareTo(key) < 0 ? (middle + 1, end) : (first, middle);
+            }
+            return null;
+        });
     }
 
     private async Task<BackupFile> BeginAsync(CancellationToken cancellationToken)

@@ -12,6 +12,8 @@ namespace Actors.Operations;
 /// <param name="Format">The format in which they wrote: a cluster that does not read it refuses the backup.</param>
 /// <param name="Losses">The register that says what may be missing, if this is what was left of a cluster; null if nothing is.</param>
 /// <param name="Stores">The ids of some stores of the cluster, which tell it from any other; null before 0.6.</param>
+/// <param name="Timeline">The cluster's timeline; null in single backups and before 0.7, where only the registers show it.</param>
+/// <param name="Sequences">By node, its store's count of writes, which orders the backups of an epoch; null before 0.7.</param>
 internal sealed record BackupHeader(
     Guid Id,
     DateTimeOffset TakenAt,
@@ -20,7 +22,9 @@ internal sealed record BackupHeader(
     long Epoch,
     int Format,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Losses = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<Guid>? Stores = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<Guid>? Stores = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Timeline? Timeline = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, long>? Sequences = null
 );
 
 /// <summary>The parts of a backup that are JSON.</summary>

@@ -1,5 +1,6 @@
 using Actors.GrainState.Purges;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Operations;
@@ -25,6 +26,12 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     /// <summary>Whether restored states keep their age. By default they get their full <c>ExpireAfter</c> again: they may have been in use
     /// until the loss, however old the backup is.</summary>
     public bool KeepsAges { get; init; }
+
+    /// <summary>Whether a restore gives a drill.</summary>
+    public bool IsDrill { get; init; }
+
+    /// <summary>Gets the <see cref="RestoredWork"/>, before the restored cluster opens.</summary>
+    public Action<IReadOnlyList<string>>? OnOpening { get; init; }
 
     /// <summary>Backs the cluster up.</summary>
     /// <param name="backup">Gets the backup.</param>
@@ -57,12 +64,15 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     {
         long? total = backup.Size is null ? null : await backup.VerifyAsync(progress, cancellationToken);
         using var pages = await backup.OpenAsync(cancellationToken);
-        var attempt = await node.BeginRestoreAsync(pages.Header.Id, pages.Header.Format, cancellationToken);
-        var (registers, expiring) = (0L, 0L);
+        // A node of 0.6 knows no drills, and refuses this format.
+        var format = IsDrill ? Math.Max(pages.Header.Format, FormatRange.Fourth) : pages.Header.Format;
+        var attempt = await node.BeginRestoreAsync(pages.Header.Id, format, IsDrill, cancellationToken);
+        var (registers, expiring, work) = (0L, 0L, new RestoredWork());
         var sending = Task.CompletedTask;
         for (var isWhole = false; !isWhole; )
         {
             var page = await pages.ReadAsync(cancellationToken);
+            work.Take(page);
             expiring += page.Registers.Count(register => NoteIn(register) is not null);
             if (!KeepsAges)
                 page = page with { Registers = [.. page.Registers.Select(WithoutAge)] };
@@ -81,6 +91,7 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
             );
         }
         await sending;
+        OnOpening?.Invoke(work.Names);
         await node.EndRestoreAsync(attempt.Id, cancellationToken);
         return BackupSummary.Of(pages, registers) with { ExpiringStates = expiring };
     }

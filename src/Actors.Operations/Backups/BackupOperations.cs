@@ -42,7 +42,7 @@ internal static class BackupOperations
     public static readonly Operation<Restore, BegunRestore> BeginRestore = Step<Restore, BegunRestore>(
         "POST cluster/restores",
         new("Prepares a new cluster for a backup", "All nodes must run, and nothing may be decided yet. From now on no register answers."),
-        restore => $"restore backup {restore.Backup}"
+        restore => $"restore backup {restore.Backup}{(restore.Drill ? " as a drill" : "")}"
     );
 
     /// <summary>A restore has thousands of parts, so the audit log has only its beginning and its end.</summary>
@@ -56,6 +56,15 @@ internal static class BackupOperations
         new("Ends the restore: registers answer"),
         restore => $"end restore {restore.Id}"
     );
+
+    public static readonly Operation<Nothing, bool> Promote = new("POST cluster/promote")
+    {
+        Subject = _ => "promote the restore drill",
+        Outcome = wasDrill => wasDrill ? null : "unchanged",
+        IsRetrySafe = true,
+        Failures = FailureStyle.Nodes,
+        IfUnknown = "The node runs an earlier release, which has no restore drills.",
+    };
 
     public static readonly Change<Interval> Expect = new("POST cluster/backups/expect")
     {
@@ -97,7 +106,11 @@ internal static class BackupOperations
 
     public sealed record Page(Guid Id, [Description("The last key of the part before.")] string? After = null);
 
-    public sealed record Restore([Description("The id of the backup.")] Guid Backup, [Description("The backup's format.")] int Format);
+    public sealed record Restore(
+        [Description("The id of the backup.")] Guid Backup,
+        [Description("The backup's format.")] int Format,
+        [Description("Whether the cluster becomes a restore drill.")] bool Drill = false
+    );
 
     public sealed record Part(Guid Id, ReadOnlyMemory<byte> Body);
 

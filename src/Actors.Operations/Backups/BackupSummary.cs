@@ -1,3 +1,5 @@
+using Actors.Protocol.Node.Identity;
+
 namespace Actors.Operations;
 
 /// <summary>What a backup has.</summary>
@@ -5,6 +7,9 @@ public sealed record BackupSummary
 {
     /// <summary>When the backup was begun: all that was decided before is in it.</summary>
     public DateTimeOffset TakenAt { get; init; }
+
+    /// <summary>The id of the backup's moment, which a restore accepts in place of a time.</summary>
+    public string? Moment { get; init; }
 
     /// <summary>The registers, slots of logs among them.</summary>
     public long Registers { get; init; }
@@ -18,10 +23,14 @@ public sealed record BackupSummary
     /// <summary>After a restore, about how many states count towards their <c>ExpireAfter</c>; otherwise 0.</summary>
     public long ExpiringStates { get; init; }
 
+    /// <summary>After a restore from a directory, why the moment may not be the one that was meant; otherwise null.</summary>
+    public string? Warning { get; init; }
+
     internal static BackupSummary Of(IBackupPages backup, long registers) =>
         new()
         {
             TakenAt = backup.Header.TakenAt,
+            Moment = RestoreRecord.MomentOf(backup.Header.Id),
             Registers = registers,
             Bytes = backup.Bytes,
             Losses = backup.Header.Losses,

@@ -27,17 +27,36 @@ internal sealed record ChainLink(
 /// <param name="Ended">Earlier chains of the follower, for which the nodes need no more notes.</param>
 /// <param name="Cluster">The cluster of the follower's earlier backups; null if it has none.</param>
 /// <param name="Parent">The position that an increment continues; null for a base.</param>
+/// <param name="Timelines">All timelines in the follower's directory; null from 0.6.</param>
+/// <param name="Timeline">The id of the timeline that an increment continues; null if that is not known.</param>
+/// <param name="Report">What the status is to show; null from 0.6.</param>
 internal sealed record CutRequest(
     Guid Chain,
     TimeSpan Every,
     IReadOnlyList<Guid> Ended,
     Guid? Cluster = null,
-    ChainPosition? Parent = null
+    ChainPosition? Parent = null,
+    IReadOnlyList<Timeline>? Timelines = null,
+    string? Timeline = null,
+    FollowerReport? Report = null
 );
+
+/// <summary>What a follower knows, and the nodes do not. Each part is a text for operators, or null if all is well.</summary>
+/// <param name="Damage">The damaged files, and the moments that are lost.</param>
+/// <param name="Clock">The clocks that are wrong.</param>
+/// <param name="Kept">What stays beyond the retention.</param>
+internal sealed record FollowerReport(string? Damage = null, string? Clock = null, string? Kept = null);
 
 /// <summary>The answer to a <see cref="CutRequest"/>.</summary>
 /// <param name="Cluster">The id of the cluster's setup.</param>
 /// <param name="Header">The backup that can be read now; null if the chain cannot continue.</param>
 /// <param name="Start">For a base: see <see cref="ChainLink.Start"/>.</param>
 /// <param name="NeedsBase">Why a new chain must begin. With a header, the old one can continue meanwhile.</param>
-internal sealed record BegunCut(Guid Cluster, BackupHeader? Header = null, ChainPosition? Start = null, string? NeedsBase = null);
+/// <param name="Clocks">By node, its time at the cut; null from 0.6.</param>
+internal sealed record BegunCut(
+    Guid Cluster,
+    BackupHeader? Header = null,
+    ChainPosition? Start = null,
+    string? NeedsBase = null,
+    IReadOnlyDictionary<string, DateTimeOffset>? Clocks = null
+);

@@ -33,7 +33,7 @@ internal interface IBackupNode
     /// <param name="format">The format in which it is written.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>
-    Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken);
+    Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, bool isDrill, CancellationToken cancellationToken);
 
     /// <summary>Restores the next page.</summary>
     /// <inheritdoc cref="BeginBackupAsync" path="/exception"/>

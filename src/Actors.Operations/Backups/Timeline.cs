@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using Actors.Protocol.Log;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
 namespace Actors.Operations;
@@ -14,9 +15,6 @@ namespace Actors.Operations;
 /// <param name="IsDrill">Whether the last restore was a drill that has not been promoted.</param>
 internal sealed record Timeline(string Cluster, IReadOnlyList<long> Restores, Guid? Branch = null, bool IsDrill = false)
 {
-    /// <summary>The hexadecimal digits in the id of a cluster, a timeline or a moment.</summary>
-    public const int IdLength = 12;
-
     // No machine gives out more numbers in a second. The result stays below 2^53 for a century, so JSON can represent it.
     private const double NumbersPerSecond = 1 << 20;
 
@@ -65,5 +63,5 @@ internal sealed record Timeline(string Cluster, IReadOnlyList<long> Restores, Gu
     private static string IdOf(string cluster, IEnumerable<long> restores) =>
         HashOf([.. Encoding.UTF8.GetBytes(cluster), .. RestoreHistory.Encode(restores).Bytes.Span]);
 
-    private static string HashOf(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes))[..IdLength];
+    private static string HashOf(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes))[..RestoreRecord.IdLength];
 }

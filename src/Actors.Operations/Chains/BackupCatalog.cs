@@ -1,22 +1,69 @@
 using System.Text.RegularExpressions;
+using Actors.Protocol.Node.Identity;
 
 namespace Actors.Operations;
 
 /// <summary>The moments that a directory can restore: those of its chains, and its single backups.</summary>
-/// <param name="Path">The directory.</param>
-/// <param name="Chains">Its chains, by their beginning.</param>
-/// <param name="Moments">What can be restored, by time.</param>
-/// <param name="Problems">A message for each bad file.</param>
-internal sealed partial record BackupCatalog(
-    string Path,
-    IReadOnlyList<BackupChain> Chains,
-    IReadOnlyList<BackupMoment> Moments,
-    IReadOnlyList<string> Problems
-)
+internal sealed partial class BackupCatalog
 {
-    /// <summary>The neighbouring moments between which a follower has missed more than one cut.</summary>
-    public IEnumerable<(BackupMoment From, BackupMoment To)> Gaps =>
-        Moments.Zip(Moments.Skip(1)).Where(pair => pair.Second.TakenAt - pair.First.TakenAt > 2.5 * pair.First.Link?.Every);
+    public BackupCatalog(string path, IEnumerable<BackupChain> chains, IEnumerable<BackupMoment> singles, DateTimeOffset now)
+    {
+        var all = chains.OrderBy(chain => chain.BeganAt).ToList();
+        foreach (var setup in all.Where(chain => chain.Last is not null).GroupBy(chain => chain.Last!.Link!.Cluster))
+        {
+            var assumed = setup.LastOrDefault(chain => chain.OwnTimeline is not null)?.OwnTimeline;
+            foreach (var chain in setup)
+                chain.Timeline = assumed ?? new($"{setup.Key:N}"[..RestoreRecord.IdLength], []);
+        }
+        var starts = MomentOrder.Merge([
+            .. from chain in all where chain.Last is not null select new[] { chain.Files.ElementAtOrDefault(0) ?? chain.Last },
+        ]);
+        (Path, Now, Chains) = (path, now, [.. all.Where(chain => chain.Last is null), .. starts.Select(start => start.Chain!)]);
+        Runs = [.. Chains.Select(chain => chain.Moments).Where(run => run.Count > 0), .. singles.Select(single => new[] { single })];
+    }
+
+    /// <summary>The directory.</summary>
+    public string Path { get; }
+
+    public DateTimeOffset Now { get; }
+
+    /// <summary>The chains, in the order in which they began. Those without a readable file come first.</summary>
+    public IReadOnlyList<BackupChain> Chains { get; }
+
+    /// <summary>The moments of each chain that has any, and each single backup.</summary>
+    public IReadOnlyList<IReadOnlyList<BackupMoment>> Runs { get; }
+
+    /// <summary>What can be restored, of all timelines.</summary>
+    public IReadOnlyList<BackupMoment> Moments => field ??= MomentOrder.Merge(Runs);
+
+    /// <summary>A message for each bad file.</summary>
+    public IReadOnlyList<string> Problems
+    {
+        get => [.. Chains.Select(chain => chain.Problem).OfType<string>(), .. field ?? []];
+        private init;
+    }
+
+    /// <summary>The last file of each timeline, even if a damaged file comes before it.</summary>
+    public IReadOnlyList<BackupMoment> Ends =>
+        field ??= [
+            .. from last in Runs.Select(run => run[^1]).Union(Chains.Where(chain => chain.Problem is not null).Select(chain => chain.Last))
+            where last?.Timeline is not null
+            group last by last.Timeline!.Id into timeline
+            select timeline.Max(Comparer<BackupMoment>.Create(MomentOrder.Compare)),
+        ];
+
+    /// <summary>The ends that no restore has succeeded. A timeline that was backed up after the restore competes with its child.</summary>
+    public IReadOnlyList<BackupMoment> Heads =>
+        field ??= [
+            .. Ends.Where(end =>
+                !Ends.Any(later =>
+                    later.Timeline is { IsDrill: false } heir
+                    && heir.Ancestors.Contains(end.Timeline!.Id)
+                    && end.TakenAt <= heir.RestoredAt
+                    && end.TakenAt <= later.TakenAt
+                )
+            ),
+        ];
 
     /// <summary>Reads a directory of backups, the folder of one chain, or one file.</summary>
     /// <param name="path">Its path.</param>
@@ -28,7 +75,7 @@ internal sealed partial record BackupCatalog(
         try
         {
             if (File.Exists(path))
-                return new(path, [], [await ReadSingleAsync(path)], []);
+                return new(path, [], [await ReadSingleAsync(path)], DateTimeOffset.UtcNow);
             if (!Directory.Exists(path))
                 throw new BackupException($"'{path}' cannot be read: there is no such directory or file.");
             var (chains, singles, problems) = (new List<BackupChain>(), new List<BackupMoment>(), new List<string>());
@@ -43,13 +90,7 @@ internal sealed partial record BackupCatalog(
                 {
                     problems.Add(exception.Message);
                 }
-            chains.Sort((one, other) => one.BeganAt.CompareTo(other.BeganAt));
-            return new(
-                path,
-                chains,
-                [.. chains.SelectMany(chain => chain.Moments).Concat(singles).OrderBy(moment => moment.TakenAt)],
-                [.. chains.Select(chain => chain.Problem).OfType<string>(), .. problems]
-            );
+            return new(path, chains, singles, DateTimeOffset.UtcNow) { Problems = problems };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -58,9 +99,9 @@ internal sealed partial record BackupCatalog(
 
         async Task<BackupMoment> ReadSingleAsync(string single)
         {
-            var file = (await BackupFile.OpenAsync(single, cancellationToken)).RequireFull();
+            var moment = await BackupMoment.ReadSingleAsync(single, cancellationToken);
             await (verify?.Invoke(single) ?? Task.CompletedTask);
-            return new(single, file.Header, file.Link, new FileInfo(single).Length, null);
+            return moment;
         }
     }
 
@@ -80,33 +121,53 @@ internal sealed partial record BackupCatalog(
             ]
             : [];
 
-    /// <summary>The last moment at or before a time. A time without a fraction includes its second, because moments are shown so.</summary>
-    /// <param name="time">The time; null for the latest moment.</param>
-    /// <exception cref="BackupException">There is none, or a bad file may have had a later one.</exception>
-    public BackupMoment At(DateTimeOffset? time)
+    /// <summary>The line of succession in which a choice lies.</summary>
+    /// <param name="own">The id of a timeline that is meant by default, if the directory has it.</param>
+    /// <exception cref="BackupException">The directory lacks that line, or has several and the choice names none.</exception>
+    public BackupLine LineOf(MomentChoice choice, string? own = null)
     {
-        var limit = time ?? DateTimeOffset.MaxValue;
-        var end = limit.Ticks % TimeSpan.TicksPerSecond == 0 ? limit.AddTicks(TimeSpan.TicksPerSecond - 1) : limit;
-        // If a clock was set back, a moment that seems early enough contains one that is too late.
-        var late = Chains.SelectMany(chain => chain.Moments.SkipWhile(moment => moment.TakenAt <= end)).ToHashSet();
-        var found = Moments.LastOrDefault(moment => moment.TakenAt <= end && !late.Contains(moment));
-        var broken = Chains.LastOrDefault(chain =>
-            chain.Problem is not null
-            && !(found?.TakenAt >= chain.LastAt)
-            && (chain.Moments is [.., var good] ? good.TakenAt < limit : chain.BeganAt <= end)
-        );
-        if (broken is not null)
-            throw new BackupException(broken.Problem + (found is null ? "" : $" To go on without that file, give the time {Show(found)}."));
-        return found
-            ?? throw (
-                Moments is [var first, ..]
-                    ? new(
-                        $"'{Path}' has no backup as early as {Operations.Moments.Show(limit, TimeProvider.System)}. "
-                            + $"Its first is of {Show(first)}."
-                    )
-                    : NoBackups()
-            );
+        if (choice is { Id: { } id, Timeline: null })
+            return new(this, (Moments.FirstOrDefault(moment => moment.Id == id) ?? throw Lacks($"moment {id}")).Timeline);
+        var named = choice.Timeline?.ToLowerInvariant();
+        if (Ends.FirstOrDefault(end => end.Timeline!.Id == (named ?? own)) is { } exact)
+            return new(this, exact.Timeline);
+        var heads = Heads.Where(head => named is null || head.Timeline!.Cluster == named).ToList();
+        if (heads.Exists(head => !head.Timeline!.IsDrill))
+            heads.RemoveAll(head => head.Timeline!.IsDrill);
+        return heads switch
+        {
+            [] when named is not null => throw Lacks($"timeline or cluster {named}"),
+            [] or [_] => new(this, heads.FirstOrDefault()?.Timeline),
+            _ => throw new BackupException(
+                $"'{Path}' has the backups of "
+                    + (heads.DistinctBy(head => head.Timeline!.Cluster).Count() > 1 ? "unrelated clusters. " : "competing timelines. ")
+                    + string.Join(' ', heads.Select(Describe))
+                    + " Choose one with --timeline ID, or a moment by its id. 'actors backup list' counts their states."
+            ),
+        };
     }
+
+    /// <summary>Whether a chain has the last moment that can be restored of one of the <see cref="Heads"/>.</summary>
+    public bool IsLastOfItsLine(BackupChain chain) =>
+        Heads.Any(head =>
+            head.Timeline!.Id == chain.Timeline?.Id && new BackupLine(this, head.Timeline).Moments.LastOrDefault()?.Chain == chain
+        );
+
+    /// <summary>For people: the timeline of one of the <see cref="Ends"/>, its origin, and its last backup.</summary>
+    public string Describe(BackupMoment end)
+    {
+        var timeline = end.Timeline!;
+        var branch =
+            timeline.Branch is { } backup && RestoreRecord.MomentOf(backup) is var id
+                ? $" at {Moments.FirstOrDefault(moment => moment.Id == id)?.ToString() ?? $"moment {id}"}"
+                : "";
+        return $"The {timeline}{(timeline.Parent is { } parent ? $", restored from timeline {parent}{branch}," : "")} "
+            + $"ends at {end}, which has {Amounts.OfBytes(end.Size!.Value)}.";
+    }
+
+    /// <summary>Says that the directory lacks what a caller has named.</summary>
+    public BackupException Lacks(string what) =>
+        new(string.Join(' ', Problems.Prepend($"'{Path}' has no {what}. 'actors backup list DIR --all' shows the ids.")));
 
     /// <summary>Says why it has no moment.</summary>
     public BackupException NoBackups() =>
@@ -115,8 +176,6 @@ internal sealed partial record BackupCatalog(
                 ? $"'{Path}' has no backup yet: its first full backup is not finished."
                 : string.Join(' ', Problems.Prepend($"'{Path}' has no backups."))
         );
-
-    private static string Show(BackupMoment moment) => Operations.Moments.Show(moment.TakenAt);
 
     private static IEnumerable<ChainFolder> FoldersOf(string directory) =>
         new ChainFolder(System.IO.Path.TrimEndingDirectorySeparator(directory)) is var own

@@ -27,8 +27,25 @@ internal sealed class BackupChain(ChainFolder folder)
 
     public DateTimeOffset BeganAt => _files is [var first, ..] ? first.TakenAt : folder.NamedAt ?? default;
 
-    /// <summary>The time of its last file, good or not, as far as that is known.</summary>
-    public DateTimeOffset LastAt { get; private set; }
+    /// <summary>The last file whose ends can be read, also beyond a bad file; null if there is none.</summary>
+    public BackupMoment? Last { get; private set; }
+
+    /// <summary>The timeline that the chain's files show; null if a chain of 0.6 is too short or too damaged for that.</summary>
+    public Timeline? OwnTimeline { get; private set; }
+
+    /// <summary>The same, or else what <see cref="BackupCatalog"/> assumes. Null only without <see cref="Last"/>.</summary>
+    public Timeline? Timeline
+    {
+        get => OwnTimeline ?? field;
+        set;
+    }
+
+    /// <summary>Whether this process has read all checksums of the chain, or has written its files, and has found no fault.</summary>
+    public bool IsIntact
+    {
+        get => field && Problem is null;
+        set;
+    }
 
     /// <summary>Reads the beginning and the end of each file.</summary>
     /// <param name="folder">The folder.</param>
@@ -36,10 +53,10 @@ internal sealed class BackupChain(ChainFolder folder)
     /// <param name="cancellationToken">Ends the call.</param>
     public static async Task<BackupChain> ReadAsync(ChainFolder folder, Func<string, Task>? verify, CancellationToken cancellationToken)
     {
-        var (chain, numbers) = (new BackupChain(folder), folder.Numbers);
+        var (chain, numbers) = (new BackupChain(folder) { IsIntact = verify is not null }, folder.Numbers);
         var last = numbers is [] ? null : await TryReadAsync(folder.PathOf(numbers[^1]), cancellationToken);
         if (numbers is [] || (numbers[0] > 0 && last?.Position.IsProvisional == true))
-            return chain;
+            return new(folder);
         try
         {
             while (chain._files.Count <= numbers[^1])
@@ -53,11 +70,21 @@ internal sealed class BackupChain(ChainFolder folder)
         catch (BackupException exception)
         {
             var good = chain.Moments.LastOrDefault();
-            chain.Problem = $"{exception.Message} {BackupMoment.RestUpTo(good)}";
-            var due = good is null ? chain.BeganAt : good.TakenAt + good.Link!.Every;
-            chain.LastAt = last?.TakenAt > due && (good is null || last.Value.Chain == good.Link!.Chain) ? last.Value.TakenAt : due;
+            if (last is var (file, position) && (good is null || file.Link!.Chain == good.Link!.Chain))
+                chain.NoteLast(file, position, parent: null);
+            var upto = chain.Last?.Number == numbers[^1] ? $", up to {chain.Last}" : "";
+            var lost = Amounts.Of(numbers[^1] + 1 - chain.Moments.Count, "moment");
+            chain.Problem = $"{exception.Message} {BackupMoment.RestUpTo(good)} Lost: {lost}{upto}.";
         }
+        await chain.IdentifyAsync(cancellationToken);
         return chain;
+    }
+
+    /// <summary>Finds the timeline of a chain that nodes of 0.6 have cut. A new cluster may draw its identity after the base.</summary>
+    public async Task IdentifyAsync(CancellationToken cancellationToken)
+    {
+        foreach (var moment in Moments.TakeWhile(_ => OwnTimeline is null))
+            OwnTimeline = await moment.FindTimelineAsync(cancellationToken);
     }
 
     /// <summary>Reads an unfinished chain. Only its follower may: another reader would keep it from locking the base.</summary>
@@ -83,15 +110,26 @@ internal sealed class BackupChain(ChainFolder folder)
     /// <summary>The base is whole.</summary>
     public void Complete(BackupFile file, ChainPosition position)
     {
-        _files[0] = new(folder.PathOf(0), file.Header, file.Link, file.Bytes, null);
+        _files[0] = new(folder.PathOf(0), file.Header, file.Link, file.Bytes, null) { Chain = this, Cursors = _files[0].Cursors };
+        Last = _files[^1];
         (_whole, End) = (position, (End!.Value.Position.With(position), End.Value.Hash));
     }
 
     /// <summary>Takes the next file.</summary>
     public void Add(BackupFile file, ChainPosition position)
     {
-        _files.Add(new(folder.PathOf(_files.Count), file.Header, file.Link, file.Bytes, _files.LastOrDefault()));
-        (LastAt, End) = (file.Header.TakenAt, (_whole is null ? position : position.With(_whole), file.Hash));
+        _files.Add(NoteLast(file, position, _files.LastOrDefault()));
+        End = (_whole is null ? position : position.With(_whole), file.Hash);
+    }
+
+    private BackupMoment NoteLast(BackupFile file, ChainPosition position, BackupMoment? parent)
+    {
+        OwnTimeline = file.Header.Timeline ?? OwnTimeline;
+        return Last = new(folder.PathOf(file.Link!.Number), file.Header, file.Link, file.Bytes, parent)
+        {
+            Chain = this,
+            Cursors = position.Cursors,
+        };
     }
 
     private async Task ReadNextAsync(Func<string, Task>? verify, CancellationToken cancellationToken)
@@ -126,15 +164,12 @@ internal sealed class BackupChain(ChainFolder folder)
             ? BackupFile.OpenAsync(path, cancellationToken)
             : throw new BackupException($"'{path}' is {(file.Exists ? "empty" : "missing")}.");
 
-    private static async Task<(DateTimeOffset TakenAt, Guid Chain, ChainPosition Position)?> TryReadAsync(
-        string path,
-        CancellationToken token
-    )
+    private static async Task<(BackupFile File, ChainPosition Position)?> TryReadAsync(string path, CancellationToken token)
     {
         try
         {
             using var file = await OpenAsync(path, token);
-            return file.Link is { } link ? (file.Header.TakenAt, link.Chain, await file.SkipToEndAsync(token)) : null;
+            return file.Link is not null ? (file, await file.SkipToEndAsync(token)) : null;
         }
         catch (BackupException)
         {

@@ -24,14 +24,19 @@ internal sealed class BackupFollower(
 
     private static readonly TimeSpan AgeMax = TimeSpan.FromDays(1),
         Retry = TimeSpan.FromSeconds(2),
-        BaseRetryMax = TimeSpan.FromMinutes(10);
+        BaseRetryMax = TimeSpan.FromMinutes(10),
+        FirstPassMax = TimeSpan.FromSeconds(10);
 
     private readonly ChainWriter _writer = new(options, events, time);
+    private readonly ChainScrubber _scrubber = new(time);
+    private readonly FollowerWarnings _warnings = new(events);
     private FollowedDirectory _held = null!;
     private Guid? _cluster;
     private Guid _nextId = Guid.NewGuid();
     private BackupChain? _current;
-    private bool _isBroken;
+    private bool _isBroken,
+        _isFull;
+    private (long At, TimeSpan Took) _pruned;
     private string? _needsBase;
     private (BackupChain Chain, Task<(BackupFile File, ChainPosition Position)> Base)? _next;
     private (long At, TimeSpan Pause) _baseFailure;
@@ -59,7 +64,7 @@ internal sealed class BackupFollower(
         finally
         {
             await stopping.CancelAsync();
-            await (_next?.Base ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(_next?.Base ?? Task.CompletedTask, _scrubber.Pass).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -68,22 +73,45 @@ internal sealed class BackupFollower(
         var chains = (await BackupCatalog.ReadAsync(directory, cancellationToken)).Chains;
         if (chains.Any(chain => chain.Folder.Path == Path.TrimEndingDirectorySeparator(directory)))
             throw new BackupException($"'{directory}' is the folder of one chain. Name the directory above it.");
-        _current = chains.LastOrDefault(chain => chain.Moments.Count > 0);
-        _needsBase = chains.LastOrDefault(chain => !chain.IsUnfinished) is { } last ? last.Problem : "It is the first one.";
-        _isBroken = _needsBase is not null;
+        _held.Chains.AddRange(chains);
+        Choose(chains.LastOrDefault(chain => !chain.IsUnfinished));
         if (chains.LastOrDefault(chain => chain.IsUnfinished) is { } unfinished && await unfinished.TryResumeAsync(cancellationToken))
+        {
             _next = (unfinished, FinishAsync(unfinished, null, cancellationToken));
-        _cluster = chains.LastOrDefault(chain => chain.Files.Count > 0)?.Files[0].Link!.Cluster;
-        foreach (var chain in chains)
-            if (chain != _current && chain != _next?.Chain)
-                await TryAsync(() => Task.Run(() => _held.Retire(chain)), cancellationToken);
-            else if (chain.Problem is null)
-                events?.Report(new(BackupEventKind.Begun, $"Continues {chain.Folder.Path} after {Moments.Show(chain.LastAt)}."));
+            _held.Chains.Remove(unfinished);
+            _held.Chains.Add(unfinished);
+        }
+        foreach (var chain in chains.Where(chain => chain.IsUnfinished && chain != _next?.Chain))
+            await TryAsync(() => Task.Run(() => _held.Abandon(chain)), cancellationToken);
+        _cluster = _held.Chains.LastOrDefault(chain => chain.Last is not null)?.Last!.Link!.Cluster;
+        // A small chain is verified before it is extended. A large one must not delay the backups.
+        _scrubber.Start(_held.Chains, _current, cancellationToken);
+        await _scrubber.Pass.WaitAsync(FirstPassMax, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await TryAsync(TakeScrubbedAsync, cancellationToken);
+        foreach (var chain in new[] { _current, _next?.Chain })
+            if (chain is { Problem: null })
+                events?.Report(new(BackupEventKind.Begun, $"Continues {chain.Folder.Path} after {chain.Last}."));
+    }
+
+    private void Choose(BackupChain? chain)
+    {
+        (_current, _needsBase) = (chain, chain is null ? "It is the first one." : chain.Problem);
+        _isBroken = _needsBase is not null;
+    }
+
+    private async Task TakeScrubbedAsync()
+    {
+        if (await _scrubber.TakeAsync() is not var (known, found) || _held.Chains.IndexOf(known) is not (>= 0 and var at))
+            return;
+        _held.Chains[at] = found;
+        if (known == _current)
+            (_current, _isBroken, _needsBase) = (found, true, found.Problem ?? $"Another program has changed {found.Folder.Path}.");
     }
 
     /// <returns>Whether nothing has to be tried again soon.</returns>
     private async Task<bool> StepAsync(CancellationToken token)
     {
+        await TryAsync(TakeScrubbedAsync, token);
         var isDone = _isBroken || await TryAsync(() => ExtendCurrentAsync(_current!, token), token);
         // A failure here is not urgent, and a retry would cut the current chain again.
         if (_next is { } next)
@@ -93,6 +121,7 @@ internal sealed class BackupFollower(
                 (time.GetElapsedTime(_baseFailure.At) >= _baseFailure.Pause && await TryAsync(() => BeginAsync(reason, token), token))
                 || !_isBroken;
         await TryAsync(() => Task.Run(Prune), token);
+        _scrubber.Start(_held.Chains, _current, token);
         return isDone;
     }
 
@@ -100,6 +129,15 @@ internal sealed class BackupFollower(
     {
         var (isCut, reason) = await ExtendAsync(chain, cancellationToken);
         (_isBroken, _needsBase) = (!isCut, reason ?? _needsBase ?? WhyRenew(chain));
+        if (isCut)
+            return;
+        _scrubber.Suspect(chain);
+        // Another cluster has written the last chain, and this one has an earlier chain.
+        if (
+            chain.Last!.Link!.Cluster != _cluster
+            && _held.Chains.FindLast(each => each.Moments.LastOrDefault()?.Link!.Cluster == _cluster) is { } own
+        )
+            Choose(own);
     }
 
     /// <summary>If it cannot continue now, it may once its base is whole.</summary>
@@ -116,17 +154,37 @@ internal sealed class BackupFollower(
         if (chain.Moments.FirstOrDefault(file => new FileInfo(file.Path).Length != file.Bytes) is { } changed)
             return (false, $"Another program has changed '{changed.Path}'.");
         var (node, link) = (await connect(cancellationToken), chain.Files[0].Link!);
-        var cut = await node.BeginCutAsync(
-            new(link.Chain, options.Every, _held.Ended, link.Cluster, chain.End!.Value.Position),
-            cancellationToken
-        );
+        var cut = await CutAsync(node, link.Chain, link.Cluster, chain, cancellationToken);
         if (cut.Header is { } header)
             await _writer.AppendAsync(node, chain, header, cancellationToken);
         return (cut.Header is not null, cut.NeedsBase);
     }
 
+    /// <summary>Asks for a cut, and dates it with the follower's clock as one more vote.</summary>
+    /// <param name="continued">The chain that gets an increment; null for a base.</param>
+    private async Task<BegunCut> CutAsync(IBackupNode node, Guid id, Guid? cluster, BackupChain? continued, CancellationToken token)
+    {
+        var request = new CutRequest(id, options.Every, _held.EndedBeside(_current), cluster, continued?.End!.Value.Position)
+        {
+            Timelines = [.. _held.Chains.Select(chain => chain.Timeline).OfType<Timeline>().DistinctBy(timeline => timeline.Id)],
+            Timeline = continued?.OwnTimeline?.Id,
+            Report = _warnings.Report(_held, options),
+        };
+        var (sent, cut, received) = (time.GetUtcNow(), await node.BeginCutAsync(request, token), time.GetUtcNow());
+        _cluster = cut.Cluster;
+        if (cut is not { Header: { } header, Clocks: { } nodes })
+            return cut;
+        var clocks = nodes.ToDictionary();
+        clocks["the follower"] = clocks.Values.FirstOrDefault(
+            clock => clock > sent - ClockVote.Tolerance && clock < received + ClockVote.Tolerance,
+            sent
+        );
+        (var takenAt, _warnings.Clock) = ClockVote.Of(clocks, _current?.Last?.TakenAt);
+        return cut with { Header = header with { TakenAt = takenAt } };
+    }
+
     private string? WhyRenew(BackupChain chain) =>
-        chain.LastAt - chain.BeganAt is var age && age >= AgeMax ? "The last one is a day old."
+        (chain.Last!.TakenAt - chain.BeganAt).Duration() is var age && age >= AgeMax ? "The last one is a day old."
         : age >= options.Keep ? "The last one is as old as backups are kept."
         : chain.Files.Count > IncrementsMax ? $"The last one has {IncrementsMax:N0} increments."
         : chain.Files.Skip(1).Sum(file => file.Bytes) > Math.Max(RenewedBytesMin, chain.Files[0].Bytes)
@@ -136,9 +194,10 @@ internal sealed class BackupFollower(
     private async Task BeginAsync(string reason, CancellationToken cancellationToken)
     {
         var node = await connect(cancellationToken);
-        var cut = await node.BeginCutAsync(new(_nextId, options.Every, _held.Ended, _cluster), cancellationToken);
+        var cut = await CutAsync(node, _nextId, _cluster, continued: null, cancellationToken);
         var chain = await _writer.BeginAsync(directory, _nextId, cut, reason, cancellationToken);
-        (_cluster, _nextId, _next) = (cut.Cluster, Guid.NewGuid(), (chain, FinishAsync(chain, node, cancellationToken)));
+        _held.Chains.Add(chain);
+        (_nextId, _next) = (Guid.NewGuid(), (chain, FinishAsync(chain, node, cancellationToken)));
     }
 
     private Task<(BackupFile, ChainPosition)> FinishAsync(BackupChain chain, IBackupNode? node, CancellationToken token) =>
@@ -153,23 +212,29 @@ internal sealed class BackupFollower(
         {
             var pause = (2 * _baseFailure.Pause) + Retry;
             _baseFailure = (time.GetTimestamp(), pause < BaseRetryMax ? pause : BaseRetryMax);
-            _held.Retire(chain);
+            _held.Abandon(chain);
         }
         var (file, position) = await finished;
         chain.Complete(file, position);
-        if (_current is not null)
-            _held.Retire(_current);
-        (_current, _isBroken, _needsBase, _baseFailure) = (chain, false, null, default);
+        _scrubber.Trust(chain);
+        Choose(chain);
+        _baseFailure = default;
+        await chain.IdentifyAsync(CancellationToken.None);
         _writer.Tell(chain.Files[0]);
     }
 
-    /// <summary>Goes by the earlier of two clocks, so that neither a wrong one nor a long outage deletes the history.</summary>
+    /// <summary>The rule looks at every moment, so it gets at most a tenth of the time.</summary>
     private void Prune()
     {
-        if (options.Keep is not { } keep || _current is null)
+        if (_current is null || (!_isFull && time.GetElapsedTime(_pruned.At) < 10 * _pruned.Took))
             return;
-        foreach (var folder in _held.Prune((time.GetUtcNow() is var now && now < _current.LastAt ? now : _current.LastAt) - keep))
+        (var began, var needsRoom, _isFull) = (time.GetTimestamp(), _isFull, false);
+        _held.Prune(_current, options.Keep, time.GetUtcNow(), needsRoom, folder =>
+        {
+            _baseFailure = default;
             events?.Report(new(BackupEventKind.Deleted, $"Deleted {folder.Path}: it is older than backups are kept."));
+        });
+        _pruned = (began, time.GetElapsedTime(began));
     }
 
     private async Task<bool> TryAsync(Func<Task> step, CancellationToken cancellationToken)
@@ -182,6 +247,7 @@ internal sealed class BackupFollower(
         catch (Exception exception)
         {
             cancellationToken.ThrowIfCancellationRequested();
+            _isFull |= FollowedDirectory.IsFull(exception);
             events?.Report(new(BackupEventKind.Failed, exception.Message));
             return false;
         }

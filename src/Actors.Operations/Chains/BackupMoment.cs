@@ -1,5 +1,7 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Backups;
+using Actors.Protocol.Node.Identity;
 
 namespace Actors.Operations;
 
@@ -15,6 +17,28 @@ internal sealed class BackupMoment(string path, BackupHeader header, ChainLink? 
 
     /// <inheritdoc cref="BackupMoment" path="/param[@name='path']"/>
     public string Path => path;
+
+    /// <inheritdoc cref="RestoreRecord.MomentOf"/>
+    public string Id { get; } = RestoreRecord.MomentOf(header.Id);
+
+    /// <summary>Null for a single backup.</summary>
+    public BackupChain? Chain { get; init; }
+
+    /// <summary>Null for a single backup from before format 14.</summary>
+    public Timeline? Timeline
+    {
+        get => Chain?.Timeline ?? field;
+        private set;
+    } = header.Timeline;
+
+    /// <inheritdoc cref="BackupHeader.Epoch"/>
+    public long Epoch { get; } = header.Epoch;
+
+    /// <inheritdoc cref="BackupHeader.Sequences"/>
+    public IReadOnlyDictionary<string, long>? Sequences { get; } = header.Sequences;
+
+    /// <inheritdoc cref="ChainPosition.Cursors"/>
+    public IReadOnlyDictionary<string, NoteCursor>? Cursors { get; init; }
 
     /// <inheritdoc cref="BackupHeader.TakenAt"/>
     public DateTimeOffset TakenAt { get; } = header.TakenAt;
@@ -39,6 +63,35 @@ internal sealed class BackupMoment(string path, BackupHeader header, ChainLink? 
 
     /// <summary>The size of all its files.</summary>
     public long? Size { get; } = bytes + (parent?.Size ?? 0);
+
+    /// <summary>Reads the beginning of a single backup, or of a chain's full backup by itself.</summary>
+    /// <exception cref="BackupException">The file is no such backup.</exception>
+    public static async Task<BackupMoment> ReadSingleAsync(string path, CancellationToken cancellationToken)
+    {
+        var file = (await BackupFile.OpenAsync(path, cancellationToken)).RequireFull();
+        var moment = new BackupMoment(path, file.Header, file.Link, new FileInfo(path).Length, null);
+        moment.Timeline ??= await moment.FindTimelineAsync(cancellationToken);
+        return moment;
+    }
+
+    /// <summary>The timeline in the registers of the moment's own file; null if the file lacks it, or is damaged there.</summary>
+    public async Task<Timeline?> FindTimelineAsync(CancellationToken cancellationToken)
+    {
+        if (Format < FormatRange.Third)
+            return null;
+        try
+        {
+            using var file = await BackupFile.OpenAsync(path, cancellationToken);
+            return await file.FindTimelineAsync(cancellationToken);
+        }
+        catch (BackupException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The time and the id.</summary>
+    public override string ToString() => $"{Moments.Show(TakenAt)} (moment {Id})";
 
     /// <summary>Opens the full backup of this moment.</summary>
     /// <inheritdoc/>
@@ -71,9 +124,7 @@ internal sealed class BackupMoment(string path, BackupHeader header, ChainLink? 
 
     /// <summary>What is left of a chain whose next file is bad.</summary>
     public static string RestUpTo(BackupMoment? last) =>
-        last is null
-            ? "Nothing of this chain can be restored."
-            : $"The last moment of this chain that can be restored is {Moments.Show(last.TakenAt)}.";
+        last is null ? "Nothing of this chain can be restored." : $"The last moment of this chain that can be restored is {last}.";
 
     private Stack<BackupMoment> Line()
     {

@@ -10,10 +10,12 @@ internal sealed partial record ChainFolder(string Path)
 {
     private const string TimeForm = "yyyy-MM-dd-HHmmss";
 
+    public string Name => System.IO.Path.GetFileName(Path);
+
     /// <summary>The time in its name; null if that has none.</summary>
     public DateTimeOffset? NamedAt =>
         DateTimeOffset.TryParseExact(
-            FolderName().Match(System.IO.Path.GetFileName(Path)).Groups[1].Value,
+            FolderName().Match(Name).Groups[1].Value,
             TimeForm,
             CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal,
@@ -47,10 +49,13 @@ internal sealed partial record ChainFolder(string Path)
     public static IEnumerable<ChainFolder> In(string directory) =>
         Directory.GetDirectories(directory).Select(path => new ChainFolder(path)).Where(folder => folder.NamedAt is not null);
 
+    /// <summary>The name of a chain that begins at a time.</summary>
+    public static string NameAt(DateTimeOffset at) => $"chain-{at.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture)}";
+
     /// <summary>Creates the folder of a new chain.</summary>
     public static ChainFolder Create(string directory, DateTimeOffset at)
     {
-        var stem = System.IO.Path.Combine(directory, $"chain-{at.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture)}");
+        var stem = System.IO.Path.Combine(directory, NameAt(at));
         var path = stem;
         for (var next = 2; System.IO.Path.Exists(path); next++)
             path = $"{stem}-{next}";

@@ -80,10 +80,11 @@ internal sealed class ChainWriter(ContinuousBackupOptions options, IProgress<Bac
         events?.Report(
             new(
                 file.Number == 0 ? BackupEventKind.Full : BackupEventKind.Increment,
-                $"{file.Path}: {Moments.Show(file.TakenAt)}, {Amounts.OfBytes(file.Bytes)}."
+                $"{file.Path}: {Moments.Show(file.TakenAt)}, {Amounts.OfBytes(file.Bytes)}, moment {file.Id}."
             )
             {
                 File = file.Path,
+                Moment = file.Id,
                 TakenAt = file.TakenAt,
                 Bytes = file.Bytes,
             }

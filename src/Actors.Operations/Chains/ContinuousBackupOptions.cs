@@ -10,9 +10,12 @@ public sealed record ContinuousBackupOptions
     /// <summary>The time between two increments, 5 seconds to a day. Default: 1 minute.</summary>
     public TimeSpan Every { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How far back moments can be restored, at least <see cref="Every"/>. Older files are deleted, but never the latest chain.
-    /// Default: null, nothing is deleted.</summary>
+    /// <summary>How far back moments can be restored, at least <see cref="Every"/>. A chain is deleted once later backups
+    /// cover this span, unless it is the last intact one or belongs to another cluster. Default: null, nothing is deleted.</summary>
     public TimeSpan? Keep { get; init; }
+
+    /// <summary>Why <see cref="Keep"/> is null although the operator has given a span.</summary>
+    internal string? KeepProblem { get; init; }
 
     /// <summary>How fast a full backup reads at most, above 0; null for no limit. Default: 8,000,000. Increments have no limit.</summary>
     public long? BytesPerSecond { get; init; } = BackupJob.GentleRate;
@@ -44,6 +47,9 @@ public sealed class BackupEvent
 
     /// <summary>The moment of that file: it has all that was decided before.</summary>
     public DateTimeOffset? TakenAt { get; internal init; }
+
+    /// <summary>The id of that moment, which a restore accepts in place of a time.</summary>
+    public string? Moment { get; internal init; }
 
     /// <summary>The size of that file.</summary>
     public long? Bytes { get; internal init; }
@@ -79,4 +85,8 @@ public enum BackupEventKind
     /// <summary>Something has failed, and is tried again.</summary>
     [JsonStringEnumMemberName("failed")]
     Failed,
+
+    /// <summary>A file is damaged, a clock is wrong, or a chain stays beyond the retention. The backups go on.</summary>
+    [JsonStringEnumMemberName("warning")]
+    Warning,
 }

@@ -101,7 +101,8 @@ internal static class DataOperations
                 ? rows
                 : throw new InvalidDataException($"The body must have 1 to {BatchMax} 'states'.");
 
-        public List<StateChange> ToChanges() => [.. Rows.Select(row => new Edit(row).ToChange(isDryRun: false))];
+        public List<StateChange> ToChanges() =>
+            [.. Rows.Select(row => new Edit(row).ToChange(isDryRun: false) with { ClearedLineage = row.Lineage })];
     }
 
     public sealed record Renaming(

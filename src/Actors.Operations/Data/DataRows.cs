@@ -14,7 +14,7 @@ internal sealed record StateRows(IReadOnlyList<StateRow> States, string? Next, i
 /// <summary>A <see cref="StoredState"/> or a <see cref="StateChange"/> as JSON.</summary>
 internal sealed record StateRow(string Grain, string State, string Storage, string? ETag, int Size, ReadOnlyMemory<byte>? Bytes)
 {
-    /// <inheritdoc cref="StoredState.Lineage"/>
+    /// <summary>See <see cref="StoredState.Lineage"/>; in a change, <see cref="StateChange.ClearedLineage"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public uint? Lineage { get; init; }
 
@@ -29,7 +29,10 @@ internal sealed record StateRow(string Grain, string State, string Storage, stri
             change.ETag,
             change.Bytes?.Length ?? 0,
             change.Bytes is { } bytes ? bytes : default(ReadOnlyMemory<byte>?)
-        );
+        )
+        {
+            Lineage = change.ClearedLineage,
+        };
 
     public StoredState ToState() => new(ToId(), ETag!, Size, Bytes) { Lineage = Lineage };
 

@@ -30,6 +30,9 @@ public sealed class BackedUpVersion
     /// <summary>The time of the first backup that has it. A revert to this time gives the state this value.</summary>
     public DateTimeOffset At { get; init; }
 
+    /// <summary>The id of that backup's moment.</summary>
+    public string? Moment { get; init; }
+
     /// <summary>Its ETag; null if the state was cleared.</summary>
     public string? ETag { get; init; }
 
@@ -53,16 +56,21 @@ internal sealed class HistoryReader(StateQuery grain, int limit, IProgress<strin
     private readonly Queue<BackedUpVersion> _versions = [];
     private long _count;
 
+    /// <summary>The id of the timeline to read by default, if the directory has several.</summary>
+    public string? OwnTimeline { get; init; }
+
     /// <param name="backups">The path of a directory of backups, or of one.</param>
-    /// <param name="since">It begins with the last backup at or before this time; null for the first backup.</param>
+    /// <param name="since">It begins with this moment; by default with the first backup.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="BackupException">There is no backup.</exception>
-    public async Task<StateHistory> ReadAsync(string backups, DateTimeOffset? since, CancellationToken cancellationToken)
+    public async Task<StateHistory> ReadAsync(string backups, MomentChoice since, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
         var catalog = await BackupCatalog.ReadAsync(backups, cancellationToken);
-        var last = catalog.At(null);
-        var moments = catalog.Moments.Skip(catalog.Moments.Count(moment => moment.TakenAt <= since) - 1).ToList();
+        var line = catalog.LineOf(new(Timeline: since.Timeline), OwnTimeline);
+        var last = line.At(default);
+        var first = since.Id is null ? line.Moments[Math.Max(0, line.CountUpTo(since.Time) - 1)] : line.At(since);
+        var moments = line.Moments.SkipWhile(moment => moment != first).ToList();
         var problems = catalog.Problems.ToList();
         foreach (var (at, moment) in moments.Index())
             try
@@ -96,13 +104,13 @@ internal sealed class HistoryReader(StateQuery grain, int limit, IProgress<strin
             if (!mayBeOwn || logs.IdOf(log) is not { } id || !grain.Selects(id))
                 continue;
             missing.Remove(id);
-            Note(id, log.ToState(id, withBytes: true), moment.TakenAt, isFirst);
+            Note(id, log.ToState(id, withBytes: true), moment, isFirst);
         }
         foreach (var id in missing)
-            Note(id, null, moment.TakenAt, isFirst);
+            Note(id, null, moment, isFirst);
     }
 
-    private void Note(GrainStateId id, StoredState? state, DateTimeOffset at, bool isFirst)
+    private void Note(GrainStateId id, StoredState? state, BackupMoment moment, bool isFirst)
     {
         _present.Remove(id, out var before);
         if (state is not null)
@@ -118,7 +126,8 @@ internal sealed class HistoryReader(StateQuery grain, int limit, IProgress<strin
             new()
             {
                 Id = id,
-                At = at,
+                At = moment.TakenAt,
+                Moment = moment.Id,
                 ETag = state?.ETag,
                 Size = state?.Size ?? 0,
                 Changes = changes,

@@ -53,8 +53,8 @@ internal abstract class OperationTarget : IBackupNode, ILiveData
 
     public Task EndBackupAsync(Guid backup, CancellationToken token) => CallAsync(BackupOperations.End, new(backup), token);
 
-    public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken token) =>
-        CallAsync(BackupOperations.BeginRestore, new(backup, format), token);
+    public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, bool isDrill, CancellationToken token) =>
+        CallAsync(BackupOperations.BeginRestore, new(backup, format, isDrill), token);
 
     public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken token) =>
         CallAsync(BackupOperations.RestorePart, new(restore, page), token);

@@ -41,8 +41,11 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
             var step = RevertStep.Of(id, await now.TakeAsync(OrderedStates.KeyOf(id)), made.Before);
             RevertOutcome? left =
                 step.Finds(made.Before) ? RevertOutcome.Unchanged
-                : step.Finds(made.After) ? null
-                : RevertOutcome.Spared;
+                : !step.Finds(made.After) ? RevertOutcome.Spared
+                : !header.BringBack && MayBeErased(made, step) ? RevertOutcome.NotBroughtBack
+                : null;
+            if (!header.BringBack && made.After is null)
+                step = step with { ClearedLineage = made.Lineage };
             await plan.AddAsync(step, left, made is { ETag: not null, Before: null } ? "It was damaged before the revert." : null);
         }
     }
@@ -70,6 +73,10 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
 
     /// <summary>One <c>--force</c> accepts all warnings, so none may hide another.</summary>
     private void Warn(string warning) => plan.Tally.Warning = $"{plan.Tally.Warning} {warning}".TrimStart();
+
+    /// <summary>An erased state may look as the revert has left it. If it is absent, the cluster checks its tombstone.</summary>
+    private static bool MayBeErased(RevertStep made, RevertStep undo) =>
+        made.After is null ? made.Lineage is null : (made.Lineage, undo.Lineage) is ({ } then, { } now) && then != now;
 
     private static bool IsCreatedAnew(StoredState old, StoredState present) =>
         (old.Lineage, present.Lineage) is ({ } then, { } now) && then != now;

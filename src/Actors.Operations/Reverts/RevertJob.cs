@@ -15,14 +15,28 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
         if (revert.States.Prefix.Length == 0)
             throw new ArgumentException("Name a grain type, or what the ids of the grains begin with.", nameof(revert));
         var catalog = await BackupCatalog.ReadAsync(revert.Backups, cancellationToken);
-        var (to, until) = (catalog.At(revert.To), revert.Until is { } end ? catalog.At(end) : null);
-        if (until?.TakenAt <= to.TakenAt)
+        var (first, end) = revert.Moments ?? (new(revert.To), revert.Until is null ? default(MomentChoice?) : new(revert.Until));
+        var (to, stale) = Choose(first);
+        var (until, staleEnd) = end is null ? default : Choose(end.Value);
+        if (until is not null && MomentOrder.Compare(until, to) <= 0)
             throw new RefusedException("No backup was taken between the two times, so every state would be spared. Choose a later end.");
         var states = revert.States with { IsExact = false };
-        var header = new RevertHeader(_stores, states, revert.OneGrain, to.TakenAt, until?.TakenAt, revert.BringBack);
+        var header = new RevertHeader(_stores, states, revert.OneGrain, to.TakenAt, until?.TakenAt, revert.BringBack)
+        {
+            Timeline = cluster.Timeline,
+            Moment = to.Id,
+        };
+        string[] warnings = [.. new[] { WarningOf(to.Path, to.Timeline?.Id, to.Stores), stale, staleEnd }.OfType<string>()];
         return await WithFilesAsync(() =>
-            RunAsync(header, undoFile, WarningOf(to.Path, to.Stores), comparison => comparison.WithAsync(to, until))
+            RunAsync(header, undoFile, warnings is [] ? null : string.Join(' ', warnings), comparison => comparison.WithAsync(to, until))
         );
+
+        (BackupMoment Moment, string? Staleness) Choose(MomentChoice choice)
+        {
+            var line = catalog.LineOf(choice, cluster.Timeline);
+            var moment = line.At(choice);
+            return (moment, line.StalenessOf(moment, choice));
+        }
     }
 
     /// <summary>The file that an undo leaves in its turn.</summary>
@@ -32,19 +46,27 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
         WithFilesAsync(async () =>
         {
             using var revert = UndoFile.Open(undoFile);
-            var header = new RevertHeader(_stores, revert.Header.States, revert.Header.OneGrain, Undoes: Path.GetFileName(undoFile));
+            var header = new RevertHeader(_stores, revert.Header.States, revert.Header.OneGrain, Undoes: Path.GetFileName(undoFile))
+            {
+                BringBack = options.UndoErasures,
+                Timeline = cluster.Timeline,
+            };
             return await RunAsync(header, RedoOf(undoFile), WarningOf(revert), comparison => comparison.WithAsync(revert), revert.Abandon);
         });
 
     public Task<RevertSummary> ResumeAsync(string undoFile) => WithFilesAsync(() => ResumeAsync(undoFile, expected: null));
 
-    /// <summary>Test and production may share all names, but no store.</summary>
-    private string? WarningOf(string path, IReadOnlyList<Guid>? stores) =>
-        stores is null or [] || stores.Intersect(_stores).Any()
+    /// <summary>Test and production may share all names, but no timeline. Nodes and undo files of 0.6 name only stores.</summary>
+    private string? WarningOf(string path, string? timeline, IReadOnlyList<Guid>? stores) =>
+        (
+            timeline is not null && cluster.Timeline is not null
+                ? timeline == cluster.Timeline
+                : stores is null or [] || stores.Intersect(_stores).Any()
+        )
             ? null
             : $"'{path}' is of another cluster, or of this one before a restore.";
 
-    private string? WarningOf(UndoFile file) => WarningOf(file.Path, file.Header.Stores);
+    private string? WarningOf(UndoFile file) => WarningOf(file.Path, file.Header.Timeline, file.Header.Stores);
 
     private async Task<RevertSummary> RunAsync(
         RevertHeader header,
@@ -82,7 +104,10 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
     private async Task<RevertSummary> ResumeAsync(string path, RevertHeader? expected)
     {
         using var file = UndoFile.Open(path);
-        if (expected is not null && file.Header != expected with { Stores = file.Header.Stores })
+        if (
+            expected is not null
+            && file.Header != expected with { Stores = file.Header.Stores, Timeline = file.Header.Timeline, Moment = file.Header.Moment }
+        )
             throw new RefusedException(
                 file.IsFinished
                     ? $"'{file.Path}' is the undo file of another revert. Name a new file."
@@ -110,7 +135,9 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
         plan.Counts[RevertOutcome.Refused] is > 0 and var refused && !options.SkipRefused && plan.UndoFile is null
             ? $"{Amounts.Of(refused, "state")} cannot be reverted, so none was. {plan.Examples[RevertOutcome.Refused][0]}"
                 + (plan.Writes > 0 ? " To revert the others, give --skip-refused (in code, SkipRefused)." : "")
-        : plan is { Warning: { } warning, Writes: > 0 } && !options.Force
+        : plan.Warning is { } warning
+        && !options.Force
+        && (plan.Writes > 0 || (plan.To is null && plan.Counts[RevertOutcome.NotBroughtBack] > 0))
             ? $"{warning} Nothing was changed. If the plan is right, give --force (in code, Force)."
         : null;
 

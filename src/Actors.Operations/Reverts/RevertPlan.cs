@@ -55,7 +55,10 @@ internal sealed class RevertPlan(ILiveData data, Stream file, IProgress<string>?
     {
         foreach (var (step, result) in steps.Zip(results))
         {
-            Tally.Add(result.Refusal is null ? step.Effect : RevertOutcome.Refused, step, result.Refusal);
+            if (result.Outcome is StateChangeOutcome.Conflict)
+                Tally.Add(RevertOutcome.NotBroughtBack, step);
+            else
+                Tally.Add(result.Refusal is null ? step.Effect : RevertOutcome.Refused, step, result.Refusal);
             Tally.Unchecked += result is { Refusal: null, CheckedAs: null } ? 1 : 0;
         }
         if (steps.Where((_, at) => results[at].Refusal is null).ToList() is [_, ..] passed)

@@ -11,6 +11,12 @@ namespace Actors.Operations;
 /// <param name="After">The new value; null to clear the state.</param>
 internal sealed record RevertStep(string Grain, string State, string Storage, string? ETag, byte[]? Before, byte[]? After)
 {
+    /// <summary>The lineage of the version that it replaces; null if there is none, and from 0.6.</summary>
+    public uint? Lineage { get; init; }
+
+    /// <inheritdoc cref="StateChange.ClearedLineage"/>
+    public uint? ClearedLineage { get; init; }
+
     internal GrainStateId Id => new(GrainId.Parse(Grain), State, Storage);
 
     /// <summary>Its outcome if it is made.</summary>
@@ -22,12 +28,12 @@ internal sealed record RevertStep(string Grain, string State, string Storage, st
     internal int Size => Grain.Length + State.Length + Storage.Length + (Before?.Length ?? 0) + (After?.Length ?? 0);
 
     public static RevertStep Of(GrainStateId id, StoredState? present, byte[]? wanted) =>
-        new(id.Grain.ToString(), id.State, id.Storage, present?.ETag, present?.Bytes?.ToArray(), wanted);
+        new(id.Grain.ToString(), id.State, id.Storage, present?.ETag, present?.Bytes?.ToArray(), wanted) { Lineage = present?.Lineage };
 
     /// <summary>Whether the state has this value before the step; null stands for no state.</summary>
     public bool Finds(byte[]? value) => value is null ? ETag is null : Before is not null && Before.AsSpan().SequenceEqual(value);
 
-    public StateChange ToChange() => new(Id, After, ETag);
+    public StateChange ToChange() => new(Id, After, ETag) { ClearedLineage = ClearedLineage };
 
     public string Describe(bool withChanges) =>
         $"{Grain} ({State})" + (withChanges && Before is not null ? $": {string.Join("; ", ValueChanges.Of(Before, After, max: 3))}" : "");

@@ -6,6 +6,9 @@ public sealed class RevertSummary
     /// <summary>The time of the backup that has the values; null for an undo.</summary>
     public DateTimeOffset? To { get; init; }
 
+    /// <summary>The id of that backup's moment; null for an undo.</summary>
+    public string? Moment { get; init; }
+
     /// <summary>The time of the backup for <see cref="StateRevert.Until"/>; null without that.</summary>
     public DateTimeOffset? Until { get; init; }
 
@@ -45,7 +48,8 @@ public enum RevertOutcome
     /// <summary>It has the earlier value already.</summary>
     Unchanged,
 
-    /// <summary>It was cleared since, and perhaps created anew. It is left without <see cref="StateRevert.BringBack"/>.</summary>
+    /// <summary>It was cleared since, and perhaps created anew. It is left without <see cref="StateRevert.BringBack"/> or
+    /// <see cref="RevertOptions.UndoErasures"/>.</summary>
     NotBroughtBack,
 
     /// <summary>It is left, because it has changed after <see cref="StateRevert.Until"/>, or after the revert that is undone.</summary>
@@ -93,6 +97,7 @@ internal sealed class RevertTally(RevertSummary? plan = null)
         new()
         {
             To = header.To,
+            Moment = header.Moment,
             Until = header.Until,
             UndoFile = file,
             Warning = Warning,

@@ -20,6 +20,9 @@ public sealed class StateRevert
 
     /// <summary>Whether to bring back states that were cleared since, which may be those of erased customers. Default: false.</summary>
     public bool BringBack { get; init; }
+
+    /// <summary>The moments as a command line has named them, in place of <see cref="To"/> and <see cref="Until"/>.</summary>
+    internal (MomentChoice To, MomentChoice? Until)? Moments { get; init; }
 }
 
 /// <summary>How a revert or its undo runs.</summary>
@@ -33,6 +36,9 @@ public sealed class RevertOptions
 
     /// <summary>Whether to go on despite a <see cref="RevertSummary.Warning"/>. Default: false.</summary>
     public bool Force { get; init; }
+
+    /// <summary>Whether an undo also brings back states that may have been erased since the revert. Default: false.</summary>
+    public bool UndoErasures { get; init; }
 
     /// <summary>Gets the plan before the first write, and returns whether to go on. Default: null, it goes on.</summary>
     public Func<RevertSummary, CancellationToken, Task<bool>>? Confirm { get; init; }

@@ -162,6 +162,8 @@ internal sealed record RevertBatch(long First, List<RevertStep> Steps, RevertOut
 /// <param name="Until">The time of the backup after which changes are spared.</param>
 /// <param name="BringBack">Whether cleared states come back.</param>
 /// <param name="Undoes">The name of the file that it undoes; null for a revert.</param>
+/// <param name="Timeline">The id of the cluster's timeline; null from 0.6.</param>
+/// <param name="Moment">The id of the backup with the values; null for an undo, and from 0.6.</param>
 internal sealed record RevertHeader(
     IReadOnlyList<Guid> Stores,
     StateQuery States,
@@ -169,7 +171,9 @@ internal sealed record RevertHeader(
     DateTimeOffset? To = null,
     DateTimeOffset? Until = null,
     bool BringBack = false,
-    string? Undoes = null
+    string? Undoes = null,
+    string? Timeline = null,
+    string? Moment = null
 )
 {
     internal StateQuery Query => States with { IsExact = OneGrain };

@@ -9,19 +9,21 @@ internal static partial class Moments
     /// <summary>For help and errors.</summary>
     public const string Examples = "14:02, \"10m ago\", \"yesterday 23:00\", \"2027-01-31 14:02\" or 2027-01-31T14:02:00+01:00";
 
+    /// <summary>A time that lies further ahead is a mistake, or comes from a wrong clock.</summary>
+    public static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(5);
+
     private const RegexOptions Loosely = RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace;
 
     /// <summary>Reads a time. Without an offset it is local; in the hour that a change of the clocks repeats, it is the earlier one. A time
     /// of day alone is today's, or yesterday's if it is more than 12 hours ahead.</summary>
-    /// <returns>Null if the text is no time. Dates that do not begin with the year are ambiguous, and so are none.</returns>
+    /// <returns>Null if the text is no time. A date of numbers is ambiguous unless it begins with the year.</returns>
     public static DateTimeOffset? Parse(string text, TimeProvider time)
     {
-        text = text.Trim();
         try
         {
-            return text.Equals("now", StringComparison.OrdinalIgnoreCase) ? time.GetUtcNow()
-                : Ago().Match(text) is { Success: true } ago ? time.GetUtcNow() - ParseSpan(ago.Groups["span"].Value)
-                : text is not "" && Absolute().Match(text) is { Success: true } at ? Resolve(at.Groups, time)
+            return ParseAgo(text) is { } ago ? time.GetUtcNow() - ago
+                : PrintedTimes.Normalize(text.Trim(), time) is { Length: > 0 } plain && Absolute().Match(plain) is { Success: true } at
+                    ? Resolve(at.Groups, time)
                 : null;
         }
         catch (Exception exception) when (exception is ArgumentException or FormatException or OverflowException)
@@ -29,6 +31,15 @@ internal static partial class Moments
             return null;
         }
     }
+
+    /// <summary>Reads <c>now</c>, <c>10m ago</c> or <c>-10m</c>; null if the text does not count back from now.</summary>
+    public static TimeSpan? ParseAgo(string text) =>
+        text.Trim().Equals("now", StringComparison.OrdinalIgnoreCase)
+            ? TimeSpan.Zero
+            : ParseSpan(Ago().Match(text.Trim()).Groups["span"].Value);
+
+    /// <summary>Whether a span has the unit <c>M</c>, which is a minute here, and a month in rclone and systemd.</summary>
+    public static bool IsAmbiguous(string span) => Span().Match(span.Trim()).Groups["unit"].Captures.Any(unit => unit.Value is "M");
 
     /// <summary>Reads <c>90s</c>, <c>1h30m</c> or <c>7 days</c>; null if the text is no such span.</summary>
     public static TimeSpan? ParseSpan(string text)
@@ -58,7 +69,12 @@ internal static partial class Moments
         var offset = TimeSpan.FromMinutes(
             (parts["sign"].Value is "+" ? 1 : -1) * ((60 * Number(parts["hours"])) + Number(parts["minutes"]))
         );
-        var zone = parts["zone"].Length > 0 ? TimeZoneInfo.CreateCustomTimeZone("given", offset, null, null) : time.LocalTimeZone;
+        var zone =
+            parts["name"].Success ? PrintedTimes.ZoneOf(parts["name"].Value, time.LocalTimeZone)
+            : parts["zone"].Length > 0 ? PrintedTimes.ZoneAt(offset)
+            : time.LocalTimeZone;
+        if (zone is null || (parts["name"].Success && parts["zone"].Length > 0))
+            return null;
         var now = TimeZoneInfo.ConvertTime(time.GetUtcNow(), zone).DateTime;
         var day = parts["year"].Success
             ? new DateTime((int)Number(parts["year"]), (int)Number(parts["month"]), (int)Number(parts["day"]))
@@ -102,7 +118,8 @@ internal static partial class Moments
         """
             ^(?<date> (?<year>[0-9]{4}) [-/.] (?<month>[0-9]{1,2}) [-/.] (?<day>[0-9]{1,2}) (?![0-9]) | today | (?<yesterday>yesterday) )?
             ( (T|[,_\s]*) (?<clock> [0-9]{1,2} ( :[0-9]{2} (:[0-9]{2} ([.,][0-9]+)?)? (\s*[ap]m)? | \s*[ap]m ) )
-              \s* (?<zone> (Z|UTC|GMT)? ( (?<sign>[-+]) (?<hours>[0-9]{1,2}) (:? (?<minutes>[0-5][0-9]))? )? ) )?$
+              \s* (?<zone> (Z|UTC|GMT)? ( (?<sign>[-+]) (?<hours>[0-9]{1,2}) (:? (?<minutes>[0-5][0-9]))? )? ) )?
+            ( \s+ (?<name> [a-z][a-z0-9_/+-]+ ) )?$
             """,
         Loosely
     )]

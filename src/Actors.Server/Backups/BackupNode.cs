@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Actors.Protocol.Log;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Backups;
@@ -7,6 +6,7 @@ using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Server.Clustering;
+using Actors.Server.Timelines;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
 
@@ -32,15 +32,23 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     /// <summary>What this node's acceptor of a register has stored.</summary>
     public AcceptorState Read(RegisterKey key) => registers().Inspect(key);
 
-    /// <summary>Whether the cluster began with the restore of a backup.</summary>
+    /// <summary>Reads the timeline without a silo.</summary>
+    public ClusterTimeline Timeline { get; } =
+        new((key, token) => registers().ReadAsync(key, token), (key, own, token) => registers().ProposeAsync(key.Key, own, token));
+
+    /// <summary>Calls <see cref="Timeline"/> for an operator.</summary>
     /// <exception cref="ClusteringException">No quorum answers.</exception>
-    public async Task<bool> WasRestoredAsync(CancellationToken cancellationToken) =>
-        await registers().ReadAsync(RestoreMark.Key, cancellationToken) switch
+    public async Task<T> AskAsync<T>(Func<ClusterTimeline, Task<T>> call)
+    {
+        try
         {
-            { Proposal: not null } => true,
-            { Kind: OutcomeKind.Undecided } => false,
-            _ => throw new ClusteringException("Too few nodes vote."),
-        };
+            return await call(Timeline);
+        }
+        catch (RegisterException exception)
+        {
+            throw new ClusteringException("Too few nodes vote.", exception);
+        }
+    }
 
     /// <summary>Answers a request of another node, or of this one.</summary>
     /// <exception cref="BadHttpRequestException">The request is refused.</exception>
@@ -84,7 +92,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     private async Task<byte[]> HoldAsync(HoldRequest asked)
     {
         var reader = asked.Chain is { } chain ? ReaderOf(chain) : null;
-        var store = RequireVoting();
+        var (store, now) = (RequireVoting(), time.GetUtcNow());
         var hold = await store.HoldAsync(TimeSpan.FromMilliseconds(asked.Milliseconds), reader);
         if (hold.Epoch != asked.Epoch)
         {
@@ -92,12 +100,12 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
             throw Refused($"It is in epoch {hold.Epoch}.");
         }
         _frozen.Add(asked.Backup, asked.Lane, hold);
-        return Encode(new(hold.Cursor, hold.View.Generation.Number, store.StoreId));
+        return Encode(new(hold.Cursor, hold.View.Generation.Number, store.StoreId, hold.Sequence, now));
     }
 
     private async Task ReleaseAsync(Guid backup)
     {
-        if (!await Require(backup).ReleaseAsync())
+        if (!await Require(backup, canResume: false).ReleaseAsync())
         {
             _frozen.Remove(backup);
             throw Refused("It was held for too short a time.");
@@ -108,6 +116,8 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     private Task<StorePlace> AdvanceAsync(AdvanceRequest asked)
     {
         var (store, reader) = (RequireVoting(), ReaderOf(asked.Chain));
+        foreach (var chain in asked.Ended)
+            _frozen.RemoveChain(chain);
         return store.AskAcceptorsAsync(acceptors =>
         {
             var notes = acceptors.OpenNotes();
@@ -127,7 +137,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
 
     private byte[] ReadPage(FrozenPageRequest asked)
     {
-        var store = Require(asked.Backup).View;
+        var store = Require(asked.Backup, canResume: asked.Spans is null).View;
         RegisterKey? after = asked.After is { } key ? new(key) : null;
         var page = asked.Spans is { } spans
             ? KeySpan.Read(store, spans.Select(span => new KeySpan(new(span[0]), new(span[^1]))), after, Wire.PageBytesMax)
@@ -135,7 +145,8 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
         return PageCodec.Encode(asked.Whole is null || asked.Whole == registers().Name ? page : PageDigests.Of(page));
     }
 
-    private StoreHold Require(Guid backup) => _frozen.Find(backup) ?? throw Refused("It does not have the state of that backup any more.");
+    private StoreHold Require(Guid backup, bool canResume) =>
+        _frozen.Find(backup, canResume) ?? throw Refused("It does not have the state of that backup any more.");
 
     private static BadHttpRequestException Refused(string reason) => new(reason, StatusCodes.Status409Conflict);
 }

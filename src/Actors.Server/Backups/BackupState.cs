@@ -13,17 +13,19 @@ namespace Actors.Server.Backups;
 /// <summary>A moment at which some nodes have paused together, and frozen their stores.</summary>
 /// <param name="Id">The id under which they keep them.</param>
 /// <param name="Layout">The layout of the frozen nodes.</param>
-/// <param name="TakenAt">A time just before the pause.</param>
+/// <param name="Clocks">By node, its time just before the pause.</param>
 /// <param name="Stores">By node. Only for a chain do they say where they stand.</param>
 /// <param name="Request">What the follower of a chain has asked for; null for a single backup.</param>
 internal sealed record Cut(
     Guid Id,
     ClusterLayout Layout,
-    DateTimeOffset TakenAt,
+    IReadOnlyDictionary<string, DateTimeOffset> Clocks,
     IReadOnlyDictionary<string, StorePlace> Stores,
     CutRequest? Request
 )
 {
+    public DateTimeOffset TakenAt => ClockVote.Of(Clocks).Time;
+
     public long Generation => Stores.Values.Max(store => store.Generation);
 
     public BackupHeader Header =>
@@ -34,7 +36,10 @@ internal sealed record Cut(
             Layout.Quorums.Acceptors,
             Layout.Epoch,
             Layout.Format,
-            Stores: [.. Stores.Values.Select(store => store.Id).OfType<Guid>()]
+            Stores: [.. Stores.Values.Select(store => store.Id).OfType<Guid>()],
+            Sequences: Stores.Values.All(store => store.Sequence is not null)
+                ? Stores.ToDictionary(store => store.Key, store => store.Value.Sequence!.Value)
+                : null
         );
 
     public Dictionary<string, NoteCursor> CursorsOf(IEnumerable<string> nodes) =>

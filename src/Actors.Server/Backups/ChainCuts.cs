@@ -18,6 +18,9 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
     /// <summary>This node holds the changed keys of an increment in memory.</summary>
     private const int ChangesMax = 1_000_000;
 
+    /// <summary>Is told what a follower reports.</summary>
+    public Func<FollowerReport, Task> OnReport { get; init; } = _ => Task.CompletedTask;
+
     /// <exception cref="ClusteringException">There is no cut now; a later attempt may succeed.</exception>
     public async Task<BegunCut> BeginAsync(CutRequest request, CancellationToken cancellationToken)
     {
@@ -27,16 +30,15 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
                 $"Continuous backups need format {FormatRange.Third}, and the cluster works in format {layout.Format}. "
                     + "'actors status' shows what the format waits for. Single backups work meanwhile."
             );
-        if (request.Cluster is { } followed && followed != cluster)
-        {
-            // Otherwise the empty backup of a wiped cluster would become the latest one, and in time replace the others.
-            if (!await own.WasRestoredAsync(cancellationToken))
-                throw new ClusteringException(
-                    "The directory has the backups of another cluster. Restore them into this one, or give it a directory of its own."
-                );
-            if (request.Parent is not null)
-                return new(cluster, NeedsBase: "The cluster was restored from a backup.");
-        }
+        var timeline = await own.AskAsync(timeline => timeline.ReadAsync(cancellationToken));
+        var isOther = (request.Cluster ?? cluster) != cluster || (request.Timeline ?? timeline.Id) != timeline.Id;
+        RequireDirectory(timeline, isOther, request.Timelines ?? []);
+        if (isOther && request.Parent is not null)
+            return new(
+                cluster,
+                NeedsBase: timeline.Parent is null ? "The last one is of another timeline." : "The cluster was restored from a backup."
+            );
+        OnReport(request.Report ?? new()).Ignore();
         // This also keeps a node that hangs from prolonging the pause of the others.
         var advance = new AdvanceRequest(request.Chain, request.Parent?.Cursors, request.Ended);
         var (voters, problems) = await backups.AdvanceAsync(layout.Nodes, advance, cancellationToken);
@@ -45,14 +47,32 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
         if (request.Parent is not { } parent)
         {
             var cut = await backups.CutAsync(request, voters.Keys, cut => cut.Stores.Count == voters.Count, cancellationToken);
+            var start = new ChainPosition(cut.Layout.Epoch, cut.Generation, cut.CursorsOf(cut.Stores.Keys), [], IsProvisional: true);
             backups.Keep(new FullBackup(cut, requests));
-            return new(cluster, cut.Header, new(cut.Layout.Epoch, cut.Generation, cut.CursorsOf(cut.Stores.Keys), [], IsProvisional: true));
+            return Answer(cut) with { Start = start };
         }
-        var (header, needsBase) = await ContinueAsync(request, parent, voters, cancellationToken);
-        return new(cluster, header, NeedsBase: needsBase);
+        var (next, needsBase) = await ContinueAsync(request, parent, voters, cancellationToken);
+        return Answer(next) with { NeedsBase = needsBase };
+
+        BegunCut Answer(Cut? made) => new(cluster, made is null ? null : made.Header with { Timeline = timeline }, Clocks: made?.Clocks);
     }
 
-    private async Task<(BackupHeader? Header, string? NeedsBase)> ContinueAsync(
+    /// <summary>Keeps a wiped cluster and a drill out of the directory with the real backups.</summary>
+    /// <param name="isOther">Whether the follower's last chain is of another timeline.</param>
+    private static void RequireDirectory(Timeline own, bool isOther, IReadOnlyList<Timeline> there)
+    {
+        if (own.IsDrill && (isOther || there.Any(other => other.Id != own.Id)))
+            throw new ClusteringException(
+                "This cluster is a restore drill, and cannot continue the backups in the directory. Check the follower's --node. "
+                    + "If the drill is to replace production, run 'actors promote'."
+            );
+        if (isOther && own.Parent is null && there.All(other => other.Cluster != own.Cluster))
+            throw new ClusteringException(
+                "The directory has the backups of another cluster. Restore them into this one, or give it a directory of its own."
+            );
+    }
+
+    private async Task<(Cut? Cut, string? NeedsBase)> ContinueAsync(
         CutRequest request,
         ChainPosition parent,
         Dictionary<string, StorePlace> voters,
@@ -65,16 +85,23 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
         if (RefusalOf(own.Layout, sources) is { } refusal)
             return (null, own.Layout.Epoch == parent.Epoch ? gap ?? refusal : refusal);
         var cut = await backups.CutAsync(request, sources.Keys, cut => RefusalOf(cut.Layout, cut.Stores) is null, cancellationToken);
-        if (RefusalOf(cut.Layout, cut.Stores) is { } late)
-            throw new ClusteringException(late);
-        if (await ReadNotesAsync(cut, parent, cancellationToken) is not { } changed)
+        HashSet<string>? changed = null;
+        try
         {
-            await backups.ThawAsync(cut, cancellationToken);
-            return (null, $"More than {ChangesMax:N0} states and registers have changed since the last backup.");
+            changed = RefusalOf(cut.Layout, cut.Stores) is { } late
+                ? throw new ClusteringException(late)
+                : await ReadNotesAsync(cut, parent, cancellationToken);
         }
+        finally
+        {
+            if (changed is null)
+                backups.Abandon(cut.Id);
+        }
+        if (changed is null)
+            return (null, $"More than {ChangesMax:N0} states and registers have changed since the last backup.");
         var cursors = parent.Cursors.ExceptBy(strangers, cursor => cursor.Key).ToDictionary();
         backups.Keep(new IncrementalBackup(cut, requests, parent with { Cursors = cursors }, changed));
-        return (cut.Header, gap);
+        return (cut, gap);
 
         string? RefusalOf(ClusterLayout layout, IReadOnlyDictionary<string, StorePlace> stores) =>
             parent.Refusal(layout, [.. stores.Keys], stores.Values.Max(store => (long?)store.Generation) ?? 0);

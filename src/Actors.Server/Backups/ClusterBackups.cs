@@ -2,6 +2,7 @@ using System.Text.Json;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
@@ -25,8 +26,13 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
 
     /// <summary>Begins a single backup.</summary>
     /// <inheritdoc cref="CutAsync" path="/exception"/>
-    public async Task<BackupState> BeginAsync(CancellationToken cancellationToken) =>
-        Keep(new FullBackup(await CutAsync(null, null, _ => true, cancellationToken), requests));
+    public async Task<BackupState> BeginAsync(CancellationToken cancellationToken)
+    {
+        // A new cluster draws its identity now, so that the backup has it.
+        if (own.Layout.Format >= FormatRange.Third)
+            await ((Task)own.Timeline.ReadAsync(cancellationToken)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return Keep(new FullBackup(await CutAsync(null, null, _ => true, cancellationToken), requests));
+    }
 
     /// <summary>Makes nodes freeze their stores at one moment.</summary>
     /// <param name="request">That of a chain; null for a single backup.</param>
@@ -43,26 +49,27 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
     {
         for (var patience = PatienceMin; ; patience *= 2)
         {
-            var (id, layout, now) = (Guid.NewGuid(), own.Layout, time.GetUtcNow());
-            var hold = JsonSerializer.SerializeToUtf8Bytes(
-                new HoldRequest(id, layout.Epoch, 2 * (int)patience.TotalMilliseconds, request?.Chain, LaneOf(request)),
-                WireJson.Default.HoldRequest
-            );
-            var (held, problems) = await requests.AskAsync(nodes ?? layout.Nodes, Wire.Hold, hold, patience, cancellationToken);
-            // At this moment all of them are paused. A node that is still paused when it is released has been paused all the time.
-            var (sources, late) = await requests.AskAsync(held.Keys, Wire.Release, Encode(id), NodeRequests.AnswerMax, cancellationToken);
-            var stores = sources.Keys.ToDictionary(
-                node => node,
-                node => request is null && held[node] is [] ? new(null, 0) : WireJson.Read(held[node], WireJson.Default.StorePlace)
-            );
-            var cut = new Cut(id, layout, now, stores, request);
-            if (layout.Covers(sources.Keys) && (isGood(cut) || patience >= PatienceMax))
-                return cut;
-            if (patience >= PatienceMax)
-                throw BackupState.TooFew([.. problems, .. late]);
+            var id = Guid.NewGuid();
+            var isKept = false;
+            try
+            {
+                var (cut, problems) = await AttemptAsync(id, request, nodes, patience, cancellationToken);
+                if (isKept = cut.Layout.Covers(cut.Stores.Keys) && (isGood(cut) || patience >= PatienceMax))
+                    return cut;
+                if (patience >= PatienceMax)
+                    throw BackupState.TooFew(problems);
+            }
+            finally
+            {
+                if (!isKept)
+                    Abandon(id);
+            }
             await Task.Delay(patience, time, cancellationToken);
         }
     }
+
+    /// <summary>Has the nodes release a cut that no caller will read. The node that made it fail may hang, so nothing waits.</summary>
+    public void Abandon(Guid cut) => ThawAsync(cut, own.Layout.Nodes, CancellationToken.None).Ignore();
 
     /// <summary>Lets callers read a backup.</summary>
     public BackupState Keep(BackupState backup)
@@ -94,15 +101,11 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
             return false;
         // An increment counts only once its base is whole.
         var counted = backup.Position?.IsProvisional == true ? Task.CompletedTask : OnStored(backup.Cut);
-        await Task.WhenAll(counted, ThawAsync(backup.Cut, cancellationToken));
+        await Task.WhenAll(counted, ThawAsync(id, backup.Cut.Layout.Nodes, cancellationToken));
         if (backup is { Cut.Request: { Parent: not null } request, Position: { } position })
             await AdvanceAsync(backup.Sources, new(request.Chain, position.Cursors, []), cancellationToken);
         return true;
     }
-
-    /// <summary>Has the nodes release the frozen stores of a cut.</summary>
-    public Task ThawAsync(Cut cut, CancellationToken cancellationToken) =>
-        requests.AskAsync(cut.Layout.Nodes, Wire.EndBackup, Encode(cut.Id), PatienceMax, cancellationToken);
 
     /// <summary>Tells nodes how far a chain has come.</summary>
     /// <returns>Where each store stands that can be frozen, and what the other nodes have said instead.</returns>
@@ -116,6 +119,36 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         var (answers, problems) = await requests.AskAsync(nodes, Wire.AdvanceChain, body, 2 * PatienceMax, cancellationToken);
         return (answers.ToDictionary(answer => answer.Key, answer => WireJson.Read(answer.Value, WireJson.Default.StorePlace)), problems);
     }
+
+    private async Task<(Cut Cut, string[] Problems)> AttemptAsync(
+        Guid id,
+        CutRequest? request,
+        IEnumerable<string>? nodes,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
+    {
+        var (layout, now) = (own.Layout, time.GetUtcNow());
+        var hold = JsonSerializer.SerializeToUtf8Bytes(
+            new HoldRequest(id, layout.Epoch, 2 * (int)patience.TotalMilliseconds, request?.Chain, LaneOf(request)),
+            WireJson.Default.HoldRequest
+        );
+        var (held, problems) = await requests.AskAsync(nodes ?? layout.Nodes, Wire.Hold, hold, patience, cancellationToken);
+        // At this moment all of them are paused. A node that is still paused when it is released has been paused all the time.
+        var (sources, late) = await requests.AskAsync(held.Keys, Wire.Release, Encode(id), NodeRequests.AnswerMax, cancellationToken);
+        var stores = sources.Keys.ToDictionary(
+            node => node,
+            node => request is null && held[node] is [] ? new(null, 0) : WireJson.Read(held[node], WireJson.Default.StorePlace)
+        );
+        var clocks = stores
+            .Where(store => store.Value.Clock is not null)
+            .ToDictionary(store => store.Key, store => store.Value.Clock!.Value);
+        clocks.TryAdd(requests.Node, now);
+        return (new(id, layout, clocks, stores, request), [.. problems, .. late]);
+    }
+
+    private async Task ThawAsync(Guid cut, IEnumerable<string> nodes, CancellationToken cancellationToken) =>
+        await requests.AskAsync(nodes, Wire.EndBackup, Encode(cut), PatienceMax, cancellationToken);
 
     private static string? LaneOf(CutRequest? request) =>
         request is null ? null : $"{request.Chain}/{(request.Parent is null ? "base" : "increment")}";

@@ -38,16 +38,21 @@ internal sealed class ClusterRestores(
     /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="ClusteringException">A node does not answer, is in use or runs an earlier release, or this version does not read
     /// the backup.</exception>
-    public async Task<RestoreAttempt> BeginAsync(Guid backup, int format, CancellationToken cancellationToken)
+    public async Task<RestoreAttempt> BeginAsync(Guid backup, int format, bool isDrill, CancellationToken cancellationToken)
     {
         if (FormatRange.Present.Refusal(format) is { } refusal)
             throw new ClusteringException(refusal);
         // Before any node stops answering: the cluster may be in use, and the command a mistake.
         if (await FindOpenAsync(backup, cancellationToken) is { } open)
-            return _attempt = new RestoreAttempt(open, null);
+            return _attempt =
+                open.IsDrill == isDrill
+                    ? new RestoreAttempt(open.Attempt, null)
+                    : throw new ClusteringException(
+                        $"Some nodes are open already. Finish the restore {(isDrill ? "without" : "with")} --drill."
+                    );
         // Whatever the format of the backup: in the first one, a node may misread what a restore adds (RestoreHistory).
-        await RequireFormatAsync(Math.Max(format, FormatRange.Second), cancellationToken);
-        var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun);
+        await RequireFormatAsync(Math.Max(format, isDrill ? FormatRange.Fourth : FormatRange.Second), cancellationToken);
+        var record = new RestoreRecord(backup, Guid.NewGuid(), RestoreStage.Begun, isDrill);
         await requests.AskAllAsync(
             Wire.BeginRestore,
             JsonSerializer.SerializeToUtf8Bytes(record, WireJson.Default.RestoreRecord),
@@ -56,7 +61,7 @@ internal sealed class ClusterRestores(
         var logs = new RestoredLogs(
             slot => TrimmedSlot.FloorOf(own.Read(slot.FloorKey)),
             Timeline.NumberAt(time.GetUtcNow()),
-            new RestoreOrigin(backup, IsDrill: false)
+            new RestoreOrigin(backup, isDrill)
         );
         return _attempt = new RestoreAttempt(record.Attempt, logs);
     }
@@ -122,7 +127,7 @@ internal sealed class ClusterRestores(
 
     /// <summary>The attempt that has given everything to all nodes, if some of them are open and others are not.</summary>
     /// <exception cref="ClusteringException">All are open; or none is, and one of them takes no backup.</exception>
-    private async Task<Guid?> FindOpenAsync(Guid backup, CancellationToken cancellationToken)
+    private async Task<RestoreRecord?> FindOpenAsync(Guid backup, CancellationToken cancellationToken)
     {
         var (answers, problems) = await requests.AskAsync(
             own.Layout.Nodes,
@@ -134,7 +139,7 @@ internal sealed class ClusterRestores(
         RestoreRecord?[] found = [.. answers.Values.Select(answer => JsonSerializer.Deserialize(answer, WireJson.Default.RestoreRecord))];
         if (found.Length > 0 && found.All(record => record is { Stage: RestoreStage.Open }))
             throw new ClusteringException("This backup was restored here before, and the cluster is open.");
-        return found.FirstOrDefault(record => record is { Stage: RestoreStage.Open }) is { } open ? open.Attempt
+        return found.FirstOrDefault(record => record is { Stage: RestoreStage.Open }) is { } open ? open
             : problems.Count == 0 ? null
             : throw new ClusteringException(string.Join(" ", problems));
     }

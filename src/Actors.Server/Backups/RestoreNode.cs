@@ -32,7 +32,7 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
                 return JsonSerializer.SerializeToUtf8Bytes(found, WireJson.Default.RestoreRecord);
             case Wire.BeginRestore:
                 var begun = WireJson.Read(asked, WireJson.Default.RestoreRecord);
-                await store.DoAsync(acceptors => acceptors.Restore.Begin(begun.Backup, begun.Attempt));
+                await store.DoAsync(acceptors => acceptors.Restore.Begin(begun.Backup, begun.Attempt, begun.IsDrill));
                 break;
             case Wire.RestorePage:
                 var (attempt, page) = (new Guid(asked.AsSpan(0, IdBytes)), PageCodec.Decode(asked.AsSpan(IdBytes)));

@@ -83,6 +83,25 @@ public interface IClusterOperator
         CancellationToken cancellationToken = default
     ) => throw TooOld();
 
+    /// <summary>Does the same as <see cref="RestoreAsync"/> with a chosen moment and timeline, or as a drill.</summary>
+    /// <param name="backups">A directory of backups, or one backup, on the machine of this silo.</param>
+    /// <returns>What was restored. Check its <see cref="BackupSummary.Warning"/>.</returns>
+    /// <exception cref="BackupException">The moment is missing, ambiguous or damaged, or the cluster refuses.</exception>
+    /// <exception cref="ArgumentException">The options name both a time and a moment.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task<BackupSummary> RestoreMomentAsync(
+        string backups,
+        RestoreOptions options,
+        IProgress<BackupProgress>? progress = null,
+        CancellationToken cancellationToken = default
+    ) => throw TooOld();
+
+    /// <summary>Ends a restore drill permanently. The application's background work starts within seconds.</summary>
+    /// <returns>Whether the cluster was a drill.</returns>
+    /// <exception cref="ClusteringException">No quorum answers, and the outcome is unknown. Call it again.</exception>
+    /// <exception cref="NotSupportedException">This implementation has been written for an earlier version.</exception>
+    Task<bool> PromoteAsync(CancellationToken cancellationToken = default) => throw TooOld();
+
     /// <summary>Does the same as <see cref="RestoreAsync"/> with one moment of a directory of backups.</summary>
     /// <param name="directory">The directory, on the machine of this silo.</param>
     /// <param name="at">The last moment at or before this time is restored; null for the latest. A time without a fraction includes its

@@ -1,6 +1,7 @@
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Storage;
@@ -9,7 +10,8 @@ namespace Actors.Server.GrainState;
 
 /// <summary>The storage that states move from. Nothing is read from it until the cluster has admitted this silo: a silo may start without
 /// a quorum, and the move may have ended while it was down.</summary>
-internal sealed class MoveSource(IGrainStorage other, OwnDeclaration own, TimeSpan timeout, TimeProvider time) : IGrainStorage
+internal sealed class MoveSource(IGrainStorage other, OwnDeclaration own, DrillGate drill, TimeSpan timeout, TimeProvider time)
+    : IGrainStorage
 {
     public static IGrainStorage Of(IServiceProvider services, string name)
     {
@@ -19,6 +21,7 @@ internal sealed class MoveSource(IGrainStorage other, OwnDeclaration own, TimeSp
             : new MoveSource(
                 other,
                 services.GetRequiredService<OwnDeclaration>(),
+                services.GetRequiredService<DrillGate>(),
                 services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
                 services.OwnClock()
             );
@@ -33,8 +36,16 @@ internal sealed class MoveSource(IGrainStorage other, OwnDeclaration own, TimeSp
     }
 
     public Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        other.WriteStateAsync(stateName, grainId, grainState);
+        CopyAsync(() => other.WriteStateAsync(stateName, grainId, grainState));
 
     public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        other.ClearStateAsync(stateName, grainId, grainState);
+        CopyAsync(() => other.ClearStateAsync(stateName, grainId, grainState));
+
+    /// <summary>A copy that fails is logged, and counted by a sweep. The grain's own write has succeeded.</summary>
+    private async Task CopyAsync(Func<Task> copy) =>
+        await (
+            await drill.IsDrillAsync()
+                ? throw new InvalidOperationException("A restore drill copies nothing to the storage in MoveFrom.")
+                : copy()
+        );
 }

@@ -108,6 +108,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton(services => services.GetRequiredService<SiloRegisters>().Inspector);
         builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<SiloRegisters>().Registers.Machines!);
         builder.Services.AddSingleton(static services => new ClusterTimeline(services.GetRequiredService<SiloRegisters>().Registers));
+        DrillCalls.Add(builder.Services);
         builder.Services.AddGrainLogs();
         builder.Services.TryAddSingleton<KnownSilos>();
         ReminderFeature.Add(builder.Services);

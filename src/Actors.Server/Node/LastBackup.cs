@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
@@ -28,7 +29,7 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
 
     private bool IsShared => cluster.Configuration.Format >= FormatRange.Third;
 
-    private DateTimeOffset Now => settings.Time.GetUtcNow();
+    private DateTimeOffset Now => settings.WallClock.GetUtcNow();
 
     private BackupRecord? Known => _known ?? TryRead(ReadStored);
 
@@ -43,12 +44,16 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
         return Task.CompletedTask;
     }
 
-    /// <summary>Sets the interval of backups; null for none. Returns why that is refused, or null.</summary>
+    /// <summary>Records what a follower reports, if that has changed.</summary>
+    public Task ReportAsync(FollowerReport report) =>
+        report == (Known?.Reported?.Report ?? new()) ? Task.CompletedTask : SpreadAsync(new(Reported: new(report, Now)));
+
+    /// <summary>Sets the interval of backups, or none, and forgets the last report. Returns why that is refused, or null.</summary>
     /// <exception cref="ClusteringException">Too few nodes have stored it.</exception>
     public async Task<string?> ExpectAsync(TimeSpan? every) =>
         every <= TimeSpan.Zero || every > EveryMax ? $"The interval must be above 0 and at most {EveryMax.Days} days."
         : !IsShared ? $"The cluster watches its backups from format {FormatRange.Third} on. 'actors status' shows what that waits for."
-        : await SpreadAsync(new(Expected: new(every, Now))) > cluster.Nodes.Count / 2 ? null
+        : await SpreadAsync(new(Expected: new(every, Now), Reported: new(new(), Now))) > cluster.Nodes.Count / 2 ? null
         : throw new ClusteringException("Too few nodes have stored the interval.");
 
     /// <summary>If the nodes of a status differ, gives them the latest record, in the background.</summary>

@@ -39,13 +39,13 @@ internal sealed class MembershipHost : ISiloMembership
         Changes = new MemberChanges(options, Cluster, Store, Paxos, Reporter);
 
         var (peers, reconfiguration) = (Cluster.Peers, Cluster.Reconfiguration);
-        OwnBackups = new BackupNode(() => reconfiguration.Stores.Require(StoreIds.Registers), time);
+        OwnBackups = new BackupNode(() => reconfiguration.Stores.Require(StoreIds.Registers), settings.WallClock);
         var requests = new NodeRequests(node, peers.PostAsync, OwnBackups, time);
-        Backups = new ClusterBackups(requests, OwnBackups, time)
+        Backups = new ClusterBackups(requests, OwnBackups, settings.WallClock)
         {
             OnStored = cut => LastBackup.NoteAsync(cut.TakenAt, cut.Request?.Every),
         };
-        Chains = new ChainCuts(Backups, requests, OwnBackups, IdentifyAsync);
+        Chains = new ChainCuts(Backups, requests, OwnBackups, IdentifyAsync) { OnReport = LastBackup.ReportAsync };
         Restores = new ClusterRestores(requests, OwnBackups, () => reconfiguration.Earlier, settings.Applicant, time);
         _exchange = new HeartbeatExchange(
             () => peers.Others,

@@ -33,6 +33,9 @@ internal sealed record MembershipSettings(
         MaxOpenFiles = 64,
     };
 
+    /// <summary>The clock for backups. Unlike <see cref="Time"/>, it is right again as soon as the system's clock is.</summary>
+    public TimeProvider WallClock => (Time as SteadyClock)?.Source ?? Time;
+
     /// <summary>Runs before the node opens or creates a store, and throws if the configuration is wrong.</summary>
     public Action BeforeOpening { get; init; } = () => { };
 

@@ -16,6 +16,9 @@ internal sealed class SteadyClock(TimeProvider time) : TimeProvider
     private DateTimeOffset _now;
     private long _timestamp = time.GetTimestamp();
 
+    /// <summary>The clock that this one follows.</summary>
+    public TimeProvider Source => time;
+
     public override long TimestampFrequency => time.TimestampFrequency;
 
     public override TimeZoneInfo LocalTimeZone => time.LocalTimeZone;

@@ -12,6 +12,7 @@ internal static class BackupHandlers
     public static void Add(Handlers handlers)
     {
         handlers.OnChange(BackupOperations.Expect, (interval, silo) => silo.Node.LastBackup.ExpectAsync(interval.Every));
+        handlers.On(BackupOperations.Promote, (_, silo) => silo.Node.OwnBackups.AskAsync(timeline => timeline.PromoteAsync(silo.Ended)));
         handlers.OnStep(BackupOperations.Begin, async (_, silo) => (await silo.Node.Backups.BeginAsync(silo.Ended)).Cut.Header);
         handlers.OnStep(BackupOperations.BeginCut, (cut, silo) => silo.Node.Chains.BeginAsync(cut.Body, silo.Ended));
         handlers.OnStep(BackupOperations.FindPosition, (backup, silo) => Task.FromResult(silo.Node.Backups.PositionOf(backup.Id)));
@@ -23,7 +24,7 @@ internal static class BackupHandlers
         handlers.OnStep(BackupOperations.End, (backup, silo) => DoneAsync(silo.Node.Backups.EndAsync(backup.Id, silo.Ended)));
         handlers.OnStep(BackupOperations.BeginRestore, async (restore, silo) =>
         {
-            var attempt = await silo.Node.Restores.BeginAsync(restore.Backup, restore.Format, silo.Ended);
+            var attempt = await silo.Node.Restores.BeginAsync(restore.Backup, restore.Format, restore.Drill, silo.Ended);
             return new BegunRestore(attempt.Id, attempt.Logs is null);
         });
         handlers.OnStep(BackupOperations.RestorePart, (part, silo) =>

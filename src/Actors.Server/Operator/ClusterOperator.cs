@@ -1,6 +1,7 @@
 using Actors.Operations;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -78,7 +79,39 @@ internal sealed class ClusterOperator(
         DateTimeOffset? at,
         IProgress<BackupProgress>? progress,
         CancellationToken token
-    ) => RunAsync(async job => await job.RestoreAsync((await BackupCatalog.ReadAsync(directory, token)).At(at), token), progress, token);
+    ) => RestoreMomentAsync(directory, new() { At = at }, progress, token);
+
+    public Task<BackupSummary> RestoreMomentAsync(
+        string backups,
+        RestoreOptions options,
+        IProgress<BackupProgress>? progress,
+        CancellationToken token
+    )
+    {
+        var choice = options.ToChoice();
+        return RunAsync(RestoreChosenAsync, progress, token, options.Drill);
+
+        async Task<BackupSummary> RestoreChosenAsync(BackupJob job)
+        {
+            var line = (await BackupCatalog.ReadAsync(backups, token)).LineOf(choice);
+            return await line.UseAsync(choice, async (moment, warning) => await job.RestoreAsync(moment, token) with { Warning = warning });
+        }
+    }
+
+    public Task<bool> PromoteAsync(CancellationToken token) => Cluster.CallAsync(BackupOperations.Promote, new(), token);
+
+    public async Task<StateHistory> GetStateHistoryAsync(
+        GrainId grain,
+        string backups,
+        DateTimeOffset? since,
+        int limit,
+        CancellationToken token
+    )
+    {
+        var own = services.GetService<ClusterTimeline>() is { } timeline ? await timeline.GlanceAsync() : null;
+        var reader = new HistoryReader(new() { Prefix = grain.ToString(), IsExact = true }, limit) { OwnTimeline = own?.Id };
+        return await reader.ReadAsync(backups, since, token);
+    }
 
     public Task BackUpContinuouslyAsync(
         string directory,
@@ -90,12 +123,13 @@ internal sealed class ClusterOperator(
     private async Task<BackupSummary> RunAsync(
         Func<BackupJob, Task<BackupSummary>> run,
         IProgress<BackupProgress>? progress,
-        CancellationToken token
+        CancellationToken token,
+        bool isDrill = false
     )
     {
         try
         {
-            return await run(new(await FindNodeAsync(token), progress, time));
+            return await run(new(await FindNodeAsync(token), progress, time) { IsDrill = isDrill });
         }
         catch (Exception exception) when (exception is ClusteringException or UnreachableException)
         {

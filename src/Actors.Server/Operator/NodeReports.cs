@@ -1,7 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
-using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Diagnostics;
 using Actors.Server.Hosting;
@@ -69,7 +68,16 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
         var guests = Silo?.GetService<IClusterFigures>()?.Guests ?? [];
         var status = StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, guests);
         var order = status.Decides ? await ReadOrderAsync(status.Format, cancellationToken) : node.Hold.Known;
-        return status with { FormatHeld = order.IsHeld, DespiteClients = order.DespiteClients };
+        var timeline = status.Decides ? await node.OwnBackups.Timeline.GlanceAsync() : node.OwnBackups.Timeline.Last;
+        return status with
+        {
+            FormatHeld = order.IsHeld,
+            DespiteClients = order.DespiteClients,
+            Identity = timeline?.Cluster,
+            Timeline = timeline?.Id,
+            IsDrill = timeline is { IsDrill: true },
+            Problems = [.. status.Problems, .. BackupProblems.OfDrill(timeline)],
+        };
     }
 
     /// <summary>A status answers also without a quorum, and then has the last order that this node has read.</summary>

@@ -3,12 +3,47 @@ using Actors.Operations;
 
 namespace Actors.Server.Problems;
 
-/// <summary>Reports a cluster whose backups have stopped, or have never begun.</summary>
+/// <summary>Reports a cluster whose backups have stopped, or have never begun, and what its follower has found.</summary>
 internal static class BackupProblems
 {
     private const string Subject = "the cluster";
 
-    public static Finding? Find(ClusterSurvey survey, DateTimeOffset now) =>
+    public static Finding?[] Find(ClusterSurvey survey, DateTimeOffset now)
+    {
+        var reported = survey.Backups.Reported;
+        return
+        [
+            FindLate(survey, now),
+            Of(
+                ProblemNames.BackupDamaged,
+                reported?.Report.Damage,
+                "Check the volume. Replace the file with its off-site copy, or delete the chain with 'actors backup delete FOLDER'."
+            ),
+            Of(ProblemNames.BackupClock, reported?.Report.Clock, "Set the clock that is wrong."),
+            Of(
+                ProblemNames.BackupKept,
+                reported?.Report.Kept,
+                "Erased states stay in these backups. Delete the chains that you do not need."
+            ),
+        ];
+
+        Finding? Of(string name, string? detail, string remedy) =>
+            detail is null ? null : new(name, Subject, detail, remedy, reported!.Since);
+    }
+
+    /// <summary>The notice of a restore drill, if the cluster is one.</summary>
+    public static IEnumerable<ClusterProblem> OfDrill(Timeline? timeline)
+    {
+        const string Detail =
+            "This restore drill runs no reminder, schedule, singleton, durable job, stream delivery, feed or MoveFrom copy.";
+        if (timeline is { IsDrill: true, RestoredAt: { } since })
+            yield return ProblemReport.ProblemOf(
+                new(ProblemNames.Drill, Subject, Detail, "If the cluster is to replace production, run 'actors promote'."),
+                since
+            );
+    }
+
+    private static Finding? FindLate(ClusterSurvey survey, DateTimeOffset now) =>
         survey.Backups.ToStatus() switch
         {
             { Every: { } every } last when last.OverdueAt <= now => new(

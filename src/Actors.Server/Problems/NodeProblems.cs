@@ -14,7 +14,7 @@ internal static class NodeProblems
     public static IReadOnlyList<ClusterProblem> Of(IEnumerable<NodeStatus> nodes, IReadOnlyCollection<string> down, ClusterSurvey survey)
     {
         var now = DateTimeOffset.UtcNow;
-        Finding?[] ofCluster = [.. new ZoneProblems(survey, down).Find(), Fragile(survey), BackupProblems.Find(survey, now)];
+        Finding?[] ofCluster = [.. new ZoneProblems(survey, down).Find(), Fragile(survey), .. BackupProblems.Find(survey, now)];
         return
         [
             .. from node in nodes

@@ -1,5 +1,6 @@
 using Actors.Runtime;
 using Actors.Server.Background;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -12,6 +13,7 @@ internal sealed partial class ClusterSingletonService<TJob>(
     LeaderElection election,
     IServiceProvider services,
     IOptionsMonitor<ClusterSingletonOptions> options,
+    DrillGate drill,
     JobHost host,
     ILoggerFactory loggers
 ) : ServingWork(host, $"singleton {name}")
@@ -23,6 +25,7 @@ internal sealed partial class ClusterSingletonService<TJob>(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        await drill.PassAsync(stoppingToken);
         var (value, time) = (options.Get(name), services.OwnClock());
         var failed = new LogThrottle(time);
         while (!stoppingToken.IsCancellationRequested)

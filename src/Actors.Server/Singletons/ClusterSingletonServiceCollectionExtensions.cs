@@ -3,6 +3,7 @@ using Actors.Protocol.Declarations;
 using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Singletons;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 
@@ -59,6 +60,7 @@ public static class ClusterSingletonServiceCollectionExtensions
             .ValidateOnStart();
         LeaderElection.Add(services);
         services.TryAddSingleton<JobHost>();
+        services.TryAddSingleton<DrillGate>();
         return services.AddSingleton<IHostedService>(provider =>
             ActivatorUtilities.CreateInstance<ClusterSingletonService<TJob>>(provider, name)
         );

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Actors.Operations;
 
 namespace Actors.Server.Transport;
@@ -5,7 +6,12 @@ namespace Actors.Server.Transport;
 /// <summary>What a node knows of its cluster's backups. Records merge in any order, so they need no decision.</summary>
 /// <param name="TakenAt">The moment of the latest backup; null if there is none.</param>
 /// <param name="Expected">Null until a follower or an operator names an interval.</param>
-internal sealed record BackupRecord(DateTimeOffset? TakenAt = null, ExpectedBackups? Expected = null)
+/// <param name="Reported">Null until a follower reports something.</param>
+internal sealed record BackupRecord(
+    DateTimeOffset? TakenAt = null,
+    ExpectedBackups? Expected = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ReportedBackups? Reported = null
+)
 {
     /// <summary>A follower survives the restart of a node in this time, and clocks differ by less.</summary>
     private static readonly TimeSpan GraceMin = TimeSpan.FromMinutes(2);
@@ -23,7 +29,8 @@ internal sealed record BackupRecord(DateTimeOffset? TakenAt = null, ExpectedBack
     {
         return new(
             records.MaxBy(record => RankOf(record.TakenAt))?.TakenAt,
-            records.MaxBy(record => RankOf(record.Expected?.Since))?.Expected
+            records.MaxBy(record => RankOf(record.Expected?.Since))?.Expected,
+            records.MaxBy(record => RankOf(record.Reported?.Since))?.Reported
         );
 
         (bool, DateTimeOffset?) RankOf(DateTimeOffset? time) => (time <= now + GraceMin, time);
@@ -43,6 +50,9 @@ internal sealed record BackupRecord(DateTimeOffset? TakenAt = null, ExpectedBack
         };
     }
 }
+
+/// <summary>The last report of a follower, and since when it says so.</summary>
+internal sealed record ReportedBackups(FollowerReport Report, DateTimeOffset Since);
 
 /// <summary>How often a cluster expects a backup.</summary>
 /// <param name="Every">The interval; null for never.</param>

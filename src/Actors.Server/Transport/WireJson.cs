@@ -69,7 +69,15 @@ internal sealed record AdvanceRequest(Guid Chain, IReadOnlyDictionary<string, No
 /// <param name="Cursor">The place after which it has all notes; null if it has lost the place of the chain.</param>
 /// <param name="Generation">Its generation of purges.</param>
 /// <param name="Id">The id of a frozen store; null from a node before 0.6.</param>
-internal sealed record StorePlace(NoteCursor? Cursor, long Generation, Guid? Id = null);
+/// <param name="Sequence">A frozen store's count of durable writes; null from a node before 0.7.</param>
+/// <param name="Clock">The node's time just before the freeze; null from a node before 0.7.</param>
+internal sealed record StorePlace(
+    NoteCursor? Cursor,
+    long Generation,
+    Guid? Id = null,
+    long? Sequence = null,
+    DateTimeOffset? Clock = null
+);
 
 /// <summary>Asks a node for a <see cref="NotePage"/> of the notes that a chain has yet to pass, up to a number.</summary>
 internal sealed record NotesRequest(NoteCursor After, long Upto);

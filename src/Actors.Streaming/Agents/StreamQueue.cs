@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Server.Timelines;
 using Actors.Streaming.Orleans10;
 using Actors.Streaming.Queues;
 using Microsoft.Extensions.Logging;
@@ -38,6 +39,9 @@ internal sealed class StreamQueue(
     private long _next;
 
     public EventCache Cache => cache;
+
+    /// <summary>Delays the opening of the queue during a restore drill.</summary>
+    public DrillGate? Drill { get; init; }
 
     /// <summary>Whether it is being delivered.</summary>
     public bool IsRunning => _isOpen && !cache.Ended.IsCancellationRequested;
@@ -103,6 +107,8 @@ internal sealed class StreamQueue(
 
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
+        if (Drill is not null)
+            await Drill.PassAsync(cancellationToken).ConfigureAwait(true);
         var (progress, lastEvents) = await RegisterRetry
             .UntilKnownAsync(recorder.OpenAsync, time, cancellationToken, static exception => exception is not OperationCanceledException)
             .ConfigureAwait(true);

@@ -6,6 +6,18 @@ namespace Actors.Tool;
 /// <summary>What a command says of the file of a backup.</summary>
 internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Registers, long Bytes, string? Losses)
 {
+    /// <inheritdoc cref="BackupSummary.Moment"/>
+    public string? Moment { get; init; }
+
+    /// <inheritdoc cref="BackupSummary.Warning"/>
+    public string? Warning { get; init; }
+
+    /// <summary>After a restore, whether it is a drill.</summary>
+    public bool? Drill { get; init; }
+
+    /// <summary>After a restore, the background work that starts, or that a drill holds back.</summary>
+    public IReadOnlyList<string>? Work { get; init; }
+
     /// <summary>What <c>--keep</c> did; null without it.</summary>
     public Pruned? Directory { get; init; }
 
@@ -13,7 +25,7 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
     public RestoredExpiry? Expiry { get; init; }
 
     public static BackupAnswer Of(string file, BackupSummary summary) =>
-        new(file, summary.TakenAt, summary.Registers, summary.Bytes, summary.Losses);
+        new(file, summary.TakenAt, summary.Registers, summary.Bytes, summary.Losses) { Moment = summary.Moment };
 
     /// <summary>Does something with a backup, shows how far it is, and says what the backup has.</summary>
     public static async Task<Answer> ShowAsync(

@@ -6,13 +6,26 @@ namespace Actors.Tool;
 /// <summary>The backup that a command line means: a file, the standard input, or a moment of a directory.</summary>
 internal sealed class BackupChoice(Runner runner)
 {
-    public Option<DateTimeOffset?> At { get; } =
+    public Option<MomentChoice?> At { get; } =
         new("--at")
         {
-            Description = $"In a directory of backups, the last moment at or before this time: {Moments.Examples}. Default: the latest.",
+            Description =
+                "In a directory of backups, the id of a moment, or the last moment at or before this time: "
+                + $"{Moments.Examples}. Default: the latest.",
             HelpName = "TIME",
             CustomParser = result => Parsers.Moment(result, runner.Time),
         };
+
+    public Option<string> Timeline { get; } = TimelineOption();
+
+    public static Option<string> TimelineOption() =>
+        new("--timeline")
+        {
+            Description = "If the directory has several timelines or clusters, the id of one. 'backup list' shows them.",
+            HelpName = "ID",
+        };
+
+    public bool IsGiven(ParseResult parsed) => parsed.GetValue(At) is not null || parsed.GetValue(Timeline) is not null;
 
     /// <summary>Does something with the backup, and says first which moment it has chosen.</summary>
     /// <exception cref="UsageException">The path names no backup.</exception>
@@ -24,20 +37,27 @@ internal sealed class BackupChoice(Runner runner)
         CancellationToken cancellationToken
     )
     {
-        var at = parsed.GetValue(At);
-        if (at is not null && path == FileArguments.Standard)
-            throw new UsageException("--at needs a directory of backups, and '-' is a single one.");
-        if (path != FileArguments.Standard && (at is not null || Directory.Exists(path)))
+        var (isGiven, at) = (IsGiven(parsed), parsed.GetValue(At).GetValueOrDefault() with { Timeline = parsed.GetValue(Timeline) });
+        if (isGiven && path == FileArguments.Standard)
+            throw new UsageException("--timeline or --at needs a directory of backups, and '-' is a single one.");
+        if (path != FileArguments.Standard && (isGiven || Directory.Exists(path)))
         {
             var catalog = await BackupCatalog.ReadAsync(path, cancellationToken);
-            if (at is not null || catalog.Chains.Count > 0)
-            {
-                var moment = catalog.At(at);
-                var which = at is { } asked ? $"the last one at or before {Moments.Show(asked)}" : "the latest one";
-                if (!runner.AsJson(parsed))
-                    runner.Terminal.Error.WriteLine($"The backup of {Moments.Show(moment.TakenAt, runner.Time)} is {which}.");
-                return await use(moment);
-            }
+            if (isGiven || catalog.Chains.Count > 0)
+                return await catalog
+                    .LineOf(at)
+                    .UseAsync(at, async (moment, warning) =>
+                    {
+                        if (!runner.AsJson(parsed))
+                            runner.Terminal.Error.WriteLine(
+                                $"Uses the backup of {Moments.Show(moment.TakenAt, runner.Time)}, moment {moment.Id}"
+                                    + (moment.Timeline is { } timeline ? $", in the {timeline}." : ".")
+                            );
+                        if (warning is not null && !runner.AsJson(parsed))
+                            runner.Terminal.Error.WriteLine($"warning: {warning}");
+                        var answer = await use(moment);
+                        return answer.Json is BackupAnswer json ? answer with { Json = json with { Warning = warning } } : answer;
+                    });
         }
         await using var file = BackupAnswer.Open(runner.Terminal, path);
         return await use(new StreamedBackup(file));

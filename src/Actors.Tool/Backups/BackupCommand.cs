@@ -64,6 +64,7 @@ internal static class BackupCommand
             rate,
             CatalogCommands.CreateList(runner, program),
             CatalogCommands.CreateVerify(runner, program),
+            BackupDeleteCommand.Create(runner, program),
         };
         foreach (var option in program.Options)
             command.Add(option);
@@ -75,6 +76,14 @@ internal static class BackupCommand
             if (parsed.GetValue(follow))
             {
                 var options = new ContinuousBackupOptions { Keep = kept.Time, BytesPerSecond = bytesPerSecond };
+                if (parsed.GetResult(keep)?.Tokens is [{ Value: var span }] && Moments.IsAmbiguous(span))
+                    options = options with
+                    {
+                        Keep = null,
+                        KeepProblem =
+                            $"No backup is deleted, because --keep {span} is ambiguous: M can mean minutes or months. "
+                            + "Write days or minutes, as in 30d or 30min.",
+                    };
                 return kept.Count is { } number
                     ? throw new UsageException($"With --follow, --keep is a time: write {number}d for days, or {number}h for hours.")
                     : await new Following(runner, parsed).RunAsync(

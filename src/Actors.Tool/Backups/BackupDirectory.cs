@@ -54,16 +54,19 @@ internal sealed class BackupDirectory(string path)
     {
         await BackupFiles.VerifyAsync(latest, progress: null, cancellationToken);
         var pruned = new Pruned([Path.GetFileName(latest)], [], []);
-        List<(string Name, DateTimeOffset TakenAt)> others = [];
+        var (own, others) = (await BackupMoment.ReadSingleAsync(latest, cancellationToken), new List<BackupMoment>());
         foreach (var name in earlier.Except(pruned.Kept))
             await TryAsync($"{name} stays, and does not count", async () =>
-            {
-                await using var file = File.OpenRead(PathOf(name));
-                others.Add((name, (await BackupFile.OpenAsync(file, cancellationToken)).Header.TakenAt));
-            });
-        foreach (var (name, _) in others.OrderByDescending(other => other.TakenAt))
+                others.Add(await BackupMoment.ReadSingleAsync(PathOf(name), cancellationToken))
+            );
+        var catalog = new BackupCatalog(path, [], [.. others, own], own.TakenAt);
+        var expiring = own.Timeline is null ? [] : Retention.Expiring(catalog, own.Timeline);
+        foreach (var other in catalog.Moments.Except([own]).Reverse())
         {
-            if (pruned.Kept.Count < count)
+            var name = Path.GetFileName(other.Path);
+            if (other.Timeline is { } timeline && !expiring.Contains(timeline.Id))
+                pruned.Warnings.Add($"{name} stays, because it belongs to the {timeline}. To delete it: rm \"{other.Path}\"");
+            else if (pruned.Kept.Count < count)
                 await TryAsync($"{name} does not count", async () =>
                 {
                     await BackupFiles.VerifyAsync(PathOf(name), progress: null, cancellationToken);
@@ -99,5 +102,5 @@ internal sealed class BackupDirectory(string path)
 /// <summary>What became of the backups of a directory, by name, the latest first.</summary>
 /// <param name="Kept">The undamaged ones that stay.</param>
 /// <param name="Deleted">Those that were older.</param>
-/// <param name="Warnings">A sentence for each file that is damaged, or cannot be read or deleted.</param>
+/// <param name="Warnings">A sentence for each file that is damaged or of another cluster, or cannot be read or deleted.</param>
 internal sealed record Pruned(List<string> Kept, List<string> Deleted, List<string> Warnings);

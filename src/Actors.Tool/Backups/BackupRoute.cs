@@ -64,8 +64,8 @@ internal sealed class BackupRoute(IClusterAccess cluster) : IBackupNode
 
     public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) => _node!.EndBackupAsync(backup, cancellationToken);
 
-    public async Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken) =>
-        await (_node = (await cluster.FindAsync(cancellationToken))[0]).BeginRestoreAsync(backup, format, cancellationToken);
+    public async Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, bool isDrill, CancellationToken cancellationToken) =>
+        await (_node = (await cluster.FindAsync(cancellationToken))[0]).BeginRestoreAsync(backup, format, isDrill, cancellationToken);
 
     public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken) =>
         _node!.RestoreAsync(restore, page, cancellationToken);

@@ -12,7 +12,8 @@ internal static class CatalogCommands
         var all = new Option<bool>("--all") { Description = "Show a row for each moment, instead of one for each chain." };
         var command = new ToolCommand(
             "list",
-            "Show the moments that a directory can restore, their sizes and the gaps. Exit code 1 if a file is missing or bad.",
+            "Show the moments that a directory can restore, with their timelines, sizes and gaps. "
+                + "Exit code 1 if a file is missing or bad.",
             $"{program.Prefix}backup list /backups"
         )
         {
@@ -20,10 +21,11 @@ internal static class CatalogCommands
             all,
         };
         runner.Handle(command, async (parsed, cancellationToken) =>
-            AnswerOf(
+            await CatalogListing.AnswerAsync(
                 await BackupCatalog.ReadAsync(parsed.GetRequiredValue(directory), cancellationToken),
                 parsed.GetValue(all),
-                runner.Time
+                runner.Time,
+                cancellationToken
             )
         );
         return command;
@@ -64,81 +66,12 @@ internal static class CatalogCommands
         );
         if (catalog is { Chains: [], Moments: [], Problems: [] })
             throw new UsageException($"'{path}' is a directory without backups.");
-        var answer = AnswerOf(catalog, eachMoment: false, runner.Time);
+        var answer = await CatalogListing.AnswerAsync(catalog, eachMoment: false, runner.Time, token);
         return answer.ExitCode == ExitCode.Done
             ? answer with
             {
                 Print = answer.Print + (terminal => terminal.Output.WriteLine("All files are intact.")),
             }
             : answer;
-    }
-
-    private static Answer AnswerOf(BackupCatalog catalog, bool eachMoment, TimeProvider time)
-    {
-        if (catalog is { Moments: [], Problems: [] })
-            throw catalog.NoBackups();
-        string[] warnings =
-        [
-            .. catalog
-                .Chains.Where(chain => chain.IsUnfinished)
-                .Select(chain => $"The full backup in '{chain.Folder.Path}' is not finished."),
-            .. catalog.Chains.SelectMany(chain => chain.Folder.Strangers).Select(path => $"'{path}' is foreign, and is ignored."),
-        ];
-        var json = new
-        {
-            Directory = catalog.Path,
-            Moments = catalog.Moments.Select(moment => new
-            {
-                moment.TakenAt,
-                File = moment.Path,
-                moment.Bytes,
-                Full = moment.Number == 0,
-                moment.Link?.Reason,
-            }),
-            Gaps = catalog.Gaps.Select(gap => new { From = gap.From.TakenAt, To = gap.To.TakenAt }),
-            catalog.Problems,
-            Warnings = warnings,
-        };
-        return new(catalog.Problems is [] ? ExitCode.Done : ExitCode.Lost, json, terminal =>
-        {
-            Print(terminal.Output, catalog, eachMoment, time);
-            foreach (var line in warnings.Concat(catalog.Problems))
-                terminal.Error.WriteLine(line);
-        });
-    }
-
-    private static void Print(TextWriter output, BackupCatalog catalog, bool eachMoment, TimeProvider time)
-    {
-        if (catalog.Moments is not [.., var latest])
-            return;
-        if (eachMoment)
-            new Columns("moment", ">size", "file").Write(
-                output,
-                catalog.Moments.Select(moment => (string[])[Moments.Show(moment.TakenAt, time), Amounts.OfBytes(moment.Bytes), moment.Path])
-            );
-        else
-            new Columns("from", "to", ">moments", ">full", ">increments", "name").Write(
-                output,
-                catalog.Moments.Where(moment => moment.Number == 0).Select(RowOf)
-            );
-        foreach (var (from, to) in catalog.Gaps)
-            output.WriteLine($"Gap: no moment between {Moments.Show(from.TakenAt)} and {Moments.Show(to.TakenAt)}.");
-        var bytes = Amounts.OfBytes(catalog.Moments.Sum(moment => moment.Bytes));
-        output.WriteLine($"{Amounts.Of(catalog.Moments.Count, "moment")}, {bytes}. The latest is {Moments.Show(latest.TakenAt, time)}.");
-
-        string[] RowOf(BackupMoment full)
-        {
-            var chain = catalog.Chains.FirstOrDefault(chain => chain.Moments.FirstOrDefault() == full);
-            var last = chain?.Moments[^1] ?? full;
-            return
-            [
-                Moments.Show(full.TakenAt),
-                Moments.Show(last.TakenAt),
-                $"{last.Number + 1:N0}",
-                Amounts.OfBytes(full.Bytes),
-                Amounts.OfBytes(last.Size!.Value - full.Bytes),
-                Path.GetFileName(chain?.Folder.Path ?? full.Path),
-            ];
-        }
     }
 }

@@ -21,6 +21,11 @@ internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<B
         if (options.Keep < options.Every)
             throw new UsageException("--keep must be at least as long as --every.");
         using var cluster = program.Open(parsed);
+        if (!runner.AsJson(parsed))
+            runner.Terminal.Error.WriteLine(
+                $"Backs up every {Amounts.OfTime(options.Every)}, and keeps "
+                    + (options.Keep is { } keep ? $"every moment of the last {Amounts.OfTime(keep)}." : "all backups.")
+            );
         try
         {
             await new BackupFollower(directory, options, ConnectAsync, this, runner.Time).RunAsync(token);
@@ -39,6 +44,8 @@ internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<B
         lock (_lock)
             if (value.Kind is BackupEventKind.Progress)
                 _progress(value.Message);
+            else if (value.Kind is BackupEventKind.Warning)
+                Answer.Without(ExitCode.Done, value, $"warning: {value.Message}").Write(runner.Terminal, runner.AsJson(parsed));
             else if (value.Kind is not BackupEventKind.Failed)
             {
                 _failure = null;

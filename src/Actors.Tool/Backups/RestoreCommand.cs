@@ -14,17 +14,26 @@ internal static class RestoreCommand
             Description =
                 "Let states expire by the time of their last write before the backup. Default: each gets its full ExpireAfter again.",
         };
+        var drill = new Option<bool>("--drill")
+        {
+            Description =
+                "Serve the data, but run no reminder, schedule, singleton, durable job, stream delivery, feed or MoveFrom copy, "
+                + "and continue no backups, until 'actors promote'.",
+        };
         var command = new ToolCommand(
             "restore",
             "Restore a backup into a new, unused cluster whose nodes all run. Registers are available when the command ends. All locks "
                 + "are then free, and new fencing tokens and versions exceed all earlier ones. Exit code 1 if the cluster refuses.",
             $"{program.Prefix}restore /backups --at \"10m ago\"",
+            $"{program.Prefix}restore /backups --drill",
             $"{program.Prefix}restore /backups/monday",
             $"{program.Prefix}restore /backups/monday {program.Elsewhere}"
         )
         {
             file,
             choice.At,
+            choice.Timeline,
+            drill,
             keepAges,
         };
         foreach (var option in program.Options)
@@ -35,13 +44,38 @@ internal static class RestoreCommand
             using var cluster = program.Open(parsed);
             var path = parsed.GetRequiredValue(file);
             var (keeps, expiring) = (parsed.GetValue(keepAges), 0L);
-            var answer = (await choice.UseAsync(parsed, path, RestoreAsync, cancellationToken)).Noting("Restored: the cluster answers.");
+            var isDrill = parsed.GetValue(drill);
+            IReadOnlyList<string> work = [];
+            var answer = await choice.UseAsync(parsed, path, RestoreAsync, cancellationToken);
+            answer = answer.Noting(
+                isDrill
+                    ? "Restored as a drill: the cluster answers. 'actors promote' starts its background work."
+                    : "Restored: the cluster answers."
+            ) with
+            {
+                Json = (BackupAnswer)answer.Json! with { Drill = isDrill, Work = work },
+            };
             return expiring == 0 ? answer : BackupAnswer.With(answer, new RestoredExpiry(expiring, keeps));
+
+            void Announce(IReadOnlyList<string> names)
+            {
+                work = names;
+                var all = string.Join(", ", names);
+                if (names.Count > 0 && !runner.AsJson(parsed))
+                    runner.Terminal.Error.WriteLine(
+                        VisibleText.InLine(isDrill ? $"The drill holds back: {all}." : $"About to start: {all}. For a trial, use --drill.")
+                    );
+            }
 
             Task<Answer> RestoreAsync(IBackup backup) =>
                 BackupAnswer.ShowAsync(runner, parsed, path, "The backup is being checked.", async progress =>
                 {
-                    var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time) { KeepsAges = keeps };
+                    var job = new BackupJob(new BackupRoute(cluster), progress, runner.Time)
+                    {
+                        KeepsAges = keeps,
+                        IsDrill = isDrill,
+                        OnOpening = Announce,
+                    };
                     var summary = await job.RestoreAsync(backup, cancellationToken);
                     expiring = summary.ExpiringStates;
                     return summary;

@@ -12,8 +12,6 @@ internal static class Parsers
 
     private const string NoText = "It must be UTF-8, without the replacement character U+FFFD, which stands for many different bytes.";
 
-    private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(5);
-
     public static double Seconds(ArgumentResult result)
     {
         var text = result.Tokens[0].Value;
@@ -37,15 +35,18 @@ internal static class Parsers
         return default;
     }
 
-    /// <summary>Reads a time that has passed: see <see cref="Moments.Parse"/>. A time ahead is mostly one of another time zone.</summary>
-    public static DateTimeOffset? Moment(ArgumentResult result, TimeProvider time)
+    /// <summary>Reads a moment's id, or a time that has passed. A time ahead is mostly one of another time zone.</summary>
+    public static MomentChoice? Moment(ArgumentResult result, TimeProvider time)
     {
         var text = result.Tokens[0].Value;
-        var (at, now) = (Moments.Parse(text, time), time.GetUtcNow());
+        var (at, now) = (MomentChoice.Parse(text, time), time.GetUtcNow());
         if (at is null)
-            result.AddError($"'{text}' is not a time: write {Moments.Examples}.");
-        else if (at > now + ClockSkewMax)
-            result.AddError($"'{text}' is in the future: it is now {Moments.Show(now, time)}. Add 'yesterday', a date or an offset.");
+            result.AddError($"'{text}' is not a time: write {Moments.Examples}, or the id of a moment.");
+        else if (at.Value.Time > now + Moments.ClockSkewMax)
+            result.AddError(
+                $"'{text}' is in the future: it is now {Moments.Show(now, time)}. "
+                    + "Add 'yesterday', a date or an offset, or give the id of a moment."
+            );
         return at;
     }
 

@@ -36,11 +36,14 @@ internal sealed class DataAccess(Runner runner, OperatorProgram program, Option<
         var choice = new BackupChoice(runner);
         command.Add(backup);
         command.Add(choice.At);
+        command.Add(choice.Timeline);
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             return parsed.GetValue(backup) is { } path ? await choice.UseAsync(parsed, path, ReadAsync, cancellationToken)
-                : parsed.GetValue(choice.At) is null ? await AskClusterAsync(parsed, body, cancellationToken)
-                : throw new UsageException("--at needs --backup with the directory of the backups: the cluster has only the present.");
+                : !choice.IsGiven(parsed) ? await AskClusterAsync(parsed, body, cancellationToken)
+                : throw new UsageException(
+                    "--timeline or --at needs --backup with the directory of the backups: the cluster has only the present."
+                );
 
             async Task<Answer> ReadAsync(IBackup chosen)
             {

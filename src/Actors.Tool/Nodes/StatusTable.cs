@@ -42,6 +42,8 @@ internal static class StatusTable
         );
         if (status.Guests.Count is > 0 and var guests)
             lines.Add(Line($"guests: {guests} ({string.Join(", ", status.Guests.Take(10))}{(guests > 10 ? ", …" : "")})"));
+        if (status.Identity is { } identity)
+            lines.Add(Line($"identity: {identity}, timeline {status.Timeline}{(status.IsDrill ? ", a restore drill" : "")}"));
         if (status.LastBackup is { } backup)
             lines.Add(Line($"last backup: {backup.Describe(now)}"));
         if (status.WayBack.Length > 0)

@@ -8,7 +8,7 @@ namespace Actors.Tool;
 /// <param name="Subject">The states, for people.</param>
 /// <param name="File">The undo file that it leaves.</param>
 /// <param name="Run">Does it.</param>
-internal sealed record RevertCall(string Subject, string File, Func<RevertJob, Task<RevertSummary>> Run);
+internal sealed record RevertCall(string Subject, string File, Func<RevertJob, Task<RevertSummary>> Run, bool UndoErasures = false);
 
 /// <summary>Shows the plan of a revert or an undo, asks, and tells the result.</summary>
 internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall call)
@@ -21,7 +21,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
         var dryRun = Flag("--dry-run", "Show the plan, and change nothing.");
         var yes = Flag("--yes", "Do not ask.");
         var skip = Flag("--skip-refused", "Leave the states that are refused, and change the others.");
-        var force = Flag("--force", "Go on although the plan warns that the values may be of another cluster, or that all is cleared.");
+        var force = Flag("--force", "Go on although the plan warns that the backup is too old or foreign, or that all is cleared.");
         command.Advice = "Nothing is lost, but some states may be changed. Run the same command again: it goes on with the others.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
@@ -34,6 +34,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
                 DryRun = parsed.GetValue(dryRun),
                 SkipRefused = parsed.GetValue(skip),
                 Force = parsed.GetValue(force),
+                UndoErasures = call.UndoErasures,
                 Confirm = (plan, token) => dialog.ConfirmAsync(plan, asks: !parsed.GetValue(yes), token),
                 Progress = new Told<string>(ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed))),
             };
@@ -54,7 +55,8 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
     {
         if (plan.UndoFile is { } unfinished)
             Say($"Resuming '{unfinished}'. A part of this plan may be done.");
-        Say(plan.To is { } to ? $"Revert {call.Subject} to the backup of {Moments.Show(to, runner.Time)}:" : $"Undo {call.Subject}:");
+        var id = plan.Moment is null ? "" : $", moment {plan.Moment}";
+        Say(plan.To is { } to ? $"Revert {call.Subject} to the backup of {Moments.Show(to, runner.Time)}{id}:" : $"Undo {call.Subject}:");
         foreach (var (outcome, count) in plan.Counts.Where(each => each.Value > 0 || each.Key <= RevertOutcome.Cleared))
         {
             Say($"{count, 10:N0} {WordsFor(outcome, plan)}");
@@ -78,6 +80,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             RevertOutcome.BroughtBack => "to bring back",
             RevertOutcome.Cleared => "to clear",
             RevertOutcome.Unchanged => "with that value already",
+            RevertOutcome.NotBroughtBack when plan.To is null => "left: perhaps erased since the revert. --bring-back undoes these too",
             RevertOutcome.NotBroughtBack => "left: cleared since, perhaps to erase a customer. --bring-back reverts these too",
             RevertOutcome.Spared =>
                 $"spared: changed since{(plan.Until is { } end ? $" the backup of {Moments.Show(end, runner.Time)}" : "")}",
@@ -137,6 +140,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             Message = refusal,
             DryRun = isDryRun,
             summary.To,
+            summary.Moment,
             summary.Until,
             Counts = Named(summary.Counts),
             Examples = Named(summary.Examples.Where(each => each.Value.Count > 0)),

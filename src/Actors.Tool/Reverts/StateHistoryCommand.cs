@@ -28,7 +28,8 @@ internal static class StateHistoryCommand
             HelpName = "N",
             DefaultValueFactory = _ => 100,
         };
-        foreach (var option in (Option[])[backup, since, limit])
+        var timeline = BackupChoice.TimelineOption();
+        foreach (var option in (Option[])[backup, since, timeline, limit])
             command.Add(option);
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
@@ -36,7 +37,8 @@ internal static class StateHistoryCommand
                 throw new UsageException("--limit must be at least 1.");
             var (query, tell) = (selection.QueryOf(parsed), ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed)));
             var reader = new HistoryReader(query, parsed.GetValue(limit), new Told<string>(tell));
-            var history = await reader.ReadAsync(parsed.GetRequiredValue(backup), parsed.GetValue(since), cancellationToken);
+            var first = parsed.GetValue(since).GetValueOrDefault() with { Timeline = parsed.GetValue(timeline) };
+            var history = await reader.ReadAsync(parsed.GetRequiredValue(backup), first, cancellationToken);
             var answer = AnswerOf(query.Prefix, history, runner.Time);
             if (history.Omitted > 0)
                 answer = answer.Noting($"more: Raise --limit to see {Amounts.Of(history.Omitted, "earlier version")}.");
@@ -53,6 +55,7 @@ internal static class StateHistoryCommand
         var versions = history.Versions.Select(each => new
         {
             each.At,
+            each.Moment,
             each.Id.State,
             each.Id.Storage,
             Etag = each.ETag,
@@ -75,7 +78,7 @@ internal static class StateHistoryCommand
                 foreach (var state in history.Versions.GroupBy(version => version.Id))
                 {
                     terminal.Output.WriteLine(VisibleText.InLine($"The {state.Key}:"));
-                    new Columns("backup", "etag", ">bytes", "change").Write(terminal.Output, state.SelectMany(RowsOf));
+                    new Columns("backup", "moment", "etag", ">bytes", "change").Write(terminal.Output, state.SelectMany(RowsOf));
                     terminal.Output.WriteLine();
                 }
                 terminal.Output.WriteLine($"Read {span}.");
@@ -85,7 +88,9 @@ internal static class StateHistoryCommand
         IEnumerable<string[]> RowsOf(BackedUpVersion version) =>
             version.Changes.Select<string, string[]>(
                 (change, at) =>
-                    at == 0 ? [Moments.Show(version.At, time), version.ETag ?? "-", $"{version.Size:N0}", change] : ["", "", "", change]
+                    at == 0
+                        ? [Moments.Show(version.At, time), version.Moment!, version.ETag ?? "-", $"{version.Size:N0}", change]
+                        : ["", "", "", "", change]
             );
     }
 }

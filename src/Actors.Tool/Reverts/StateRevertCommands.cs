@@ -21,7 +21,7 @@ internal static class StateRevertCommands
         );
         var selection = StateSelection.OfManyGrains(command);
         command.Arguments[0].Description = "A grain type, such as cart, or what the ids begin with, such as cart/eu-.";
-        var to = Time(access.Runner, "--to", $"Take the values of the last backup at or before this time: {Moments.Examples}.");
+        var to = Time(access.Runner, "--to", $"The id of a moment, or the last backup at or before this time: {Moments.Examples}.");
         var until = Time(access.Runner, "--until", "Spare the states that have changed since the last backup at or before this time.");
         var backup = new Option<string>("--backup") { Description = "The directory of backups, or one backup.", HelpName = "DIR" };
         var bringBack = new Option<bool>("--bring-back")
@@ -38,7 +38,8 @@ internal static class StateRevertCommands
             Description = "Finish the interrupted revert with this undo file. It needs no backup.",
             HelpName = "FILE",
         };
-        Option[] planning = [to, until, backup, bringBack, file];
+        var timeline = BackupChoice.TimelineOption();
+        Option[] planning = [to, until, backup, timeline, bringBack, file];
         foreach (var option in planning.Append(resume))
             command.Add(option);
         return RevertDialog.Handle(access, command, parsed =>
@@ -50,13 +51,20 @@ internal static class StateRevertCommands
                     : new("the states of the file", unfinished, job => job.ResumeAsync(unfinished));
             if (query.Prefix.Length == 0 || parsed.GetValue(to) is not { } moment || parsed.GetValue(backup) is not { } backups)
                 throw new UsageException("Name the grains, the time and the backups, as in: state revert cart --to 14:02 --backup DIR.");
+            var line = parsed.GetValue(timeline);
             var revert = new StateRevert
             {
                 States = query,
                 OneGrain = query.IsExact,
                 Backups = backups,
-                To = moment,
-                Until = parsed.GetValue(until),
+                To = default,
+                Moments = (
+                    moment with
+                    {
+                        Timeline = line,
+                    },
+                    parsed.GetValue(until) is { } end ? end with { Timeline = line } : default(MomentChoice?)
+                ),
                 BringBack = parsed.GetValue(bringBack),
             };
             var path = parsed.GetValue(file) ?? FileFor(query);
@@ -68,6 +76,10 @@ internal static class StateRevertCommands
     public static Command Undo(DataAccess access)
     {
         var file = new Argument<string>("FILE") { Description = "The file that 'state revert' has left." };
+        var bringBack = new Option<bool>("--bring-back")
+        {
+            Description = "Also bring back states that may have been erased since the revert.",
+        };
         var command = new ToolCommand(
             "undo",
             "Take back a revert, also an unfinished one. States that have changed since are spared. It shows its plan, asks, and leaves "
@@ -76,15 +88,16 @@ internal static class StateRevertCommands
         )
         {
             file,
+            bringBack,
         };
         return RevertDialog.Handle(access, command, parsed =>
         {
             var path = parsed.GetRequiredValue(file);
-            return new($"the writes of '{path}'", RevertJob.RedoOf(path), job => job.UndoAsync(path));
+            return new($"the writes of '{path}'", RevertJob.RedoOf(path), job => job.UndoAsync(path), parsed.GetValue(bringBack));
         });
     }
 
-    public static Option<DateTimeOffset?> Time(Runner runner, string name, string description) =>
+    public static Option<MomentChoice?> Time(Runner runner, string name, string description) =>
         new(name)
         {
             Description = description,

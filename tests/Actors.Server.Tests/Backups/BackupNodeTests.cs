@@ -1,5 +1,7 @@
 using System.Text.Json;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Backups;
+using Actors.Server.Clustering;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;
@@ -35,6 +37,35 @@ public sealed class BackupNodeTests : IDisposable
         await _nodes.StartAsync();
         var (first, second) = (await BeginAsync(), await BeginAsync());
         Assert.Equal((false, true), (await IsKeptAsync(first), await IsKeptAsync(second)));
+    }
+
+    /// <summary>A frozen store blocks the compaction.</summary>
+    [Fact]
+    public async Task A_cut_that_fails_leaves_no_frozen_state()
+    {
+        await _nodes.StartAsync();
+        var last = Guid.Empty;
+        var backups = new ClusterBackups(new("", OnlyFirstAsync, _nodes.Parts["n1"], _time), _nodes.Parts["n1"], TimeProvider.System);
+
+        await Assert.ThrowsAsync<ClusteringException>(() => backups.BeginAsync(TestContext.Current.CancellationToken));
+
+        await Eventually.IsAsync("the store is released", async () => !await IsKeptAsync(last));
+
+        Task<byte[]> OnlyFirstAsync(string node, string path, byte[] body, CancellationToken token)
+        {
+            if (path is Wire.Hold)
+                last = WireJson.Read(body, WireJson.Default.HoldRequest).Backup;
+            return node is "n1" ? AskAsync(path, body) : Task.FromException<byte[]>(new HttpRequestException("The node is down."));
+        }
+    }
+
+    [Fact]
+    public async Task A_cut_that_is_never_read_ends_after_a_minute()
+    {
+        await _nodes.StartAsync();
+        var backup = await BeginAsync();
+        _time.Advance(TimeSpan.FromMinutes(1));
+        Assert.False(await IsKeptAsync(backup));
     }
 
     private async Task<Guid> BeginAsync()

@@ -120,7 +120,7 @@ public sealed class InterruptedRestoreTests : IDisposable
         var restores = new ClusterRestores(asked, _cluster!.Parts["n1"], () => ["n3"], () => null, _time);
         try
         {
-            var attempt = await restores.BeginAsync(Backup, format, Token);
+            var attempt = await restores.BeginAsync(Backup, format, isDrill: false, Token);
             if (attempt.Logs is not null)
                 foreach (var page in Pages)
                     await restores.RestoreAsync(attempt.Id, page, Token);

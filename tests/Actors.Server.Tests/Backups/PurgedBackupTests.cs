@@ -71,7 +71,7 @@ public sealed class PurgedBackupTests
             () => null,
             TimeProvider.System
         );
-        var attempt = await restores.BeginAsync(backup.Id, FormatRange.Second, Token);
+        var attempt = await restores.BeginAsync(backup.Id, FormatRange.Second, isDrill: false, Token);
         foreach (var page in pages)
             await restores.RestoreAsync(attempt.Id, page, Token);
         await restores.EndAsync(attempt.Id, Token);

@@ -26,7 +26,7 @@ public sealed class CatalogTests : IAsyncLifetime
     public async Task A_time_finds_the_last_moment_up_to_it(string time, int number)
     {
         var catalog = await BackupCatalog.ReadAsync(_directory.Path, TestContext.Current.CancellationToken);
-        Assert.Equal(number, catalog.At(Moments.Parse($"2020-01-31 {time}Z", TimeProvider.System)).Number);
+        Assert.Equal(number, catalog.LineOf(default).At(Moments.Parse($"2026-01-31 {time}Z", TimeProvider.System)).Number);
     }
 
     [Theory]
@@ -59,7 +59,7 @@ public sealed class CatalogTests : IAsyncLifetime
                 }
             );
 
-        var last = $"2020-01-31 14:0{number - 1}:00 UTC";
+        var last = $"2026-01-31 14:0{number - 1}:00 UTC";
         string?[] messages =
         [
             (await RunAsync(1, "backup", "verify", _directory.Path)).GetProperty("problems")[0].GetString(),
@@ -88,7 +88,7 @@ public sealed class CatalogTests : IAsyncLifetime
     public async Task What_cannot_be_restored_is_refused_before_a_node_is_asked()
     {
         Assert.Contains("is an increment", $"{await RunAsync(1, "restore", _chain.PathOf(1))}");
-        Assert.Contains("Its first is of 2020-01-31 14:00:00", $"{await RunAsync(1, "restore", _directory.Path, "--at", "2019-01-01")}");
+        Assert.Contains("Its first is of 2026-01-31 14:00:00", $"{await RunAsync(1, "restore", _directory.Path, "--at", "2019-01-01")}");
         Assert.Contains("in the future", $"{await RunAsync(2, "restore", _directory.Path, "--at", "2999-01-01")}");
         Assert.Contains("needs --backup", $"{await RunAsync(2, "state", "list", "cart", "--at", "1m ago")}");
     }

@@ -13,9 +13,19 @@ internal sealed class FakeChains(TimeSpan step) : IBackupNode
 {
     private static readonly ChainPosition Whole = new(1, 0, new Dictionary<string, NoteCursor>(), [], IsProvisional: false);
 
-    private DateTimeOffset _now = new(2020, 1, 31, 14, 0, 0, 300, TimeSpan.Zero);
+    private readonly ConcurrentDictionary<Guid, Dictionary<string, NoteCursor>> _places = new();
+    private long _cuts;
+    private DateTimeOffset _now = new(2026, 1, 31, 14, 0, 0, 300, TimeSpan.Zero);
 
     public ConcurrentDictionary<Guid, CutRequest> Kept { get; } = new();
+
+    public Timeline Timeline { get; set; } = new("production", []);
+
+    /// <summary>Whether only the cursors tell the order, as in 0.6.</summary>
+    public bool IsEarlier { get; set; }
+
+    /// <summary>Thrown by each read while it returns an exception.</summary>
+    public Func<Exception?> Failure { get; set; } = () => null;
 
     /// <summary>The second page of a base waits for it.</summary>
     public Task Slow { get; set; } = Task.CompletedTask;
@@ -53,17 +63,30 @@ internal sealed class FakeChains(TimeSpan step) : IBackupNode
         return chain.Folder;
     }
 
+    /// <summary>Begins a timeline that was restored now.</summary>
+    public void Restore(Timeline parent, bool isDrill = false) =>
+        Timeline = new(parent.Cluster, [.. parent.Restores, Timeline.NumberAt(_now)], IsDrill: isDrill);
+
     public void Pass(TimeSpan time) => _now += time;
 
     public Task<BegunCut> BeginCutAsync(CutRequest request, CancellationToken cancellationToken)
     {
         var header = new BackupHeader(Guid.NewGuid(), _now, ["n1"], 1, 1, 13);
+        _places[header.Id] = new() { ["n1"] = default(NoteCursor) with { Number = ++_cuts } };
+        if (!IsEarlier)
+            header = header with
+            {
+                Timeline = Timeline,
+                Sequences = new Dictionary<string, long> { ["n1"] = _cuts },
+            };
         (Kept[header.Id], _now) = (request, _now + step);
-        return Task.FromResult(new BegunCut(Guid.Empty, header, Whole with { IsProvisional = true }));
+        return Task.FromResult(new BegunCut(Guid.Empty, header, Whole with { IsProvisional = true, Cursors = _places[header.Id] }));
     }
 
     public async Task<byte[]?> ReadBackupAsync(Guid backup, string? after, CancellationToken cancellationToken)
     {
+        if (Failure() is { } failure)
+            throw failure;
         if (!Kept.TryGetValue(backup, out var request))
             return null;
         var key = new RegisterKey(
@@ -78,13 +101,14 @@ internal sealed class FakeChains(TimeSpan step) : IBackupNode
     }
 
     public Task<ChainPosition?> FindPositionAsync(Guid backup, CancellationToken token) =>
-        Task.FromResult<ChainPosition?>(Kept[backup].Parent ?? Whole);
+        Task.FromResult<ChainPosition?>((Kept[backup].Parent ?? Whole) with { Cursors = _places[backup] });
 
     public Task EndBackupAsync(Guid backup, CancellationToken token) => Task.CompletedTask;
 
     public Task<BackupHeader> BeginBackupAsync(CancellationToken token) => throw new NotSupportedException();
 
-    public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken token) => throw new NotSupportedException();
+    public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, bool isDrill, CancellationToken token) =>
+        throw new NotSupportedException();
 
     public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken token) => throw new NotSupportedException();
 

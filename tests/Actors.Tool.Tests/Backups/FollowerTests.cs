@@ -17,7 +17,7 @@ public sealed class FollowerTests : IDisposable
         await _node.FollowAsync(_directory.Path, Increment, 3);
         var unfinished = await ReadAsync();
         Assert.Empty(unfinished.Problems);
-        Assert.Contains("not finished", Assert.Throws<BackupException>(() => unfinished.At(null)).Message);
+        Assert.Contains("not finished", Assert.Throws<BackupException>(() => unfinished.LineOf(default).At(null)).Message);
 
         _node.Slow = Task.CompletedTask;
         await _node.FollowAsync(_directory.Path, Full, 1);
@@ -46,7 +46,7 @@ public sealed class FollowerTests : IDisposable
         _node.Pass(TimeSpan.FromDays(1));
         _node.Slow = new TaskCompletionSource().Task;
         Assert.Contains(await _node.FollowAsync(_directory.Path, Increment, 7), each => each.Message.EndsWith("a day old."));
-        Assert.Equal(old.PathOf(5), (await ReadAsync()).At(null).Path);
+        Assert.Equal(old.PathOf(5), (await ReadAsync()).LineOf(default).At(null).Path);
     }
 
     [Fact]
@@ -54,15 +54,66 @@ public sealed class FollowerTests : IDisposable
     {
         var old = await _node.WriteAsync(_directory.Path, 2);
         File.WriteAllText(Path.Combine(old.Path, "notes.txt"), "mine");
-        _node.Pass(TimeSpan.FromDays(2));
         var kept = await _node.WriteAsync(_directory.Path, 2);
-        _node.Pass(TimeSpan.FromDays(6));
-        await _node.WriteAsync(_directory.Path, 0);
+        await _node.WriteAsync(_directory.Path, 3);
 
-        await _node.FollowAsync(_directory.Path, Increment, 2, keep: TimeSpan.FromDays(7));
+        await _node.FollowAsync(_directory.Path, Deleted, 1, keep: TimeSpan.FromSeconds(6));
 
         Assert.Equal("notes.txt", Path.GetFileName(Assert.Single(Directory.GetFiles(old.Path))));
         Assert.Equal([0, 1, 2], kept.Numbers);
+    }
+
+    [Fact]
+    public async Task An_outage_or_a_clock_a_year_ahead_deletes_nothing_and_what_stays_is_listed_with_its_command()
+    {
+        _node.Pass(TimeSpan.FromDays(-365));
+        ChainFolder[] earlier = [await _node.WriteAsync(_directory.Path, 2), await _node.WriteAsync(_directory.Path, 2)];
+        _node.Pass(TimeSpan.FromDays(365));
+        var latest = await _node.WriteAsync(_directory.Path, 1);
+
+        await _node.FollowAsync(_directory.Path, Increment, 3, keep: TimeSpan.FromDays(7));
+
+        Assert.All(earlier, chain => Assert.Equal([0, 1, 2], chain.Numbers));
+        var tool = new ToolLine();
+        Assert.Equal(0, await tool.RunAsync("backup", "list", _directory.Path));
+        Assert.Contains($"actors backup delete \"{earlier[0].Path}\"", tool.Error);
+        Assert.Equal(
+            (0, 1),
+            (await tool.RunAsync("backup", "delete", earlier[0].Path), await tool.RunAsync("backup", "delete", latest.Path))
+        );
+        Assert.Equal((false, true), (Directory.Exists(earlier[0].Path), Directory.Exists(latest.Path)));
+    }
+
+    [Fact]
+    public async Task On_a_full_volume_the_oldest_expired_chain_makes_room()
+    {
+        var (oldest, next) = (await _node.WriteAsync(_directory.Path, 1), await _node.WriteAsync(_directory.Path, 1));
+        await _node.WriteAsync(_directory.Path, 1);
+        var full = new IOException("No space left on device", OperatingSystem.IsWindows() ? unchecked((int)0x80070070) : 28);
+        _node.Failure = () => Directory.Exists(oldest.Path) ? full : null;
+
+        await _node.FollowAsync(_directory.Path, Increment, 2, keep: TimeSpan.FromDays(7));
+
+        Assert.Equal([0, 1], next.Numbers);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_flipped_bit_begins_a_new_chain_and_is_reported(bool isRunning)
+    {
+        var chain = await _node.WriteAsync(_directory.Path, 2);
+        var following = isRunning ? _node.FollowAsync(_directory.Path, Full, 1) : null;
+        await Eventually.IsAsync("the chain is continued", () => Task.FromResult(!isRunning || File.Exists(chain.PathOf(3))));
+        var bytes = File.ReadAllBytes(chain.PathOf(1));
+        bytes[1500] ^= 1;
+        File.WriteAllBytes(Path.Combine(_directory.Path, "flipped"), bytes);
+        File.Move(Path.Combine(_directory.Path, "flipped"), chain.PathOf(1), overwrite: true);
+
+        await (following ?? _node.FollowAsync(_directory.Path, Full, 1));
+
+        Assert.Contains(_node.Kept.Values, request => request.Report?.Damage?.Contains(isRunning ? "Lost: " : "Lost: 2 moments") == true);
+        Assert.Equal(0, await new ToolLine().RunAsync("usage", "--backup", _directory.Path));
     }
 
     [Fact]
@@ -72,7 +123,7 @@ public sealed class FollowerTests : IDisposable
         File.Delete(broken.PathOf(1));
         Assert.Contains("increment-000001' is missing", (await _node.FollowAsync(_directory.Path, Full, 1))[0].Message);
         Assert.Equal([0, 2], broken.Numbers);
-        Assert.DoesNotContain(broken.Path, (await ReadAsync()).At(null).Path);
+        Assert.DoesNotContain(broken.Path, (await ReadAsync()).LineOf(default).At(null).Path);
     }
 
     [Fact]
@@ -82,7 +133,7 @@ public sealed class FollowerTests : IDisposable
         var following = _node.FollowAsync(_directory.Path, Full, 1);
         await Eventually.IsAsync("the chain is continued", () => Task.FromResult(File.Exists(chain.PathOf(2))));
         File.WriteAllBytes(chain.PathOf(1), [0]);
-        Assert.Contains(await following, each => each.Message.EndsWith($"has changed '{chain.PathOf(1)}'."));
+        Assert.Contains(await following, each => each.Kind is Begun && each.Message.Contains($"'{chain.PathOf(1)}'"));
     }
 
     [Fact]

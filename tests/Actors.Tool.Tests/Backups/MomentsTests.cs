@@ -28,6 +28,19 @@ public sealed class MomentsTests
     [InlineData("1h 30min ago", "2027-01-31 12:00")]
     [InlineData("2 Days Ago", "2027-01-29 13:30")]
     [InlineData("-1.5h", "2027-01-31 12:00")]
+    [InlineData("2027-01-31 13:02:00 UTC (14:02:00 +01:00 local time)", "2027-01-31 13:02")]
+    [InlineData("14:02:00 +01:00 local time", "2027-01-31 13:02")]
+    [InlineData("chain-2027-01-31-130200", "2027-01-31 13:02")]
+    [InlineData("Sun Jan 31 14:02:00 CET 2027", "2027-01-31 13:02")]
+    [InlineData("Sun Jan 31 01:02:00 PM UTC 2027", "2027-01-31 13:02")]
+    [InlineData("Sun 31 Jan 2027 08:02:00 AM EST", "2027-01-31 13:02")]
+    [InlineData("Sun 31 Jan 10:02:00 -03 2027", "2027-01-31 13:02")]
+    [InlineData("Sun, 31 Jan 2027 14:02:00 +0100", "2027-01-31 13:02")]
+    [InlineData("Sun 2027-01-31 14:02:00 CET; 28min ago", "2027-01-31 13:02")]
+    [InlineData("Jan 31 14:02:00", "2027-01-31 13:02")]
+    [InlineData("@1801400520", "2027-01-31 13:02")]
+    [InlineData("2027-01-31 08:02 America/New_York", "2027-01-31 13:02")]
+    [InlineData("Dec  3 14:02:00", "2026-12-03 13:02")]
     [InlineData("now", "2027-01-31 13:30")]
     public void A_time_is_read_as_people_type_it(string text, string utc) =>
         Assert.Equal(DateTimeOffset.Parse($"{utc}Z", CultureInfo.InvariantCulture), Moments.Parse(text, new Clock()));
@@ -39,12 +52,22 @@ public sealed class MomentsTests
     [InlineData("01/02/2027 14:02")]
     [InlineData("2027-02-30 14:02")]
     [InlineData("2026-03-29 02:30")]
-    [InlineData("14:02 CET")]
+    [InlineData("14:02 CST")]
+    [InlineData("14:02 Europe/Nowhere")]
+    [InlineData("14:02 +03 CET")]
+    [InlineData("monday 14:02")]
     [InlineData("14:02 +25")]
     [InlineData("1 month ago")]
     [InlineData("9999999d ago")]
     [InlineData("99999999999999999999w ago")]
     public void What_is_ambiguous_or_never_was_is_no_time(string text) => Assert.Null(Moments.Parse(text, new Clock()));
+
+    [Theory]
+    [InlineData("1M", true)]
+    [InlineData("1M 2d", true)]
+    [InlineData("1m", false)]
+    [InlineData("5MIN", false)]
+    public void A_capital_M_may_be_a_month(string span, bool isAmbiguous) => Assert.Equal(isAmbiguous, Moments.IsAmbiguous(span));
 
     [Fact]
     public void A_moment_is_shown_in_UTC_and_local_time() =>

@@ -203,6 +203,8 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         await other.InitializeAsync();
         await other.Services.GetRequiredService<IGrainStates>().WriteAsync(IdOf("a"), "7", etag: null, End);
         var foreign = await BackUpAsync(other.Services.GetRequiredService<IClusterOperator>());
+        await ExpectAsync(1, $"{Revert(foreign)} --bring-back --yes", "all would be cleared");
+        File.Delete(Directory.GetFiles(Backups).Min()!);
         await ExpectAsync(1, $"{Revert(foreign)} --bring-back --yes", "another cluster");
         await HasAsync("a=1");
         await ExpectAsync(0, $"{Revert(foreign)} --bring-back --yes --force");
@@ -216,20 +218,53 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
     {
         await SetAsync("a=1");
         var good = await BackUpAsync();
-        var path = Directory.GetFiles(Backups).Single();
-        var read = await BackupFile.OpenAsync(new MemoryStream(await File.ReadAllBytesAsync(path, End)), End);
-        await using (var file = File.Create(path))
-        {
-            var earlier = await BackupFile.CreateAsync(file, read.Header with { Format = FormatRange.Second }, End);
-            for (StorePage? page = null; page is not { Upto: null }; )
-                await earlier.WriteAsync(PageCodec.Encode(page = await read.ReadAsync(End)), End);
-        }
+        await RewriteAsync(header => header with { Format = FormatRange.Second });
         await SetAsync("a=");
         await SetAsync("a=2");
 
         await ExpectAsync(1, $"{Revert(good)} --yes", "would get its erased value back");
         await ExpectAsync(0, $"{Revert(good)} --yes --force");
         await HasAsync("a=1");
+    }
+
+    [Fact]
+    public async Task A_backup_from_long_before_the_time_needs_force_and_one_from_replaced_disks_does_not()
+    {
+        await SetAsync("a=1");
+        var old = (await BackUpAsync()).AddDays(-426);
+        await RewriteAsync(header => header with { TakenAt = old, Stores = [Guid.NewGuid()] });
+        await SetAsync("new=2");
+
+        await ExpectAsync(1, $"{Revert(DateTimeOffset.UtcNow)} --yes", "lies 426 d before the requested time", "--force");
+        await HasAsync("a=1 new=2");
+        await ExpectAsync(0, $"{Revert(old)} --yes");
+        await HasAsync("a=1");
+    }
+
+    [Theory]
+    [InlineData("", "kept=2 again=1")]
+    [InlineData(" --bring-back", "kept=2 again=2 erased=2")]
+    public async Task An_undo_leaves_what_was_erased_after_the_revert(string options, string undone)
+    {
+        await SetAsync("again=1");
+        var good = await BackUpAsync();
+        await SetAsync("again=2 erased=2 kept=2");
+        await ExpectAsync(0, $"{Revert(good)} --yes");
+        await SetAsync("erased=3 again=");
+        await SetAsync("erased= again=1");
+
+        await ExpectAsync(0, $"state undo {Undo} --yes{options}");
+        await HasAsync(undone);
+    }
+
+    private async Task RewriteAsync(Func<BackupHeader, BackupHeader> change)
+    {
+        var path = Directory.GetFiles(Backups).Single();
+        var read = await BackupFile.OpenAsync(new MemoryStream(await File.ReadAllBytesAsync(path, End)), End);
+        await using var file = File.Create(path);
+        var changed = await BackupFile.CreateAsync(file, change(read.Header), End);
+        for (StorePage? page = null; page is not { Upto: null }; )
+            await changed.WriteAsync(PageCodec.Encode(page = await read.ReadAsync(End)), End);
     }
 
     private string Revert(DateTimeOffset to, string? grains = null) =>

@@ -106,7 +106,7 @@ public sealed class BackupJobTests : IDisposable
 
         public Task EndBackupAsync(Guid backup, CancellationToken cancellationToken) => Task.CompletedTask;
 
-        public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, CancellationToken cancellationToken) =>
+        public Task<BegunRestore> BeginRestoreAsync(Guid backup, int format, bool isDrill, CancellationToken cancellationToken) =>
             Task.FromResult(new BegunRestore(Guid.NewGuid(), IsWhole: false));
 
         public Task RestoreAsync(Guid restore, ReadOnlyMemory<byte> page, CancellationToken cancellationToken)

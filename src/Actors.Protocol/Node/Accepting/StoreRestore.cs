@@ -28,7 +28,11 @@ internal sealed class StoreRestore
         if (RestoreRecord.Of(_memory.Store.Read) is { } record)
             return record.Backup == backup
                 ? record
-                : throw new InvalidOperationException("It has another backup, or a part of one. Start a new cluster for this one.");
+                : throw new InvalidOperationException(
+                    record.Stage is not RestoreStage.Open && RestoreRecord.MomentOf(record.Backup) is var moment
+                        ? $"{RestoreRecord.Unfinished(moment)} Finish it with --at {moment}, or start a new cluster for another backup."
+                        : "The node has another backup. Start a new cluster for this one."
+                );
         return RestoreRecord.FirstUse(_memory.Store) is { } used
             ? throw new InvalidOperationException($"It is in use: it has register '{used}'. Start a new cluster for the backup.")
             : null;
@@ -40,11 +44,11 @@ internal sealed class StoreRestore
     /// on.</param>
     /// <exception cref="StoreException">It is unknown whether the store is prepared.</exception>
     /// <exception cref="InvalidOperationException">Something was decided or restored here before, and nothing has changed.</exception>
-    public void Begin(Guid backup, Guid attempt)
+    public void Begin(Guid backup, Guid attempt, bool isDrill = false)
     {
         if (Find(backup) is { Stage: RestoreStage.Open })
             throw new InvalidOperationException("This backup was restored here before.");
-        Note(new RestoreRecord(backup, attempt, RestoreStage.Begun));
+        Note(new RestoreRecord(backup, attempt, RestoreStage.Begun, isDrill));
         Silence(true);
         _attempt = (attempt, _memory.Reopened);
     }

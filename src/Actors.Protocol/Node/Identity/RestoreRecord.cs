@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Identity;
@@ -8,11 +9,25 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Attempt">The id of the attempt to restore it. Two attempts write different marks into the logs, so their parts must not
 /// mix.</param>
 /// <param name="Stage">The stage that the store has reached.</param>
-internal sealed record RestoreRecord(Guid Backup, Guid Attempt, RestoreStage Stage)
+internal sealed record RestoreRecord(
+    Guid Backup,
+    Guid Attempt,
+    RestoreStage Stage,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsDrill = false
+)
 {
+    /// <summary>The hexadecimal digits in the id of a moment, a timeline or a cluster.</summary>
+    public const int IdLength = 12;
+
     private const int PageBytes = 1 << 20;
 
     private const string ContentType = "application/vnd.actors.restore+json";
+
+    /// <summary>The id of a backup as operators see and type it.</summary>
+    public static string MomentOf(Guid backup) => $"{backup:N}"[..IdLength];
+
+    /// <summary>How a store with a part of one moment refuses any other. A caller finds that moment by this sentence.</summary>
+    public static string Unfinished(string moment) => $"The restore of moment {moment} is unfinished.";
 
     /// <summary>The record of a store; null if nothing was restored into it.</summary>
     /// <param name="read">Reads the store: see <see cref="IRegisterStore.Read"/>.</param>

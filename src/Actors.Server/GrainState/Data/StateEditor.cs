@@ -101,7 +101,9 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
 
     /// <summary>The answer to the dry run of a revert; null for any other change.</summary>
     private static Task<StateChangeResult>? Passed(StateChange change) =>
-        change is { IsRevert: true, IsDryRun: true } ? Task.FromResult(new StateChangeResult(change.Effect, change.ETag)) : null;
+        change is { IsRevert: true, IsDryRun: true, ClearedLineage: null }
+            ? Task.FromResult(new StateChangeResult(change.Effect, change.ETag))
+            : null;
 
     private static MethodInfo Generic(string name) => typeof(StateEditor).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!;
 

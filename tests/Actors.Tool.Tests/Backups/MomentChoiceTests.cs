@@ -1,0 +1,120 @@
+using Actors.Operations;
+using Actors.Protocol.Node.Identity;
+
+namespace Actors.Tool.Tests;
+
+/// <summary>Which moment a directory gives after wrong clocks, restores and strangers. The first cut is at 14:00.</summary>
+public sealed class MomentChoiceTests : IDisposable
+{
+    private static readonly DateTimeOffset First = new(2026, 1, 31, 14, 0, 0, TimeSpan.Zero);
+
+    private readonly TempDirectory _directory = new();
+    private readonly FakeChains _node = new(TimeSpan.FromMinutes(1));
+
+    public void Dispose() => _directory.Dispose();
+
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(2, true)]
+    [InlineData(-2, false)]
+    [InlineData(-2, true)]
+    [InlineData(1_000_000, true)]
+    public async Task A_wrong_clock_changes_neither_the_order_nor_the_other_times(int hours, bool isEarlier)
+    {
+        _node.IsEarlier = isEarlier;
+        var one = await WriteAsync();
+        _node.Pass(TimeSpan.FromHours(hours));
+        var two = await WriteAsync();
+        Assert.Equal(two, await ChooseAsync(default));
+        _node.Pass(TimeSpan.FromHours(-hours));
+        var three = await WriteAsync();
+
+        Assert.Equal(
+            [three, three, one],
+            [await ChooseAsync(default), await ChooseAsync(new(First.AddMinutes(5))), await ChooseAsync(new(First.AddMinutes(1)))]
+        );
+        var line = (await ReadAsync()).LineOf(default);
+        Assert.Equal(two, await ChooseAsync(MomentChoice.Parse($"{line.Moments[3]}", TimeProvider.System)!.Value));
+        Assert.Contains("has dated 2 moments", line.ClockWarning);
+    }
+
+    [Theory]
+    [InlineData(5, 3)]
+    [InlineData(-5, 3)]
+    [InlineData(7200, 1)]
+    [InlineData(-7200, 1)]
+    public void One_wrong_clock_is_outvoted_and_named(int seconds, int others)
+    {
+        var clocks = Enumerable.Range(2, others).ToDictionary(node => $"n{node}", _ => First);
+        clocks["n1"] = First.AddSeconds(seconds);
+        var (time, problem) = ClockVote.Of(clocks, previous: First.AddMinutes(-1));
+        Assert.Equal(First, time);
+        Assert.StartsWith("The clock of n1 is", problem);
+    }
+
+    [Fact]
+    public async Task An_empty_cluster_forces_a_choice_even_if_the_real_chain_is_damaged()
+    {
+        var (production, real) = (_node.Timeline, await WriteAsync());
+        _node.Timeline = new("empty", []);
+        await WriteAsync();
+
+        await RefusedAsync("unrelated clusters", production.Id, _node.Timeline.Id);
+        Assert.Equal([real, real], [await ChooseAsync(new(Timeline: production.Id)), await ChooseAsync(new(Timeline: "production"))]);
+        File.Delete(Path.Combine(Path.GetDirectoryName(real)!, "full"));
+        await RefusedAsync("unrelated clusters");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_succession_needs_no_choice_until_the_parent_goes_on_or_has_a_second_child(bool isRestoredAgain)
+    {
+        var (production, before) = (_node.Timeline, await WriteAsync());
+        _node.Restore(production, isDrill: true);
+        await WriteAsync();
+        Assert.Equal(before, await ChooseAsync(default));
+        _node.Restore(production);
+        Assert.Equal([await WriteAsync(), before], [await ChooseAsync(default), await ChooseAsync(new(First.AddMinutes(3)))]);
+
+        _node.Timeline = production;
+        if (isRestoredAgain)
+            _node.Restore(production);
+        var last = await WriteAsync();
+
+        await RefusedAsync("competing timelines", $"restored from timeline {production.Id}");
+        Assert.Equal(last, await ChooseAsync(new(Timeline: _node.Timeline.Id)));
+    }
+
+    [Fact]
+    public async Task Only_a_choice_that_moves_finishes_an_interrupted_restore_of_an_earlier_moment()
+    {
+        await WriteAsync();
+        var line = (await ReadAsync()).LineOf(default);
+
+        Assert.Contains(
+            "lies 1 h before the requested time",
+            await line.UseAsync(new(First.AddSeconds(3601), IsRelative: true), RestoreAsync)
+        );
+        await Assert.ThrowsAsync<BackupException>(() => line.UseAsync(new(First.AddHours(1)), RestoreAsync));
+
+        Task<string?> RestoreAsync(BackupMoment moment, string? warning) =>
+            moment.Number == 0
+                ? Task.FromResult(warning)
+                : throw new BackupException($"n1: {RestoreRecord.Unfinished(line.Moments[0].Id)}");
+    }
+
+    /// <summary>Writes a chain of two moments, and returns its last file.</summary>
+    private async Task<string> WriteAsync() => (await _node.WriteAsync(_directory.Path, 1)).PathOf(1);
+
+    private Task<BackupCatalog> ReadAsync() => BackupCatalog.ReadAsync(_directory.Path, TestContext.Current.CancellationToken);
+
+    private async Task<string> ChooseAsync(MomentChoice choice) => (await ReadAsync()).LineOf(choice).At(choice).Path;
+
+    private async Task RefusedAsync(params string[] texts)
+    {
+        var tool = new ToolLine();
+        Assert.Equal(1, await tool.RunAsync("restore", _directory.Path));
+        Assert.All(texts, text => Assert.Contains(text, tool.Error));
+    }
+}
