@@ -14,6 +14,9 @@ internal static class Metadata
     /// <summary>Stands before the name of a member that has its default, where Json.NET would fail on a null under the plain
     /// name.</summary>
     public const string DefaultPrefix = "$default:";
+
+    /// <summary>Whether a text has the form of an object's id: see <see cref="WrittenObjects"/>.</summary>
+    public static bool IsId(string? text) => text is [_, ..] && text.All(each => each is (>= '0' and <= '9') or '=');
 }
 
 /// <summary>The <see cref="Metadata"/> with which a stored value begins. Each name counts once: the next is a key of a

@@ -120,6 +120,8 @@ internal sealed partial class StateDifference(Shapes shapes, Comparison comparis
                 return difference;
             Changes.Add(ChangeOf(member, shape, member.Peek(written), member.Peek(read)));
         }
+        if (comparison is Comparison.Stored && shape.Contract.ExtensionDataGetter is { } extras)
+            return Find(extras(written)?.ToDictionary() ?? [], extras(read)?.ToDictionary() ?? [], new(typeof(object)));
         if (SkipsFields)
             return null;
         // The writer has asked each property, which may have filled a cache.

@@ -24,6 +24,21 @@ internal sealed partial class StateJson
         }
     }
 
+    /// <summary>Whether two states have the same values; false if their classes cannot be looked at.</summary>
+    public bool AreEqual<T>(T one, T other, Comparison comparison)
+    {
+        try
+        {
+            // A comparison skips the members that its first state would not store.
+            return new StateDifference(_shapes, comparison).Find(one, other, new(typeof(T))) is null
+                && new StateDifference(_shapes, comparison).Find(other, one, new(typeof(T))) is null;
+        }
+        catch (Exception)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Reads a state that another serializer has read, and names the stored members that differ. None does if only the other
     /// serializer understands the bytes.</summary>
     public (T? State, List<MemberChange> Changes, bool IsAlien) ReadAgain<T>(BinaryData stored, T? read)

@@ -1,3 +1,5 @@
+using Newtonsoft.Json.Serialization;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging;
 using Newtonsoft.Json;
 using Orleans.Storage;
@@ -16,6 +18,12 @@ internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings 
         "Grain storage '{Storage}' uses the application's {Resolver}, which remembers classes as they were before the hot reload. A "
             + "member that was added to a state is not stored. Restart the application."
     );
+
+    /// <summary>Compares the states of a storage that has another serializer.</summary>
+    public static StateJson Comparer =>
+        field ??= new StateSerializers(new("", new Dictionary<string, Type>(), [], 0, static () => false), new(), NullLogger.Instance)
+            .Create(new() { SerializationBinder = new DefaultSerializationBinder() }, isReload: false)
+            .Own;
 
     /// <summary>The serializer in the place of Orleans' JSON.</summary>
     public IGrainStorageSerializer Json() => new ReloadedJson(isReload => Create(orleans, isReload).Serializer);

@@ -50,7 +50,7 @@ internal sealed class StoredObjects(JsonElement root, Func<JsonElement, object?>
     string IReferenceResolver.GetReference(object context, object value) => throw new NotSupportedException();
 
     /// <inheritdoc cref="WrittenObjects"/>
-    private static string FirstOf(string id) => id[(id.IndexOf('=') + 1)..];
+    public static string FirstOf(string id) => id[(id.IndexOf('=') + 1)..];
 
     private Dictionary<string, JsonElement> Index()
     {

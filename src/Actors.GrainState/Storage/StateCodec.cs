@@ -71,8 +71,11 @@ internal sealed class StateCodec(
     /// <summary>The state of a grain that has none.</summary>
     public T Empty<T>() => activators.GetActivator<T>().Create();
 
-    /// <summary>Whether both are the same when they are serialized.</summary>
-    public bool AreEqual<T>(T one, T other) => IsSame(serializer.Serialize(one), serializer.Serialize(other));
+    /// <summary>Whether both states have the same values. Their bytes may still differ: in <c>60</c> and <c>60.0</c>, in the order of a
+    /// set, or in the class behind an interface. Another serializer may store any field, so then all fields count.</summary>
+    public bool AreEqual<T>(T one, T other) =>
+        (OwnJson?.AreEqual(one, other, Comparison.Stored) ?? StateSerializers.Comparer.AreEqual(one, other, Comparison.Everything))
+        || IsSame(serializer.Serialize(one), serializer.Serialize(other));
 
     /// <exception cref="ArgumentException">The state is too large, or would not read back.</exception>
     public ReadOnlyMemory<byte> Encode<T>(string stateName, GrainId grainId, T? state)

@@ -7,6 +7,7 @@ namespace Actors.GrainState.Transactions;
 internal static class TransactionRecords
 {
     public const string Class = "Orleans.Transactions.TransactionalStateRecord`1",
+        CommittedState = "CommittedState",
         PendingStates = "PendingStates",
         Metadata = "Metadata",
         CommitRecords = "CommitRecords";

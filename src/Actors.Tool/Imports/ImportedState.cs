@@ -1,3 +1,4 @@
+using Actors.GrainState.Json;
 using System.Text.Json;
 using Actors.GrainState.Versions;
 using Actors.Operations;
@@ -12,6 +13,8 @@ namespace Actors.Tool;
 /// <param name="Step">What the import does with it, once that is known.</param>
 internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, byte[] Bytes, ImportStep Step = default)
 {
+    private const string NoValue = "It has neither 'value' nor 'valueBase64'. An import clears no state, and takes no export with --plain.";
+
     private static readonly string[] Texts = ["grain", "state", "storage", "etag", "valueBase64", "error", "message"];
 
     /// <summary>Whether it has got back digits that a program had rounded.</summary>
@@ -36,6 +39,9 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
         if (texts.TryGetValue("storage", out var storage))
             id = id with { Storage = storage };
         var (bytes, wasRounded) = BytesOf(value, texts.GetValueOrDefault("valueBase64"));
+        // In a line as an export has written it, such keys are data.
+        if (!(json.StartsWith("{\"grain\":"u8) && json.IndexOf(",\"size\":"u8) > 0) && EditedJson.ProblemOf(bytes) is { } misread)
+            throw new InvalidDataException(misread);
         return bytes.Length <= StateLog.StateBytesMax
             ? new(line, id, texts.GetValueOrDefault("etag"), bytes) { WasRounded = wasRounded }
             : throw new InvalidDataException("It is too large: a state has at most 16 MiB.");
@@ -71,7 +77,7 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
     private static (byte[] Bytes, bool WasRounded) BytesOf(byte[]? value, string? base64)
     {
         if (base64 is null)
-            return (value ?? throw new InvalidDataException("It has neither 'value' nor 'valueBase64'. An import clears no state."), false);
+            return (value ?? throw new InvalidDataException(NoValue), false);
         try
         {
             var bytes = Convert.FromBase64String(base64);

@@ -14,17 +14,19 @@ internal static class StateExportCommand
             "Export states as JSON Lines, for jq, DuckDB and 'state import'. JSON is in 'value', other bytes are in 'valueBase64'. An "
                 + "export of the cluster is no snapshot; one of a backup is. Exit code 1, after all other states, if one is damaged.",
             "state export --output states.jsonl",
-            "state export cart | jq .value",
+            "state export cart --plain | jq .plain",
             "state export cart/ada --exact --backup /backups/monday | actors state import --overwrite"
         );
         var selection = StateSelection.OfManyGrains(command);
         var output = ToolCommand.NewOutput();
+        var plain = StateLines.PlainOption();
+        command.Add(plain);
         command.Add(output);
         command.EndsWithReader = parsed => parsed.GetValue(output) is null or FileArguments.Standard;
         return access.Stored(command, async (parsed, data, cancellationToken) =>
         {
             var (terminal, query, isShown) = (access.Runner.Terminal, selection.QueryOf(parsed), !access.Runner.AsJson(parsed));
-            var export = new Export(data.Of(query, withBytes: true), terminal.Error);
+            var export = new Export(data.Of(query, withBytes: true), terminal.Error, parsed.GetValue(plain));
             var file = command.EndsWithReader(parsed) ? null : parsed.GetValue(output);
             if (file is null)
                 await export.PipeAsync(
@@ -66,7 +68,7 @@ internal static class StateExportCommand
 
     /// <param name="source">The states.</param>
     /// <param name="error">Gets the names of damaged ones.</param>
-    private sealed class Export(PageSource<StoredState> source, TextWriter error)
+    private sealed class Export(PageSource<StoredState> source, TextWriter error, bool isPlain)
     {
         public long States { get; private set; }
 
@@ -83,7 +85,7 @@ internal static class StateExportCommand
             {
                 write(bytes);
                 Bytes += bytes.Length;
-            });
+            }, isPlain);
             await foreach (var page in source.ReadAsync(null, long.MaxValue, Paging.LimitMax, cancellationToken))
             {
                 lines.Write(page.Items);

@@ -1,3 +1,4 @@
+using Actors.GrainState.Json;
 using System.Buffers;
 using System.CommandLine;
 using System.Text;
@@ -20,6 +21,8 @@ internal static class StateGetCommand
             "state get cart/ada --backup /backups/monday"
         );
         var selection = StateSelection.OfOneGrain(command);
+        var plain = StateLines.PlainOption();
+        command.Add(plain);
         command.AddOutput();
         return access.Stored(command, async (parsed, data, cancellationToken) =>
         {
@@ -32,14 +35,22 @@ internal static class StateGetCommand
             if (!asJson && await search.FindNumberWarningAsync(query.Prefix) is { } warning)
                 terminal.Error.WriteLine(warning);
             if (asJson)
-                new StateLines(StateLines.OutputOf(terminal)).Write(states);
+                new StateLines(StateLines.OutputOf(terminal), parsed.GetValue(plain)).Write(states);
             else
                 foreach (var state in states)
-                    Print(state, terminal, isNamed: terminal.IsOutputTerminal || parsed.GetValue(command.Output!) is not null);
+                    Print(parsed.GetValue(plain) ? AsPlain(state, terminal) : state, terminal, isNamed: terminal.IsOutputTerminal || parsed.GetValue(command.Output!) is not null);
             return states.FirstOrDefault(state => state.Bytes is null) is { } damaged
                 ? Answer.Failure(ExitCode.Lost, "damaged", StateLines.DamageOf(damaged))
                 : Answer.Printed;
         });
+    }
+
+    private static StoredState AsPlain(StoredState state, Terminal terminal)
+    {
+        if (state.Bytes is { } bytes && PlainJson.Of(bytes) is { } plain)
+            return state with { Bytes = plain };
+        terminal.Error.WriteLine(VisibleText.InLine($"stored: The {state.Id} is not JSON of up to 1,000 levels, so it has no plain form."));
+        return state;
     }
 
     private static void Print(StoredState state, Terminal terminal, bool isNamed)

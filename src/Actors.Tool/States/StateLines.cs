@@ -1,3 +1,5 @@
+using System.CommandLine;
+using Actors.GrainState.Json;
 using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
@@ -11,7 +13,8 @@ namespace Actors.Tool;
 /// anything else than that, or have numbers that programs round.
 /// </summary>
 /// <param name="write">Gets whole lines.</param>
-internal sealed class StateLines(Action<ReadOnlySpan<byte>> write)
+/// <param name="isPlain">Whether a state that has a plain form gets <c>plain</c> instead, which no import takes.</param>
+internal sealed class StateLines(Action<ReadOnlySpan<byte>> write, bool isPlain = false)
 {
     private const int PartBytes = 64 * 1024;
 
@@ -19,6 +22,12 @@ internal sealed class StateLines(Action<ReadOnlySpan<byte>> write)
 
     private readonly ArrayBufferWriter<byte> _lines = new(),
         _value = new();
+
+    public static Option<bool> PlainOption() =>
+        new("--plain")
+        {
+            Description = "Plain JSON for queries, without $id, $ref and $values. A line has it in 'plain', and cannot be imported.",
+        };
 
     /// <summary>Writes to the standard output: the bytes if it is redirected, and else text that cannot control the terminal.</summary>
     public static Action<ReadOnlySpan<byte>> OutputOf(Terminal terminal) =>
@@ -55,6 +64,19 @@ internal sealed class StateLines(Action<ReadOnlySpan<byte>> write)
         json.WriteString("etag"u8, state.ETag);
         json.WriteNumber("size"u8, state.Size);
         _value.ResetWrittenCount();
+        if (isPlain && PlainJson.Of(state.Bytes!.Value) is { } plain)
+        {
+            JsonBytes.Write(plain, _value, indents: false);
+            json.WritePropertyName("plain"u8);
+            json.WriteRawValue(_value.WrittenSpan, skipInputValidation: true);
+        }
+        else
+            WriteStored(json, bytes);
+        json.WriteEndObject();
+    }
+
+    private void WriteStored(Utf8JsonWriter json, ReadOnlySpan<byte> bytes)
+    {
         if (JsonBytes.IsPortable(bytes))
         {
             JsonBytes.Write(bytes, _value, indents: false);
@@ -63,7 +85,6 @@ internal sealed class StateLines(Action<ReadOnlySpan<byte>> write)
         }
         if (bytes.IsEmpty || _value.WrittenCount != bytes.Length || RoundedNumbers.WouldRound(bytes))
             json.WriteBase64String("valueBase64"u8, bytes);
-        json.WriteEndObject();
     }
 
     private void Flush()

@@ -1,3 +1,4 @@
+using Actors.GrainState.Json;
 using System.Reflection;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Transactions;
@@ -51,6 +52,11 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
                 $"The application has put {wrapper.GetType()} in the place of the storage, and no silo knows what that stores in the "
                     + "registers. Call the grain first."
             );
+        if (
+            change is { MayHaveMore: false, IsRevert: false, Bytes: { } edited }
+            && EditedJson.ProblemOf(edited, isTransactional: type is null && classes.IsTransactional(id)) is { } misread
+        )
+            return Refuse(change, misread);
         // Otherwise the grain's own class would pass for an envelope with further members.
         change = change with { Id = id, MayHaveMore = change.MayHaveMore && (wrapper is null || type == declared) };
         var result = await (

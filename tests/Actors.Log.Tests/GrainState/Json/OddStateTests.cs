@@ -1,3 +1,7 @@
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Storage;
+using Actors.GrainState.Storage;
+
 namespace Actors.Log.Tests;
 
 /// <summary>A state reads back equal, and an upgrade makes it no worse in either direction.</summary>
@@ -20,4 +24,25 @@ public sealed class OddStateTests(StateReleases releases) : IClassFixture<StateR
 
     [Theory, MemberData(nameof(States))]
     public void What_03_and_04_have_stored_opens(string state) => All[state].OpensFromEarlier(releases);
+
+    [Theory, MemberData(nameof(States))]
+    public Task A_state_moves_in_and_out_unless_the_other_storage_changes_it(string state) => All[state].MovesAsync(releases);
+
+    [Fact]
+    public void With_any_serializer_states_are_equal_by_their_values()
+    {
+        var binary = releases.Silos.Build(services => services.AddSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>());
+        Assert.All([releases.Storage, (WriteOnceGrainStorage)binary], storage =>
+        {
+            Assert.True(storage.AreEqual<IReadOnlyList<decimal>>(new[] { 60m }, new List<decimal> { 60.0m }));
+            Assert.False(storage.AreEqual<IReadOnlyList<decimal>>(new[] { 60m }, new List<decimal> { 60.1m }));
+        });
+        Assert.False(releases.Storage.AreEqual(new Extended { Extras = { ["a"] = 1L } }, new Extended { Extras = { ["a"] = 2L } }));
+    }
+
+    private sealed class Extended
+    {
+        [Newtonsoft.Json.JsonExtensionData]
+        public Dictionary<string, object> Extras { get; } = [];
+    }
 }

@@ -1,3 +1,8 @@
+using Microsoft.Extensions.DependencyInjection;
+using Newtonsoft.Json.Serialization;
+using Orleans.Serialization;
+using Actors.GrainState.Json;
+using Actors.GrainState.Storage;
 using System.Text.Json;
 using Orleans.Storage;
 
@@ -24,6 +29,13 @@ public sealed class StateReleases : IDisposable
 
     public IGrainStorageSerializer Of06 => field ??= Silos.SerializerOf(silos => silos.Release06());
 
+    /// <summary>The JSON of Orleans' providers, as if each class had <c>[GenerateSerializer]</c>.</summary>
+    internal IGrainStorageSerializer OfOrleans =>
+        field ??= Silos.SerializerOf(silos => silos.Release03(services =>
+            services.PostConfigure<OrleansJsonSerializerOptions>(o => o.JsonSerializerSettings.SerializationBinder = new DefaultSerializationBinder())));
+
+    internal WriteOnceGrainStorage Storage => field ??= (WriteOnceGrainStorage)Silos.Present();
+
     internal StateSilos Silos { get; } = new();
 
     public void Dispose() => Silos.Dispose();
@@ -39,6 +51,9 @@ internal abstract record StateCase
 
     /// <summary>What an earlier release opens of its own JSON, the present one opens; and equal, if that release does.</summary>
     public abstract void OpensFromEarlier(StateReleases releases);
+
+    /// <summary>Both moves end for a state that Orleans' JSON keeps, and the way out refuses a state whose values it changes.</summary>
+    public abstract Task MovesAsync(StateReleases releases);
 }
 
 /// <param name="State">The state.</param>
@@ -50,6 +65,8 @@ internal sealed record StateCase<T>(T State, bool IsWholeIn04, bool Ends04 = fal
     {
         var (before, json) = (Facts.Of(State), releases.Writer.Serialize(State));
         JsonDocument.Parse(json, new() { MaxDepth = 1000 }).Dispose();
+        JsonDocument.Parse(PlainJson.Of(json), new() { MaxDepth = 1000 }).Dispose();
+        Assert.Null(EditedJson.ProblemOf(json));
         RequireAll(before, Facts.Of(releases.Reader.Deserialize<T>(json)), json);
         Assert.Equal(before, Facts.Of(State));
     }
@@ -73,6 +90,29 @@ internal sealed record StateCase<T>(T State, bool IsWholeIn04, bool Ends04 = fal
         foreach (var release in new[] { releases.Of03, releases.Of04 })
             if (Write(release) is { } json && RightIn(release, json) is { } right)
                 RequireAll(right.Count == Facts.Of(State).Count ? right : [], Facts.Of(releases.Reader.Deserialize<T>(json)), json);
+    }
+
+    public override async Task MovesAsync(StateReleases releases)
+    {
+        if (Ends04)
+            return;
+        var (here, other, name) = (releases.Storage, new OtherStorage(releases.OfOrleans), $"{Guid.NewGuid():N}");
+        await StateSilos.WriteAsync(here, State, name);
+        var refusal = await Record.ExceptionAsync(() => LevelAsync(movesIn: false));
+        var (kept, copied) = (ValuesOf(await StateSilos.ReadAsync<T>(here, name)), new List<string>());
+        await Record.ExceptionAsync(async () => copied = ValuesOf(await StateSilos.ReadAsync<T>(other, name)));
+        var lost = kept.Except(copied).ToList();
+        Assert.True(lost is [] == refusal is null, $"{refusal?.Message}\n{string.Join('\n', lost.Concat(copied.Except(kept)))}");
+        if (refusal is not null)
+            return;
+        Assert.Equal(Leveled.None, await LevelAsync(movesIn: true));
+        await StateSilos.WriteAsync(other, await StateSilos.ReadAsync<T>(here, name), name += "-old");
+        Assert.Equal((Leveled.MovedIn, Leveled.None), (await LevelAsync(movesIn: true), await LevelAsync(movesIn: true)));
+
+        Task<Leveled> LevelAsync(bool movesIn) => new StateCopies(here, other, movesIn).LevelAsync<T>(name, CartStorage.Grain, false);
+
+        static List<string> ValuesOf(T state) =>
+            Facts.Of(state).ConvertAll(fact => fact.Split(" = Decimal ") is [_, var number] && number.Contains('.') ? fact.TrimEnd('0').TrimEnd('.') : fact);
     }
 
     private static void RequireAll(List<string> expected, List<string> actual, BinaryData json)

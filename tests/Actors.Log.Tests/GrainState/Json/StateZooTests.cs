@@ -6,10 +6,10 @@ public sealed class StateZooTests(StateReleases releases) : IClassFixture<StateR
     private const int ValuesOfEach = 8;
 
     [Fact]
-    public void Each_state_reads_back_equal_and_no_release_reads_it_worse()
+    public async Task Each_state_reads_back_equal_and_no_release_reads_it_worse()
     {
         var classes = int.TryParse(Environment.GetEnvironmentVariable("STATE_ZOO_CLASSES"), out var asked) ? asked : 100;
-        Assert.All(Enumerable.Range(0, classes), seed =>
+        await Assert.AllAsync(Enumerable.Range(0, classes), async seed =>
         {
             var zoo = new StateZoo(new(seed));
             var type = zoo.NextClass(depth: 2 + seed % 3);
@@ -24,6 +24,7 @@ public sealed class StateZooTests(StateReleases releases) : IClassFixture<StateR
                     continue;
                 state.IsNoWorseFor04(releases);
                 state.OpensFromEarlier(releases);
+                await state.MovesAsync(releases);
             }
         });
     }

@@ -5,7 +5,7 @@ using Orleans.Storage;
 namespace Actors.Log.Tests;
 
 /// <summary>Another provider's storage, with ETags as Redis and SQL have them: also a cleared state has one.</summary>
-internal sealed class OtherStorage : IGrainStorage
+internal sealed class OtherStorage(IGrainStorageSerializer? serializer = null) : IGrainStorage
 {
     private readonly ConcurrentDictionary<(string, GrainId), (string? Json, string ETag)> _rows = new();
 
@@ -18,12 +18,12 @@ internal sealed class OtherStorage : IGrainStorage
     {
         await Before(false);
         var (json, etag) = _rows.GetValueOrDefault((stateName, grainId));
-        grainState.State = json is null ? Activator.CreateInstance<T>() : JsonSerializer.Deserialize<T>(json)!;
+        grainState.State = json is null ? (serializer is null ? Activator.CreateInstance<T>() : grainState.State) : serializer is not null ? serializer.Deserialize<T>(new(json))! : JsonSerializer.Deserialize<T>(json)!;
         (grainState.ETag, grainState.RecordExists) = (etag, json is not null);
     }
 
     public Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        ChangeAsync(stateName, grainId, grainState, JsonSerializer.Serialize(grainState.State));
+        ChangeAsync(stateName, grainId, grainState, serializer?.Serialize(grainState.State).ToString() ?? JsonSerializer.Serialize(grainState.State));
 
     public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
         ChangeAsync(stateName, grainId, grainState, null);
