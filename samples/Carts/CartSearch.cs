@@ -8,7 +8,7 @@ public sealed record FoundCart(string Id, decimal Total);
 /// <summary>Asks the table that the feed keeps.</summary>
 public sealed class CartSearch(NpgsqlDataSource database, IStateFeeds feeds)
 {
-    private const string Total = "(state ->> 'Total')::numeric";
+    private const string Total = "(plain_state ->> 'Total')::numeric";
 
     public const string Query = $"select id, {Total} from carts where {Total} > $1 order by 2 desc limit 100";
 

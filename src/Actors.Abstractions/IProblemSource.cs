@@ -30,6 +30,9 @@ internal static class ProblemNames
         StreamFailures = "stream-failures",
         FeedBehind = "feed-behind",
         FeedRefused = "feed-refused",
+        FeedForeign = "feed-foreign",
+        FeedUnmatched = "feed-unmatched",
+        FeedTargetOutdated = "feed-target-outdated",
         ScheduleOverdue = "schedule-overdue",
         ScheduleFailed = "schedule-failed",
         SettingRejected = "setting-rejected",
@@ -87,5 +90,7 @@ internal static class ProblemNames
                 or BackupMissing
                 or BackupKept
                 or Drill
+                or FeedUnmatched
+                or FeedTargetOutdated
                 or ProviderUnused;
 }

@@ -35,7 +35,18 @@ public static class PostgreSqlFeedServiceCollectionExtensions
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentException.ThrowIfNullOrWhiteSpace(connectionString);
         var (tables, source) = (new FeedTables(schema, table ?? name), new NpgsqlDataSourceBuilder(connectionString));
+        KeepAlive(source.ConnectionStringBuilder);
         configure?.Invoke(source);
         return services.AddStateFeed(name, states, _ => new PostgreSqlTarget(name, tables, source.Build()));
+    }
+
+    /// <summary>Notices a host that has vanished, unless the application has chosen how. A Unix socket has no such options.</summary>
+    internal static void KeepAlive(NpgsqlConnectionStringBuilder settings)
+    {
+        if (
+            !settings.Keys.Any(key => key.Contains("keepalive", StringComparison.OrdinalIgnoreCase))
+            && settings.Host?.Split(',').Any(host => Path.IsPathRooted(host) || host.StartsWith('@')) == false
+        )
+            (settings.TcpKeepAlive, settings.TcpKeepAliveTime, settings.TcpKeepAliveInterval) = (true, 10, 2);
     }
 }

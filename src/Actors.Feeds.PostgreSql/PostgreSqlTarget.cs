@@ -1,109 +1,160 @@
-using System.Data;
 using Npgsql;
 
 namespace Actors.Feeds.PostgreSql;
 
 /// <summary>Writes each batch in a transaction that holds the lock of the mark (<see cref="FeedTables"/>). The mark refuses the late batch
 /// of a former leader as a whole, so a deleted state needs no tombstone, which would keep its id.</summary>
-/// <param name="feed">The name of the feed.</param>
-/// <param name="tables">Its statements.</param>
 /// <param name="source">Its connections, which it disposes of.</param>
 internal sealed class PostgreSqlTarget(string feed, FeedTables tables, NpgsqlDataSource source) : IStateFeedHandler, IAsyncDisposable
 {
-    /// <summary>For the one statement that reads the whole table.</summary>
-    private const int ScanSecondsMax = 3600;
+    private const int UpgradeIntervalMs = 60_000;
 
-    private long _seen;
+    private TableMark _seen = TableMark.None;
+    private OldRows? _oldRows;
+    private string? _expressions;
 
-    public async Task<long?> GetVersionAsync(CancellationToken cancellationToken) =>
-        _seen = await InTransactionAsync(
-            async batch =>
-            {
-                await CreateAsync(batch, cancellationToken);
-                return await LockAsync(batch, cancellationToken);
-            },
-            cancellationToken
-        );
+    /// <summary>When to try the upgrade; null until a batch has shown that the tables are this cluster's.</summary>
+    private long? _upgradeAt;
 
-    public Task HandleAsync(StateBatch batch, CancellationToken cancellationToken)
+    public TargetMark Mark =>
+        new(_seen.Version, _seen.Owner)
+        {
+            Upgrade = _seen.IsUpgraded ? null : $"To add plain JSON, run as the owner of the tables: {string.Join("; ", tables.Upgrade)};",
+        };
+
+    public async Task<long?> GetVersionAsync(CancellationToken cancellationToken)
     {
-        var states = batch.States.ToLookup(state => state.IsDeleted);
-        // An empty batch runs them too: it must fail if no state can be written, as without a privilege, or in a table of other columns.
-        var delete = Command(tables.Delete, StateColumns.KeysOf(states[true]));
-        var upsert = Command(
-            tables.Upsert,
-            [.. StateColumns.KeysOf(states[false]), .. StateColumns.ValuesOf(states[false]), batch.Version]
-        );
-        return ChangeAsync(batch.Version, [delete, upsert], secondsMax: null, cancellationToken);
+        if (!_seen.IsUpgraded && Environment.TickCount64 >= _upgradeAt)
+            await TryUpgradeAsync(cancellationToken);
+        (_seen, _expressions) = (await FeedTransaction.RunAsync(source, OpenAsync, cancellationToken), null);
+        return _seen.Reached;
     }
 
-    public Task RemoveOlderAsync(long version, CancellationToken cancellationToken) =>
-        ChangeAsync(version: null, [Command(tables.DeleteOlder, version)], ScanSecondsMax, cancellationToken);
+    public async Task HandleAsync(StateBatch batch, CancellationToken cancellationToken)
+    {
+        var states = batch.States.ToLookup(state => state.IsDeleted);
+        var change = new RowChange(tables, [.. states[true].Select(state => StateColumns.KeyOf(state.Id))], [.. states[false]]);
+        try
+        {
+            await WriteAsync(batch, change, cancellationToken);
+        }
+        catch (StateRefusedException conflict) when (change.MayBeSwap(conflict))
+        {
+            try
+            {
+                await WriteAsync(batch, change with { FreesValues = true }, cancellationToken);
+            }
+            catch (StateRefusedException)
+            {
+                throw new StateRefusedException(conflict.Message, conflict.InnerException)
+                {
+                    States = await FeedTransaction.RunAsync(source, sql => change.FindConflictsAsync(sql, _seen), cancellationToken),
+                };
+            }
+        }
+    }
+
+    public Task<bool> RemoveStepAsync(RowRemoval removal, StateBatch? batch, CancellationToken cancellationToken) =>
+        (_oldRows = _oldRows?.Removal == removal ? _oldRows : new(removal, tables)).StepAsync(
+            (query, values) => ReadAsync(query, values, cancellationToken),
+            keys => WriteAsync(batch, new(tables, keys, []), cancellationToken)
+        );
+
+    public async Task RemoveOlderAsync(long version, CancellationToken cancellationToken)
+    {
+        var removal = new RowRemoval(version, []);
+        while (!await RemoveStepAsync(removal, batch: null, cancellationToken)) { }
+    }
 
     public ValueTask DisposeAsync() => source.DisposeAsync();
 
-    private async Task CreateAsync(NpgsqlBatch batch, CancellationToken cancellationToken)
+    private async Task<TableMark> OpenAsync(FeedTransaction sql)
     {
-        if (await RunAsync(batch, [Command("show server_encoding")], cancellationToken) is not "UTF8" and var encoding)
+        if (await sql.Add("show server_encoding").SendAsync() is [[not "UTF8" and var encoding]])
             throw new InvalidOperationException($"The database has the encoding {encoding}. Create one with ENCODING 'UTF8'.");
         // IF NOT EXISTS would need the privilege to create a table that exists.
         foreach (var (table, create) in new[] { (tables.States, tables.CreateStates), (tables.Mark, tables.CreateMark) })
-            if (await RunAsync(batch, [Command("select to_regclass($1) is null", table)], cancellationToken) is true)
-                await RunAsync(batch, [Command(create)], cancellationToken);
-        if (await RunAsync(batch, [Command(tables.Claim, feed)], cancellationToken) is string owner && owner != feed)
+            if (await sql.Add("select to_regclass($1) is null", table).SendAsync() is [[true]])
+                sql.Add(create);
+        if (await sql.Add(tables.Claim, feed).SendAsync() is [[string owner]] && owner != feed)
             throw new InvalidOperationException(
                 $"The table {tables.States} belongs to the feed '{owner}'. Name another table, or drop {tables.Mark} if that feed is gone."
             );
+        return await sql.CommitAsync(await TableMark.LockAsync(sql, tables));
     }
 
-    private async Task ChangeAsync(long? version, NpgsqlBatchCommand[] changes, int? secondsMax, CancellationToken cancellationToken) =>
-        _seen = await InTransactionAsync(
-            async batch =>
+    private async Task TryUpgradeAsync(CancellationToken cancellationToken)
+    {
+        _upgradeAt = Environment.TickCount64 + UpgradeIntervalMs;
+        try
+        {
+            await FeedTransaction.RunAsync(
+                source,
+                sql => tables.Upgrade.Aggregate(sql.WithShortLockTimeout(), (all, each) => all.Add(each)).CommitAsync(true),
+                cancellationToken
+            );
+        }
+        catch (PostgresException)
+        {
+            // The role may not alter the tables, or a query holds them. The mark gives operators the statements.
+        }
+    }
+
+    /// <param name="batch">Has the new version and owner; null keeps both.</param>
+    private async Task WriteAsync(StateBatch? batch, RowChange change, CancellationToken cancellationToken)
+    {
+        var isAtRows = false;
+        try
+        {
+            _seen = await FeedTransaction.RunAsync(source, ChangeAsync, cancellationToken);
+            _upgradeAt ??= 0;
+        }
+        catch (PostgresException error) when (isAtRows)
+        {
+            throw new StateRefusedException(await DescribeAsync(error, cancellationToken), error);
+        }
+
+        async Task<TableMark> ChangeAsync(FeedTransaction sql)
+        {
+            var mark = await TableMark.LockAsync(sql.Add(tables.Lock).Add(tables.LockStates), tables);
+            if (mark.Version >= batch?.Version || (mark.Owner ?? _seen.Owner) != _seen.Owner)
+                throw new InvalidOperationException($"The table {tables.States} has a later batch, from another silo or cluster.");
+            if (mark.Reached < _seen.Reached)
+                throw new InvalidOperationException(
+                    $"The table {tables.States} was emptied, restored or upgraded. The feed fills it again."
+                );
+            if (mark is { IsUpgraded: true, IsIntact: false })
+                sql.WithoutTimeout().Add(tables.SumVersions);
+            var next = mark with
             {
-                var mark = await LockAsync(batch, cancellationToken);
-                if (mark >= version)
-                    throw new InvalidOperationException($"The table {tables.States} has a later batch, from another silo or cluster.");
-                if (mark < _seen)
-                    throw new InvalidOperationException($"The table {tables.States} was emptied or restored. The feed fills it again.");
-                batch.Timeout = secondsMax ?? batch.Timeout;
-                await RunAsync(batch, [.. changes, Command(tables.WriteMark, tables.States, version ?? mark)], cancellationToken);
-                return version ?? mark;
-            },
-            cancellationToken
-        );
-
-    /// <returns>The version of the mark.</returns>
-    private async Task<long> LockAsync(NpgsqlBatch batch, CancellationToken cancellationToken)
-    {
-        await RunAsync(batch, [Command(tables.Lock)], cancellationToken);
-        return (long)(await RunAsync(batch, [Command(tables.ReadMark, tables.States)], cancellationToken))!;
+                Version = batch?.Version ?? mark.Version,
+                Owner = (mark.IsUpgraded ? batch?.Owner : null) ?? mark.Owner,
+                IsIntact = true,
+            };
+            isAtRows = change is not { Deleted: [], Written: [] };
+            await change.WriteAsync(sql, next);
+            return await sql.CommitAsync(next);
+        }
     }
 
-    private async Task<long> InTransactionAsync(Func<NpgsqlBatch, Task<long>> work, CancellationToken cancellationToken)
+    /// <summary>The error's message may quote a state. PostgreSQL does not say which expression has failed.</summary>
+    private async Task<string> DescribeAsync(PostgresException error, CancellationToken cancellationToken)
     {
-        await using var connection = await source.OpenConnectionAsync(cancellationToken);
-        await using var transaction = await connection.BeginTransactionAsync(IsolationLevel.ReadCommitted, cancellationToken);
-        await using var batch = new NpgsqlBatch(connection, transaction);
-        // Otherwise a silo that is paused or cut off would keep the lock from its successor.
-        await RunAsync(batch, [Command("set local idle_in_transaction_session_timeout = '20s'")], cancellationToken);
-        var result = await work(batch);
-        await transaction.CommitAsync(cancellationToken);
-        return result;
+        var subject = error switch
+        {
+            { ConstraintName: { } constraint } => $", constraint {constraint}",
+            { ColumnName: { } column } => $", column {column}",
+            { SqlState: PostgresErrorCodes.LockNotAvailable } => ", another transaction has locked the row",
+            { SqlState: PostgresErrorCodes.DiskFull } => ", the disk is full",
+            { SqlState: ['2', '2', ..] } => _expressions ??= await ReadAsync(FeedTables.Expressions, [tables.States], cancellationToken)
+                is [_, ..] names
+                ? $", in the expression of {string.Join(" or ", names.Select(row => row[0]))}"
+                : "",
+            _ => "",
+        };
+        return $"SQLSTATE {error.SqlState}{subject}";
     }
 
-    private static Task<object?> RunAsync(NpgsqlBatch batch, NpgsqlBatchCommand[] commands, CancellationToken cancellationToken)
-    {
-        batch.BatchCommands.Clear();
-        foreach (var command in commands)
-            batch.BatchCommands.Add(command);
-        return batch.ExecuteScalarAsync(cancellationToken);
-    }
-
-    private static NpgsqlBatchCommand Command(string sql, params object[] values)
-    {
-        var command = new NpgsqlBatchCommand(sql);
-        foreach (var value in values)
-            command.Parameters.AddWithValue(value);
-        return command;
-    }
+    private Task<List<object[]>> ReadAsync(string query, object[] values, CancellationToken cancellationToken) =>
+        FeedTransaction.RunAsync(source, sql => sql.Add(query, values).SendAsync(), cancellationToken);
 }

@@ -3,6 +3,12 @@ using System.Text;
 
 namespace Actors.Feeds.PostgreSql;
 
+/// <summary>The primary key of a row.</summary>
+internal sealed record RowKey(string Type, string Id, string State, string Storage)
+{
+    public static RowKey Of(object[] row) => new((string)row[0], (string)row[1], (string)row[2], (string)row[3]);
+}
+
 /// <summary>The rows of states, as one array for each column.</summary>
 internal static class StateColumns
 {
@@ -11,25 +17,45 @@ internal static class StateColumns
         CharactersKept = 100;
     private const string Hashed = "…sha256:";
 
-    /// <summary><c>type</c>, <c>id</c>, <c>state_name</c> and <c>storage</c>.</summary>
-    public static object[] KeysOf(IEnumerable<ChangedState> states)
-    {
-        return [Column(id => PartsOf(id.Grain)[0]), Column(id => PartsOf(id.Grain)[1]), Column(id => id.State), Column(id => id.Storage)];
+    /// <summary>The plain JSON of a batch may be much larger than the batch.</summary>
+    private const int PlainCharactersMax = 8 * 1024 * 1024;
 
-        string[] Column(Func<GrainStateId, string> part) => [.. states.Select(state => Fit(part(state.Id)))];
+    public static RowKey KeyOf(GrainStateId id)
+    {
+        var parts = PartsOf(id.Grain);
+        return new(Fit(parts[0]), Fit(parts[1]), Fit(id.State), Fit(id.Storage));
     }
 
-    /// <summary><c>etag</c>, <c>state</c>, <c>exact_state</c> and <c>exact_grain</c>.</summary>
-    public static object[] ValuesOf(IEnumerable<ChangedState> states)
+    /// <summary><c>type</c>, <c>id</c>, <c>state_name</c> and <c>storage</c>.</summary>
+    public static object[] KeysOf(IEnumerable<RowKey> keys)
     {
-        var forms = states.Select(state => Jsonb.Of(state.Bytes!.Value.Span)).ToList();
-        return
-        [
-            states.Select(state => state.ETag).ToArray(),
-            forms.Select(form => form.Json).ToArray(),
-            forms.Select(form => form.Exact).ToArray(),
-            states.Select(state => ExactOf(state.Id.Grain)).ToArray(),
-        ];
+        RowKey[] all = [.. keys];
+        return [Column(key => key.Type), Column(key => key.Id), Column(key => key.State), Column(key => key.Storage)];
+
+        string[] Column(Converter<RowKey, string> part) => Array.ConvertAll(all, part);
+    }
+
+    /// <summary>The keys, <c>etag</c>, <c>state</c>, <c>exact_state</c>, <c>exact_grain</c> and <c>plain_state</c>, in at least one
+    /// chunk.</summary>
+    public static IEnumerable<object[]> RowsOf(ChangedState[] states)
+    {
+        do
+        {
+            var plain = new List<string?>();
+            for (var size = 0; plain.Count < states.Length && size < PlainCharactersMax; size += plain[^1]?.Length ?? 0)
+                plain.Add(states[plain.Count].ToPlainJson() is { } json ? Jsonb.Of(json).Json : null);
+            (var some, states) = (states[..plain.Count], states[plain.Count..]);
+            var forms = Array.ConvertAll(some, state => Jsonb.Of(state.Bytes!.Value.Span));
+            yield return
+            [
+                .. KeysOf(some.Select(state => KeyOf(state.Id))),
+                Array.ConvertAll(some, state => state.ETag),
+                Array.ConvertAll(forms, form => form.Json),
+                Array.ConvertAll(forms, form => form.Exact),
+                Array.ConvertAll(some, state => ExactOf(state.Id.Grain)),
+                plain.ToArray(),
+            ];
+        } while (states is not []);
     }
 
     /// <summary>Only a silo with the class knows where a type with a slash ends, and every silo must find the same row.</summary>

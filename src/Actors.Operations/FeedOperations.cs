@@ -8,6 +8,7 @@ internal static class FeedOperations
     public static readonly Change<Named> Pause = Control("pause");
     public static readonly Change<Named> Resume = Control("resume");
     public static readonly Change<Named> Rebuild = Control("rebuild");
+    public static readonly Change<Named> Adopt = Control("adopt");
     public static readonly Change<Named> Remove = Control("remove");
 
     private static Change<Named> Control(string action) =>

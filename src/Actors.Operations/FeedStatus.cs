@@ -23,11 +23,18 @@ public sealed record FeedStatus
     /// <summary>How many states its list has passed; null if no list is under way.</summary>
     public long? Listed { get; init; }
 
-    /// <summary>Why it fails, waits or is stopped; otherwise null.</summary>
+    /// <summary>Why it fails, waits, is stopped or selects nothing; otherwise null.</summary>
     public string? Detail { get; init; }
 
     /// <summary>The states that the handler has not taken, at most 1,000. The feed retries them.</summary>
     public required IReadOnlyList<SetAsideState> SetAside { get; init; }
+
+    /// <summary>How many states are set aside, including those that <see cref="SetAside"/> has no room for.</summary>
+    public int SetAsideCount
+    {
+        get => Math.Max(field, SetAside.Count);
+        init;
+    }
 
     /// <summary>The phase and the progress of a list, for people.</summary>
     internal string Doing =>
@@ -35,7 +42,7 @@ public sealed record FeedStatus
 
     /// <summary>Why a caller still waits for it.</summary>
     internal string Hindrance =>
-        $"Feed '{Name}' is {Doing}{(SetAside is [] ? "" : $", with {Amounts.Of(SetAside.Count, "state")} set aside")}. {Detail}".TrimEnd();
+        $"Feed '{Name}' is {Doing}{(SetAside is [] ? "" : $", with {Amounts.Of(SetAsideCount, "state")} set aside")}. {Detail}".TrimEnd();
 }
 
 /// <summary>The phases of a feed.</summary>
@@ -82,11 +89,16 @@ public sealed record SetAsideState
     /// <summary>Whether it is the deletion of the state that waits.</summary>
     public bool IsDeleted { get; init; }
 
-    /// <summary>The class of the exception, or <c>damaged</c>. The message may quote the state, so only the silo's log has it.</summary>
+    /// <summary>The error's code and constraint, the class of the exception, or <c>damaged</c>. The error's message may quote the state,
+    /// so only the silo's log has it.</summary>
     public required string Reason { get; init; }
 }
 
 /// <summary>The answer to one wait for a feed.</summary>
 /// <param name="Status">The feed afterwards.</param>
 /// <param name="HasPassed">Whether each write that was confirmed before the wait is in the target, or is set aside.</param>
-internal sealed record FeedProgress(FeedStatus Status, bool HasPassed);
+internal sealed record FeedProgress(FeedStatus Status, bool HasPassed)
+{
+    /// <summary>Whether the target may have rows of erased states, because the last list has removed none.</summary>
+    public bool OwesRemoval { get; init; }
+}

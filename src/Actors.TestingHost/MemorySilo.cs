@@ -1,4 +1,5 @@
 using System.Net;
+using Actors.Server.Feeds;
 using Actors.Server.Handover;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
@@ -49,6 +50,7 @@ internal sealed class MemorySilo : IHostedLifecycleService, IDisposable
         services.AddOptions<WriteOnceNodeOptions>().PostConfigure<MemorySilo>((options, own) => own.Configure(options));
         services.AddOptions<EndpointOptions>().PostConfigure<MemorySilo>((options, own) => own.Configure(options));
         services.AddOptions<SiloOptions>().PostConfigure<MemorySilo>((options, own) => options.SiloName = own.Name);
+        services.PostConfigure<DisposableCluster>(static own => own.Kind = DisposableCluster.Memory);
         ShareMachine(services);
         services.AddKeyedSingleton(OwnClockServices.Key, TimeProvider.System);
         // Each test that ends would wait for it.

@@ -17,6 +17,8 @@ public sealed class PostgresServer : IAsyncLifetime
     private readonly string _data = Path.Combine(Path.GetTempPath(), $"actors-tests-{Guid.NewGuid():N}");
     private readonly int _port = FreePorts.One();
 
+    public string Address => $"127.0.0.1:{_port}";
+
     private string Connection => $"Host=127.0.0.1;Port={_port};Username={User};Maximum Pool Size=8";
 
     private bool IsInstalled => _programs is not null && !OperatingSystem.IsWindows();
@@ -26,7 +28,15 @@ public sealed class PostgresServer : IAsyncLifetime
         if (!IsInstalled)
             return;
         await RunAsync("initdb", "--username", User, "--auth", "trust", "--no-locale", "--encoding", "UTF8", "--no-sync");
-        await RunAsync("pg_ctl", "start", "--log", Path.Combine(_data, "log"), "-o", $"-h 127.0.0.1 -p {_port} -k '' -F -N 300");
+        await StartAsync();
+    }
+
+    public async Task<PostgresServer> StartStandbyAsync()
+    {
+        var standby = new PostgresServer();
+        await standby.RunAsync("pg_basebackup", "-h", "127.0.0.1", "-p", $"{_port}", "-U", User, "-R", "--checkpoint", "fast", "--no-sync");
+        await standby.StartAsync();
+        return standby;
     }
 
     /// <summary>Skips the test where there is no PostgreSQL.</summary>
@@ -45,6 +55,9 @@ public sealed class PostgresServer : IAsyncLifetime
         await RunAsync("pg_ctl", "stop", "--mode", "immediate");
         Directory.Delete(_data, recursive: true);
     }
+
+    private Task StartAsync() =>
+        RunAsync("pg_ctl", "start", "--log", Path.Combine(_data, "log"), "-o", $"-h 127.0.0.1 -p {_port} -k '' -F -N 300");
 
     /// <summary>PostgreSQL does not run as root.</summary>
     private async Task RunAsync(string program, params string[] arguments)

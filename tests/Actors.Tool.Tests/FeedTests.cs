@@ -45,6 +45,7 @@ public sealed class FeedTests : FakeNodeTests
     [InlineData("pause")]
     [InlineData("resume")]
     [InlineData("rebuild")]
+    [InlineData("adopt")]
     [InlineData("remove")]
     public async Task A_command_reaches_its_feed_or_is_refused(string action)
     {

@@ -47,6 +47,8 @@ internal static class SiloDifferences
         ("SiloLeaseOptions", "Length", MayDiffer("the others wait for that of the dead silo")),
         ("SiloLeaseOptions", "Drift", Declared("lease")),
         ("SiloLeaseOptions", "EndsAfterPause", MayDiffer()),
+        ("StateFeedOptions", "HandlerTimeout", MayDiffer()),
+        ("StateFeedOptions", "AdoptsTarget", MayDiffer()),
         ("ClusterSingletonOptions", "Lease", Declared("singleton", "that of the leader counts")),
         ("ClusterSingletonOptions", "Pause", MayDiffer()),
         ("ScheduleOptions", "Expression TimeZone", Declared("schedule", "a majority decides")),

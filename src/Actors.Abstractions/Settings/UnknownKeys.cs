@@ -55,7 +55,7 @@ internal static class UnknownKeys
         ).FirstOrDefault();
 
     /// <summary>Levenshtein's.</summary>
-    private static int Distance(string one, string other)
+    public static int Distance(string one, string other)
     {
         int[] row = [.. Enumerable.Range(0, other.Length + 1)];
         foreach (var letter in one)

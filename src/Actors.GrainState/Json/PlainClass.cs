@@ -15,21 +15,24 @@ internal sealed record PlainClass(string Name, bool IsCollection)
     private static readonly TypeNameParseOptions Limits = new() { MaxNodes = 200 };
     private static readonly string[] Collections = ["System.Collections.", "System.Dynamic.", "Microsoft.FSharp.Collections."];
 
-    /// <summary>Null if the text is not the name of a class with its assembly.</summary>
+    /// <summary>Null if the text is not the name of a class with its assembly, or of a class of .NET.</summary>
     public static PlainClass? Of(string stored)
     {
         if (Known.TryGetValue(stored, out var known))
             return known;
-        if (!TypeName.TryParse(stored, out var name, Limits) || name.AssemblyName is not { } assembly)
+        if (
+            !TypeName.TryParse(stored, out var name, Limits)
+            || (name.AssemblyName is null && !stored.StartsWith("System.", StringComparison.Ordinal))
+        )
             return null;
         if (Known.Count >= KnownMax)
             Known.Clear();
         var definition = name.IsConstructedGenericType ? name.GetGenericTypeDefinition() : name;
-        return Known[stored] = new(NameOf(name), !definition.IsSimple || HasItems(assembly.Name, definition.FullName));
+        return Known[stored] = new(NameOf(name), !definition.IsSimple || HasItems(name.AssemblyName?.Name, definition.FullName));
     }
 
     /// <summary>A stored name loads no assembly.</summary>
-    private static bool HasItems(string assembly, string type) =>
+    private static bool HasItems(string? assembly, string type) =>
         Array
             .Find(AppDomain.CurrentDomain.GetAssemblies(), loaded => loaded.GetName().Name == assembly)
             ?.GetType(type)

@@ -116,7 +116,7 @@ internal sealed class PlainJson
             return Metadata.IsId(reference) && _objects.NodeOf(reference) is not null ? header : default;
         if (header.IsHanded)
             return header;
-        if (header.TypeName is { } name && PlainClass.Of(name) is null)
+        if (header is { TypeName: { } name, Content: not { ValueKind: JsonValueKind.Array } } && PlainClass.Of(name) is null)
             header = header with { TypeName = null, Content = null };
         var hasId = Metadata.IsId(header.Id);
         // StateWriter gives an id to a dictionary, and never to a sequence.

@@ -15,6 +15,16 @@ internal sealed partial class StateDifference
     /// <summary>Whether System.Text.Json has written a value. By default, also any value whose members show nothing.</summary>
     public Func<Type, bool> IsHanded { get; init; } = type => shapes.IsListed(type) || shapes.Of(type) is ObjectShape { IsOpaque: true };
 
+    /// <summary>Whether nothing differs, and each shared object of the first state is shared in the other state too.</summary>
+    public bool IsCopy(object? written, object? read, Place place)
+    {
+        var objects = new HashSet<object>(ReferenceEqualityComparer.Instance);
+        return Find(written, read, place) is null
+            && _met.Keys.Select(pair => pair.Written)
+                .Where(each => shapes.Of(each) is ObjectShape or (CollectionShape { IsMutable: true } and IDictionaryShape))
+                .All(objects.Add);
+    }
+
     private string? FindInHanded(object written, object? read)
     {
         var (check, type) = (new StateDifference(shapes, Comparison.Handed), written.GetType());

@@ -30,8 +30,8 @@ internal sealed partial class StateJson
         try
         {
             // A comparison skips the members that its first state would not store.
-            return new StateDifference(_shapes, comparison).Find(one, other, new(typeof(T))) is null
-                && new StateDifference(_shapes, comparison).Find(other, one, new(typeof(T))) is null;
+            return new StateDifference(_shapes, comparison).IsCopy(one, other, new(typeof(T)))
+                && new StateDifference(_shapes, comparison).IsCopy(other, one, new(typeof(T)));
         }
         catch (Exception)
         {

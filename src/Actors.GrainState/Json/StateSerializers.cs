@@ -1,7 +1,7 @@
-using Newtonsoft.Json.Serialization;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Newtonsoft.Json;
+using Newtonsoft.Json.Serialization;
 using Orleans.Storage;
 
 namespace Actors.GrainState.Json;

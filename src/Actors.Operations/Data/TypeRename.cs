@@ -72,6 +72,7 @@ internal sealed record TypeRename(string From, string To)
 /// <param name="Nameless">See <see cref="StatePage.Nameless"/>.</param>
 /// <param name="Taken">A sentence for each state that stays, because the new type has another one.</param>
 /// <param name="Refused">A sentence for each state that stays for another reason.</param>
+/// <param name="Feeds">A sentence for each feed that the rename affects, in the first step of a dry run.</param>
 internal sealed record RenameStep(
     string? Next,
     int States = 0,
@@ -81,5 +82,6 @@ internal sealed record RenameStep(
     int Fences = 0,
     int Nameless = 0,
     IReadOnlyList<string>? Taken = null,
-    IReadOnlyList<string>? Refused = null
+    IReadOnlyList<string>? Refused = null,
+    IReadOnlyList<string>? Feeds = null
 );

@@ -5,6 +5,15 @@ namespace Actors.Operations;
 /// <summary>The key of a grain as Orleans writes it, from the key as a person types it.</summary>
 internal static class GrainKeys
 {
+    /// <summary>The grain types that a person may mean by the name of a class or an interface.</summary>
+    public static IEnumerable<string> TypesLike(string type)
+    {
+        var name = type[(type.LastIndexOf('.') + 1)..];
+        var lower = name.ToLowerInvariant();
+        var plain = lower.Length > "grain".Length && lower.EndsWith("grain", StringComparison.Ordinal) ? lower[..^"grain".Length] : lower;
+        return name is ['I', >= 'A' and <= 'Z', ..] && plain.Length > 1 ? [type, plain[1..], plain] : [type, plain];
+    }
+
     /// <summary>Null unless it is a decimal number.</summary>
     public static string? OfNumber(string key) =>
         Split(key) is var (first, extension)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Actors.GrainState.Versions;
 using Actors.Protocol.Feeds;
 using Actors.Protocol.Node.Identity;
@@ -6,10 +7,13 @@ using Orleans.Metadata;
 namespace Actors.Server.Feeds;
 
 /// <summary>A feed that this silo can run.</summary>
-internal sealed record FeedDefinition(string Name, StateQuery Query, Func<IServiceProvider, IStateFeedHandler> Create)
+internal sealed partial record FeedDefinition(string Name, StateQuery Query, Func<IServiceProvider, IStateFeedHandler> Create)
 {
     /// <summary>Precedes the name of a feed in those of its singleton and its reader of notes.</summary>
     public const string Prefix = "feed/";
+
+    /// <summary>The setting in which a silo declares its selection.</summary>
+    public const string Setting = "States";
 
     /// <exception cref="ArgumentException">No feed can have the name.</exception>
     public static void RequireName(string name)
@@ -45,6 +49,18 @@ internal sealed record FeedDefinition(string Name, StateQuery Query, Func<IServi
                 + (selection.Storage is { } storage ? $", storage {storage}" : "")
         );
 
+    /// <summary>The reverse of <see cref="Describe"/>. Silos declare their selections only in that form.</summary>
+    public static StateQuery Parse(string described)
+    {
+        var parts = Described().Match(described).Groups;
+        return new()
+        {
+            Prefix = parts[1].Value,
+            State = parts[2].Success ? parts[2].Value : null,
+            Storage = parts[3].Success ? parts[3].Value : null,
+        };
+    }
+
     /// <summary>Lets <c>box</c> select the states of <c>BoxGrain&lt;T&gt;</c>, unless a class has the plain name.</summary>
     /// <param name="cluster">The classes of the running silos.</param>
     /// <param name="stored">What the feed has selected so far. That holds while no silo with the class runs.</param>
@@ -58,4 +74,7 @@ internal sealed record FeedDefinition(string Name, StateQuery Query, Func<IServi
             ? generic
             : Query;
     }
+
+    [GeneratedRegex(@"^(.*?)\*(?:, state (.*?))?(?:, storage (.*))?\z", RegexOptions.Singleline)]
+    private static partial Regex Described();
 }

@@ -1,10 +1,11 @@
 using Actors.GrainState.Versions;
-using Actors.Operations;
 using Actors.Protocol.Feeds;
 using Actors.Server.Background;
 using Actors.Server.Node;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Feeds;
 
@@ -17,14 +18,14 @@ internal sealed partial class FeedLeader(
     GrainLogs logs,
     SiloRegisters silo,
     ILocalSiloDetails local,
-    IClusterManifestProvider manifests,
+    FeedSelections selections,
+    ClusterTimeline timelines,
+    IOptions<DisposableCluster> disposable,
+    IOptionsMonitor<StateFeedOptions> options,
     [OwnClock] TimeProvider time,
     ILogger<FeedLeader> logger
 ) : IClusterSingleton
 {
-    /// <summary>How long one wait for the feed lasts: below Orleans' timeout of a call.</summary>
-    public static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(10);
-
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250),
         LeaveMax = TimeSpan.FromSeconds(3);
 
@@ -33,38 +34,12 @@ internal sealed partial class FeedLeader(
     private FeedDefinition _feed = null!;
     private FeedLog _log = null!;
     private volatile FeedRun? _run;
-    private bool _isListing;
-
-    public FeedStatus Status
-    {
-        get
-        {
-            var (run, failure) = (_run, _failures.Find(_feed.Name));
-            var phase =
-                _log.Record.IsPaused ? FeedPhase.Paused
-                : failure is not null ? FeedPhase.Failing
-                : run is null ? FeedPhase.Waiting
-                : run.IsListing ? FeedPhase.Listing
-                : FeedPhase.Following;
-            return (run?.Record ?? _log.Record).ToStatus(_feed.Name, phase) with
-            {
-                Silo = local.Name,
-                LagSeconds = Math.Round(_loop.Lag.TotalSeconds, 3),
-                Detail = failure?.Reason ?? FeedDefinition.TooEarly(silo.Registers.Format),
-            };
-        }
-    }
-
-    /// <param name="waited">See <see cref="FeedLoop.PassAsync"/>; null for only the status.</param>
-    public async Task<FeedProgress> ReportAsync(TimeSpan? waited)
-    {
-        if (waited is null)
-            return new(Status, HasPassed: false);
-        var passed = _loop.PassAsync(waited.Value);
-        await passed.WaitAsync(_run is null ? Pause : WaitMax, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        // In this order: the status must have what that round has set aside.
-        return new(HasPassed: passed.IsCompleted, Status: Status);
-    }
+    private volatile HandlerCalls? _calls;
+    private volatile FeedDelivery? _delivery;
+    private volatile UnmatchedSelection? _unmatched;
+    private bool _isListing,
+        _isForeign,
+        _hasWritten;
 
     public async Task ExecuteAsync(Leadership term, CancellationToken lost)
     {
@@ -73,8 +48,8 @@ internal sealed partial class FeedLeader(
         running.Add(_feed.Name, this);
         try
         {
-            while (_log.Record.Term <= term.Token)
-                await Task.Delay(await TryAsync(term.Token, lost), time, lost);
+            while (_log.Record.Term <= term.Token && await TryAsync(term.Token, lost) is { } pause)
+                await Task.Delay(pause, time, lost);
         }
         finally
         {
@@ -82,14 +57,19 @@ internal sealed partial class FeedLeader(
         }
     }
 
-    /// <returns>The pause before the next attempt.</returns>
-    private async Task<TimeSpan> TryAsync(long term, CancellationToken lost)
+    /// <returns>The pause before the next attempt; null to leave the feed to another silo.</returns>
+    private async Task<TimeSpan?> TryAsync(long term, CancellationToken lost)
     {
         try
         {
             var record = await _log.ReadAsync().WaitAsync(lost);
             if (!record.IsPaused && record.Term <= term && FeedDefinition.TooEarly(silo.Registers.Format) is null)
-                await RunAsync(term, lost);
+            {
+                if (await CompareAsync(lost) is not { Yields: false, Query: var query })
+                    return null;
+                await RequireMatchAsync(query, lost);
+                await RunAsync(term, query, lost);
+            }
             _failures.Forget(_feed.Name);
             return 2 * Pause;
         }
@@ -99,6 +79,7 @@ internal sealed partial class FeedLeader(
         }
         catch (Exception exception) when (!lost.IsCancellationRequested)
         {
+            _isForeign = exception is ForeignTargetException;
             var failure = _failures.Add(_feed.Name, exception.Message);
             if (failure.IsNews)
                 LogFails(logger, exception, _feed.Name, failure.Reason);
@@ -106,41 +87,73 @@ internal sealed partial class FeedLeader(
         }
     }
 
-    private async Task RunAsync(long term, CancellationToken lost)
+    private Task<SelectionView> CompareAsync(CancellationToken lost) => selections.CompareAsync(_feed, _log.Record.Place?.Selection, lost);
+
+    /// <summary>A new selection without any match would only empty the target. A new feed may just be ahead of its class.</summary>
+    private async Task RequireMatchAsync(StateQuery query, CancellationToken lost)
+    {
+        var (unmatched, stored) = (_unmatched = await selections.FindUnmatchedAsync(query, lost), _log.Record.Place?.Selection);
+        if (unmatched is not null && stored != FeedDefinition.SelectionOf(query) && (unmatched.IsTypo || stored is not null))
+            throw new InvalidOperationException($"{unmatched.Detail} The feed leaves its target unchanged.");
+    }
+
+    private async Task RunAsync(long term, StateQuery query, CancellationToken lost)
     {
         await using var scope = services.CreateAsyncScope();
         var handler = _feed.Create(scope.ServiceProvider);
         await using var disposal = handler as IAsyncDisposable;
         using var plainDisposal = disposal is null ? handler as IDisposable : null;
-        var query = _feed.Resolve(manifests.Current, _log.Record.Place?.Selection);
-        var version = await ClaimAsync(term, FeedDefinition.SelectionOf(query), await handler.GetVersionAsync(lost)).WaitAsync(lost);
-        var target = new FeedTarget(_feed.Name, handler, _log, version, logger);
-        await target.ProbeAsync(lost);
-        var run = _run = new(_feed.Name, query, _log, target, nodes, reader, time);
+        using var calls = _calls = new(handler, _log, options.Get(_feed.Name).HandlerTimeout, time, lost);
+        var target = await ClaimAsync(term, FeedDefinition.SelectionOf(query), calls, lost);
+        // A handler upgrades only a target that it has written, and may then need a list.
+        if (calls.Mark?.Upgrade is not null && !await target.IsIntactAsync())
+            return;
+        var end = new ListEnd(target, _delivery!.Aside, () => CompareAsync(lost));
+        var run = _run = new(_feed.Name, query, _log, target, _delivery, end, nodes, reader, time);
         try
         {
             OnList(run);
-            await _loop.RunAsync(run, () => OnRound(run), lost);
+            await _loop.RunAsync(run, CheckAsync, () => OnRound(run), lost);
         }
         finally
         {
             await LeaveAsync(run, term, lost);
             _run = null;
         }
+
+        async Task CheckAsync()
+        {
+            await target.RequireIntactAsync();
+            if ((await CompareAsync(lost)).Yields)
+                throw new FeedChangedException();
+            await RequireMatchAsync(query, lost);
+        }
     }
 
-    /// <summary>Takes the record from its last leader, and returns the first version of this run.</summary>
-    private async Task<long> ClaimAsync(long term, FeedSelection selection, long? ofTarget)
+    /// <summary>Takes the record from its last leader, and then the target.</summary>
+    private async Task<FeedTarget> ClaimAsync(long term, FeedSelection selection, HandlerCalls calls, CancellationToken lost)
     {
-        var record = _log.Record;
+        var (ofTarget, before) = (await calls.GetVersionAsync(), _log.Record);
+        var timeline = calls.Mark is null ? null : await timelines.ReadAsync(lost);
+        var (owner, lists) = timeline is null
+            ? default
+            : new TargetClaim(timeline, disposable.Value.Kind, before, _hasWritten, options.Get(_feed.Name).AdoptsTarget).Decide(
+                calls.Mark!
+            );
+        if (before.Place?.Selection != selection)
+            _delivery = null;
+        lists |= _delivery is null && before.Place?.Placement.EndsWith(FeedRecord.Unfinished, StringComparison.Ordinal) == true;
         // A restore brings an old record back. Then the clock keeps the versions rising, as it does for fencing tokens.
-        var version = Math.Max(Math.Max(record.Reserved, ofTarget ?? 0) + 1, time.GetUtcNow().ToUnixTimeMilliseconds() * 1000);
-        if (record.Place?.Selection != selection)
-            record = new(FeedPlace.Of(selection, version), []);
-        else if (ofTarget > record.Reserved || ofTarget < record.Delivered)
-            record = record with { Place = record.Place.Listing(version), Delivered = 0 };
-        await _log.WriteAsync(record with { Term = term, Reserved = version + FeedRun.VersionsReserved });
-        return version;
+        var floor = Math.Max((calls.Mark?.Version ?? 0) + 1, time.GetUtcNow().ToUnixTimeMilliseconds() * 1000);
+        var (record, version) = before.Claim(term, selection, ofTarget, floor, lists);
+        await _log.WriteAsync(record).WaitAsync(lost);
+        _delivery ??= new(_feed.Name, new(record.Aside), time, logger);
+        var target = new FeedTarget(_feed.Name, calls, _log, version, owner);
+        await target.SendAsync([]);
+        _hasWritten = true;
+        if (timeline is not null || record.Adopts)
+            await _log.WriteAsync(record with { Timeline = timeline?.Id, Adopts = false, Delivered = version }).WaitAsync(lost);
+        return target;
     }
 
     /// <summary>Stores how far the run has come. If its last batch may have overwritten the next leader's, that one repeats it.</summary>

@@ -10,21 +10,43 @@ namespace Actors.Server.Feeds;
 
 /// <summary>What the cluster stores of a feed.</summary>
 /// <param name="Place">Null until a silo has run it.</param>
-/// <param name="Aside">The states that wait for a retry, by their logs.</param>
+/// <param name="Aside">See <see cref="AsideStates.Named"/>.</param>
 /// <param name="Term">The fencing token of its last leader.</param>
 /// <param name="Reserved">No batch has had a greater version.</param>
 /// <param name="Delivered">The target has confirmed a batch with this version.</param>
 /// <param name="IsPaused">Whether an operator has paused it.</param>
+/// <param name="Timeline">The timeline on which the feed has last become the owner of its target.</param>
+/// <param name="Adopts">Whether an operator lets its next run take the target from another cluster.</param>
 internal sealed record FeedRecord(
     FeedPlace? Place,
     ImmutableDictionary<string, SetAsideState> Aside,
     long Term = 0,
     long Reserved = 0,
     long Delivered = 0,
-    bool IsPaused = false
+    bool IsPaused = false,
+    string? Timeline = null,
+    bool Adopts = false
 )
 {
+    /// <summary>Ends the stored placement while <see cref="AsideStates.ExceedsRecord"/>. A leader of 0.6 would ignore a new member, but
+    /// lists if the placement differs.</summary>
+    public const string Unfinished = " (unfinished)";
+
     public static FeedRecord Empty { get; } = new(null, []);
+
+    /// <summary>The record with which a leader begins a run, and the first version of that run.</summary>
+    /// <param name="ofTarget">See <see cref="IStateFeedHandler.GetVersionAsync"/>.</param>
+    /// <param name="floor">The least first version.</param>
+    /// <param name="lists">Whether to list even if the target's version fits.</param>
+    public (FeedRecord Record, long Version) Claim(long term, FeedSelection selection, long? ofTarget, long floor, bool lists)
+    {
+        var version = Math.Max(Math.Max(Reserved, ofTarget ?? 0) + 1, floor);
+        var record =
+            Place?.Selection != selection ? this with { Place = FeedPlace.Of(selection, version), Aside = [], Delivered = 0 }
+            : lists || ofTarget > Reserved || ofTarget < Delivered ? this with { Place = Place.Listing(version), Delivered = 0 }
+            : this;
+        return (record with { Term = term, Reserved = version + FeedRun.VersionsReserved }, version);
+    }
 
     public FeedStatus ToStatus(string name, FeedPhase phase) =>
         new()

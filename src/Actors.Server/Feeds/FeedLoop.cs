@@ -3,13 +3,10 @@ namespace Actors.Server.Feeds;
 /// <summary>Paces the steps of a leader's runs, measures its lag, and answers the callers that wait for it.</summary>
 internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
 {
-    /// <summary>A feed pauses this many times as long as it has spent on states that had changed in the round before, too. It then skips
-    /// more of their versions, and leaves the cores to the writers. For other states, a pause would only add delay.</summary>
-    private const int PauseFactor = 6;
-
-    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(30),
-        PauseMax = TimeSpan.FromMilliseconds(400),
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(30),
+        Slice = TimeSpan.FromMilliseconds(400),
         RetryInterval = TimeSpan.FromSeconds(2),
+        HandlerLifeMin = TimeSpan.FromSeconds(5),
         CheckInterval = TimeSpan.FromSeconds(15);
 
     private readonly Lock _lock = new();
@@ -20,7 +17,6 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
 
     // That of the callers that came before the present round.
     private TaskCompletionSource? _taken;
-    private HashSet<string> _changed = [];
     private long _currentAt = time.GetTimestamp();
     private long? _passedAt;
     private volatile bool _isIdle;
@@ -42,43 +38,41 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
         }
     }
 
-    /// <summary>Ends only with an exception.</summary>
-    /// <param name="run">Takes the steps.</param>
+    /// <summary>Ends with an exception, or when the run needs a new handler.</summary>
+    /// <param name="check">Throws if the run must not go on. Called now and then, and before callers get their answer.</param>
     /// <param name="onRound">Told of each round that has succeeded.</param>
-    /// <param name="cancellationToken">Ends the run.</param>
-    public async Task RunAsync(FeedRun run, Action onRound, CancellationToken cancellationToken)
+    public async Task RunAsync(FeedRun run, Func<Task> check, Action onRound, CancellationToken cancellationToken)
     {
-        var (noted, retriedAt, checkedAt) = (Task.CompletedTask, (long?)null, time.GetTimestamp());
-        while (true)
+        var startedAt = time.GetTimestamp();
+        var (noted, retriedAt, checkedAt) = (Task.CompletedTask, (long?)null, startedAt);
+        while (!run.DoubtsHandler || time.GetElapsedTime(startedAt) < HandlerLifeMin)
         {
             _taken ??= run.IsListing ? null : TakeWaiting();
             if (_taken is not null || time.GetElapsedTime(checkedAt) >= CheckInterval)
             {
-                await run.Target.RequireIntactAsync(cancellationToken);
+                await check();
                 checkedAt = time.GetTimestamp();
             }
             var retries = retriedAt is not { } at || time.GetElapsedTime(at) >= RetryInterval;
             if (retries)
-            {
-                await run.RetryAsync(cancellationToken);
-                retriedAt = time.GetTimestamp();
-            }
+                retriedAt = await run.RetryAsync(cancellationToken) ? null : time.GetTimestamp();
             var began = time.GetTimestamp();
             var notes = await run.FollowAsync(isThorough: retries || _taken is not null, cancellationToken);
             var (took, isCurrent) = (time.GetElapsedTime(began), notes.IsComplete && !run.IsListing);
-            // A list shares the time with the changes, so that it ends, and the notes do not overflow meanwhile.
-            while (run.IsListing && time.GetElapsedTime(began) <= (2 * took) + PauseMax)
-                await run.ListAsync(cancellationToken);
-            var hasGap = await run.FillGapAsync(notes, cancellationToken);
+            var isBusy = await CatchUpAsync(run, took + Slice, cancellationToken) || retriedAt is null;
+            isBusy |= await run.FillGapAsync(notes, cancellationToken);
             await run.StoreIfDueAsync(isCurrent && _taken is not null).WaitAsync(cancellationToken);
             if (notes.IsComplete)
                 Volatile.Write(ref _currentAt, began);
             onRound();
             if (!isCurrent)
+            {
+                await Task.Delay(isBusy || !notes.IsComplete ? TimeSpan.Zero : Slice, time, cancellationToken);
                 continue;
+            }
             AnswerWaiting(began);
-            await Task.WhenAny(_wanted.Task, Task.Delay(PauseAfter(notes.Logs, run.ReadTime), time, cancellationToken));
-            if (notes.Logs.Count == 0 && !hasGap && !_wanted.Task.IsCompleted)
+            await Task.WhenAny(_wanted.Task, Task.Delay(Pause, time, cancellationToken));
+            if (notes.Logs.Count == 0 && !isBusy && !_wanted.Task.IsCompleted)
                 await RestAsync(noted = noted.IsCompleted ? nodes.AwaitNoteAsync(notes) : noted, run.HasWork, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
         }
@@ -86,11 +80,18 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private TimeSpan PauseAfter(IReadOnlyCollection<string> logs, TimeSpan read)
+    /// <summary>A list and a search share the time with the changes, so that they end, and the notes do not overflow meanwhile.</summary>
+    /// <returns>Whether there was such work.</returns>
+    private async Task<bool> CatchUpAsync(FeedRun run, TimeSpan share, CancellationToken cancellationToken)
     {
-        var repeated = read.Ticks * logs.Count(_changed.Contains) / Math.Max(1, logs.Count);
-        _changed = [.. logs];
-        return TimeSpan.FromTicks(Math.Clamp(PauseFactor * repeated, PauseMin.Ticks, PauseMax.Ticks));
+        var (began, hasWorked) = (time.GetTimestamp(), false);
+        while (time.GetElapsedTime(began) <= share && (await run.SearchAsync(cancellationToken) || run.CanList))
+        {
+            hasWorked = true;
+            if (run.CanList)
+                await run.ListAsync(cancellationToken);
+        }
+        return hasWorked;
     }
 
     private async Task RestAsync(Task noted, bool hasWork, CancellationToken cancellationToken)

@@ -8,7 +8,10 @@ namespace Actors.Server.Feeds;
 internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloRegisters silo, [OwnClock] TimeProvider time)
     : IProblemSource
 {
-    private const int SlowSeconds = 30,
+    public const string FixCause = "Fix that cause. The feed continues by itself.";
+
+    private const int ReasonsMax = 3,
+        SlowSeconds = 30,
         FailingSeconds = 5;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(250);
@@ -23,7 +26,7 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
             await (_search = SearchAsync())
                 .WaitAsync(Patience, time, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return [.. running.All.Concat(_orphans).SelectMany(Of)];
+        return [.. running.All.SelectMany(leader => leader.FindProblems()), .. _orphans.SelectMany(Of)];
     }
 
     internal static IEnumerable<Finding> Of(FeedStatus feed)
@@ -32,17 +35,19 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
         {
             { Phase: FeedPhase.Stopped } => $"Start a silo that has it. If it is gone from the code, run 'actors feed remove {feed.Name}'.",
             { Phase: FeedPhase.Paused } => $"Run 'actors feed resume {feed.Name}'.",
-            { Detail: not null, LagSeconds: >= FailingSeconds } => "Fix that cause. The feed continues by itself.",
-            { LagSeconds: >= SlowSeconds } => "Find out why its handler is slow or hangs. No change is lost meanwhile.",
+            { Detail: not null, LagSeconds: >= FailingSeconds } => FixCause,
+            { LagSeconds: >= SlowSeconds } =>
+                $"Find out why the handler is slow or hangs. 'actors feed pause {feed.Name}' cancels its call. No change is lost.",
             _ => null,
         };
         if (remedy is not null)
             yield return new(ProblemNames.FeedBehind, feed.Name, $"Its target gets changes and erasures late. {feed.Hindrance}", remedy);
-        if (feed.SetAside is [var first, ..])
+        if (feed.SetAside is not [])
             yield return new(
                 ProblemNames.FeedRefused,
                 feed.Name,
-                $"It has set aside {Amounts.Of(feed.SetAside.Count, "state")}: {first.Reason}.",
+                $"The feed has set aside {Amounts.Of(feed.SetAsideCount, "state")}: "
+                    + $"{string.Join("; ", feed.SetAside.Select(state => state.Reason).Distinct().Take(ReasonsMax))}.",
                 "'actors feed list' names them, and the silo's log has the errors. Fix the handler or the states; the feed retries them."
             );
     }

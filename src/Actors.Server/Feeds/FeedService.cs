@@ -39,7 +39,7 @@ internal interface IFeedService : IGrainService
 
     /// <summary><see cref="FeedLeader.ReportAsync"/> as JSON; null if this silo does not run the feed.</summary>
     [Alias("report")]
-    Task<byte[]?> ReportAsync(string feed, TimeSpan? waited);
+    Task<byte[]?> ReportAsync(string feed, TimeSpan? waited, string? grain);
 }
 
 /// <inheritdoc cref="IFeedService"/>
@@ -100,10 +100,10 @@ internal sealed class FeedService(GrainId id, Silo silo, ILoggerFactory loggers,
 
     public Task DropAsync(string reader) => Host.Node.DoAsync(acceptors => acceptors.OpenNotes().Drop(reader));
 
-    public Task<byte[]?> ReportAsync(string feed, TimeSpan? waited) =>
+    public Task<byte[]?> ReportAsync(string feed, TimeSpan? waited, string? grain) =>
         Task.Run(async () =>
             services.GetRequiredService<RunningFeeds>().Find(feed) is { } leader
-                ? JsonSerializer.SerializeToUtf8Bytes(await leader.ReportAsync(waited), OperatorJson.Default.FeedProgress)
+                ? JsonSerializer.SerializeToUtf8Bytes(await leader.ReportAsync(waited, grain), OperatorJson.Default.FeedProgress)
                 : null
         );
 

@@ -19,7 +19,7 @@ public interface IStateFeeds
     /// <summary>All feeds by name, also those that no silo runs.</summary>
     Task<IReadOnlyList<FeedStatus>> ListAsync(CancellationToken cancellationToken = default);
 
-    /// <summary>Stops a feed after the batch that is under way. It stays paused across restarts.</summary>
+    /// <summary>Stops a feed, and cancels a handler's call that lasts another second. The feed stays paused across restarts.</summary>
     Task PauseAsync(string feed, CancellationToken cancellationToken = default);
 
     /// <summary>Lets a paused feed continue.</summary>
@@ -27,6 +27,10 @@ public interface IStateFeeds
 
     /// <summary>Has a feed pass on all its states again, and then remove the other rows of its target.</summary>
     Task RebuildAsync(string feed, CancellationToken cancellationToken = default);
+
+    /// <summary>Lets a feed take over a target that belongs to another cluster. The feed replaces all data there with its own.</summary>
+    /// <exception cref="NotSupportedException">An application's own implementation lacks this method.</exception>
+    Task AdoptAsync(string feed, CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
     /// <summary>Forgets a feed that was removed from the code. Its target stays as it is.</summary>
     /// <exception cref="InvalidOperationException">A running silo has the feed.</exception>

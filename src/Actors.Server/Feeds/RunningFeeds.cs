@@ -18,7 +18,7 @@ internal sealed class RunningFeeds
             "How long ago a feed of state had last passed on all changes."
         );
 
-    public IEnumerable<FeedStatus> All => Leaders.Where(each => each.Key.Silo == this).Select(each => each.Value.Status);
+    public IEnumerable<FeedLeader> All => Leaders.Where(each => each.Key.Silo == this).Select(each => each.Value);
 
     public FeedLeader? Find(string name) => Leaders.GetValueOrDefault((this, name));
 

@@ -53,6 +53,13 @@ public static class StateFeedServiceCollectionExtensions
                 static (_, all) => all.IsService(typeof(IStateFeeds)),
                 $"Feed '{name}' needs a silo with UseWriteOnce. An Orleans client cannot run it."
             );
+        services
+            .AddOptions<StateFeedOptions>(name)
+            .Validate(
+                static options => options.HandlerTimeout is null or { Ticks: > 0, TotalDays: <= 1 },
+                $"The HandlerTimeout of feed '{name}' must be above zero and at most a day, or null."
+            )
+            .ValidateOnStart();
         return services.AddLeadership<FeedLeader>(FeedDefinition.Prefix + name, configure);
     }
 }

@@ -6,6 +6,7 @@ using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Calls;
+using Actors.Server.Data;
 using Actors.Server.Declarations;
 using Actors.Server.Features;
 using Actors.Server.Node;
@@ -25,6 +26,15 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
         services.AddSiloService<IFeedService, FeedService>();
         services.AddSingleton<FeedNodes>();
         services.AddSingleton<FeedReader>();
+        services.AddSingleton<FeedSelections>();
+        services.AddSingleton<RenameEffects>(static services =>
+            async (rename, token) =>
+                [
+                    .. (await services.GetRequiredService<StateFeeds>().ListAsync(token))
+                        .Select(feed => FeedSelections.EffectOf(rename, feed))
+                        .OfType<string>(),
+                ]
+        );
         services.AddSingleton<RunningFeeds>();
         services.AddSingleton<StateFeeds>();
         services.AddSingleton<IStateFeeds>(static services => services.GetRequiredService<StateFeeds>());
@@ -35,17 +45,16 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
                 select Feature.Of(
                     FeatureKinds.Feed,
                     feed.Name,
-                    ("States", FeedDefinition.Describe(FeedDefinition.SelectionOf(feed.Query)))
+                    (FeedDefinition.Setting, FeedDefinition.Describe(FeedDefinition.SelectionOf(feed.Query)))
                 ),
             ]
         );
     }
 
-    public Task WaitAsync(string feed, CancellationToken cancellationToken = default) =>
-        WaitAsync(feed, static _ => true, cancellationToken);
+    public Task WaitAsync(string feed, CancellationToken cancellationToken = default) => WaitForAsync(feed, grain: null, cancellationToken);
 
     public Task WaitAsync(string feed, GrainId grain, CancellationToken cancellationToken = default) =>
-        WaitAsync(feed, state => state.Grain == grain.ToString(), cancellationToken);
+        WaitForAsync(feed, grain.ToString(), cancellationToken);
 
     public async Task<IReadOnlyList<FeedStatus>> ListAsync(CancellationToken cancellationToken = default)
     {
@@ -68,6 +77,9 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
     public Task RebuildAsync(string feed, CancellationToken cancellationToken = default) =>
         ChangeAsync(feed, static record => record with { Place = record.Place?.Listing(record.Reserved + 1) }, cancellationToken);
 
+    public Task AdoptAsync(string feed, CancellationToken cancellationToken = default) =>
+        ChangeAsync(feed, static record => record with { Adopts = true }, cancellationToken);
+
     public async Task RemoveAsync(string feed, CancellationToken cancellationToken = default)
     {
         if ((await SilosAsync(cancellationToken))[feed].FirstOrDefault() is { } running)
@@ -80,10 +92,13 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
     }
 
     /// <summary>Waits for some seconds until a feed has passed the writes that were confirmed some time ago.</summary>
-    public async Task<FeedProgress> AwaitAsync(string feed, TimeSpan waited, CancellationToken cancellationToken)
+    public Task<FeedProgress> AwaitAsync(string feed, TimeSpan waited, CancellationToken cancellationToken) =>
+        AwaitAsync(feed, waited, grain: null, cancellationToken);
+
+    private async Task<FeedProgress> AwaitAsync(string feed, TimeSpan waited, string? grain, CancellationToken cancellationToken)
     {
         FeedDefinition.RequireName(feed);
-        return await FindAsync(feed, await SilosAsync(cancellationToken), waited, cancellationToken) ?? throw Unknown(feed);
+        return await FindAsync(feed, await SilosAsync(cancellationToken), waited, grain, cancellationToken) ?? throw Unknown(feed);
     }
 
     /// <summary>Lets all feeds pass on the erasures so far, and returns those that have not. Their records may have the ids too.</summary>
@@ -95,13 +110,15 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
                 var began = time.GetTimestamp();
                 FeedProgress? feed;
                 while (
-                    (feed = await FindAsync(name, await SilosAsync(cancellationToken), time.GetElapsedTime(began), cancellationToken))
+                    (feed = await FindAsync(name, await SilosAsync(cancellationToken), time.GetElapsedTime(began), null, cancellationToken))
                         is { HasPassed: false }
                     && time.GetElapsedTime(began) < Patience
                 )
                     await Task.Delay(Pause, time, cancellationToken);
                 await new FeedLog(logs, name).TrimAsync(cancellationToken);
-                return feed is { HasPassed: true } && !feed.Status.SetAside.Any(state => state.IsDeleted) ? null : feed?.Status;
+                return feed is { HasPassed: true, OwesRemoval: false } && !feed.Status.SetAside.Any(state => state.IsDeleted)
+                    ? null
+                    : feed?.Status;
             })
         );
         return [.. feeds.OfType<FeedStatus>()];
@@ -109,12 +126,12 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
 
     private static ArgumentException Unknown(string feed) => new($"The cluster has no feed '{feed}'. 'actors feed list' shows its feeds.");
 
-    private async Task WaitAsync(string feed, Func<SetAsideState, bool> counts, CancellationToken cancellationToken)
+    private async Task WaitForAsync(string feed, string? grain, CancellationToken cancellationToken)
     {
         var began = time.GetTimestamp();
         while (
-            await AwaitAsync(feed, time.GetElapsedTime(began), cancellationToken) is var (status, hasPassed)
-            && (!hasPassed || status.SetAside.Any(counts))
+            await AwaitAsync(feed, time.GetElapsedTime(began), grain, cancellationToken) is var (status, hasPassed)
+            && (!hasPassed || status.SetAside.Any(state => state.Grain == (grain ?? state.Grain)))
         )
             await Task.Delay(Pause, time, cancellationToken);
     }
@@ -139,7 +156,7 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
     )
     {
         var feeds = await Task.WhenAll(
-            names.Order(StringComparer.Ordinal).Select(name => FindAsync(name, silos, waited: null, cancellationToken))
+            names.Order(StringComparer.Ordinal).Select(name => FindAsync(name, silos, waited: null, grain: null, cancellationToken))
         );
         return [.. feeds.OfType<FeedProgress>().Select(feed => feed.Status)];
     }
@@ -149,11 +166,12 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
         string feed,
         ILookup<string, RunningSilo> silos,
         TimeSpan? waited,
+        string? grain,
         CancellationToken cancellationToken
     )
     {
         await foreach (
-            var asked in Task.WhenEach(silos[feed].Select(each => AskAsync(each, feed, waited))).WithCancellation(cancellationToken)
+            var asked in Task.WhenEach(silos[feed].Select(each => AskAsync(each, feed, waited, grain))).WithCancellation(cancellationToken)
         )
             if (await asked is { } json)
                 return JsonSerializer.Deserialize(json, OperatorJson.Default.FeedProgress);
@@ -164,11 +182,11 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
             : null;
     }
 
-    private async Task<byte[]?> AskAsync(RunningSilo candidate, string feed, TimeSpan? waited)
+    private async Task<byte[]?> AskAsync(RunningSilo candidate, string feed, TimeSpan? waited, string? grain)
     {
         try
         {
-            var answer = nodes.At(candidate.Address).ReportAsync(feed, waited);
+            var answer = nodes.At(candidate.Address).ReportAsync(feed, waited, grain);
             answer.Ignore();
             return await answer.WaitAsync(waited is not null ? FeedLeader.WaitMax + Patience : Patience, time);
         }

@@ -1,8 +1,10 @@
 using System.Diagnostics.CodeAnalysis;
+using Actors.Server.Feeds;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace Orleans.Hosting;
 
@@ -47,6 +49,11 @@ public static class UseWriteOnceLocalhostExtensions
             if (options.DataDirectory.Length == 0)
                 options.DataDirectory = dataDirectory;
         });
+        builder
+            .Services.AddOptions<DisposableCluster>()
+            .Configure<IOptions<WriteOnceNodeOptions>, IOptions<ClusterOptions>>(
+                static (own, node, cluster) => own.Kind = node.Value.IsImplied ? DisposableCluster.Local + cluster.Value.ClusterId : null
+            );
         builder.Services.AddSingleton<IValidateOptions<WriteOnceNodeOptions>, LocalhostValidator>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<SingleNodeStart>(RepeatedLines.LeaveOutAdvice);
         return builder.UseWriteOnce(static (WriteOnceNodeOptions _) => { });

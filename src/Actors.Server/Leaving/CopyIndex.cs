@@ -74,4 +74,8 @@ internal sealed class CopyPage
 
     [Id(1)]
     public List<string> States { get; set; } = [];
+
+    /// <summary>In the head, the <see cref="StateBatch.Owner"/>.</summary>
+    [Id(2)]
+    public string? Owner { get; set; }
 }

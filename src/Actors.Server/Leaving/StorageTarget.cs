@@ -12,22 +12,24 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
 
     private static readonly MethodInfo LevelAs = typeof(StateCopies).GetMethod(nameof(StateCopies.LevelAsync))!;
 
-    private long _seen;
+    public TargetMark Mark { get; private set; } = new(0, null);
 
-    public async Task<long?> GetVersionAsync(CancellationToken cancellationToken) =>
-        _seen = (await index.ReadAsync(CopyIndex.Head)).State!.Version;
+    public async Task<long?> GetVersionAsync(CancellationToken cancellationToken)
+    {
+        var head = (await index.ReadAsync(CopyIndex.Head).WaitAsync(cancellationToken)).State!;
+        return (Mark = new(head.Version, head.Owner)).Version;
+    }
 
+    // A grain storage takes no token. A call that is left behind does as little harm as one of a former leader.
     public async Task HandleAsync(StateBatch batch, CancellationToken cancellationToken)
     {
-        var head = await index.ReadAsync(CopyIndex.Head);
-        if (head.State!.Version >= batch.Version)
+        var head = await index.ReadAsync(CopyIndex.Head).WaitAsync(cancellationToken);
+        if (head.State!.Version >= batch.Version || (head.State.Owner ?? Mark.Owner) != Mark.Owner)
             throw new InvalidOperationException("The other storage has a later batch, from another silo or cluster.");
-        if (head.State.Version < _seen)
+        if (head.State.Version < Mark.Version)
             throw new InvalidOperationException("The other storage was emptied or restored. The feed fills it again.");
-        await Parallel.ForEachAsync(
-            batch.States.GroupBy(state => CopyIndex.PageOf(state.Id)),
-            AtOnce(cancellationToken),
-            async (states, token) =>
+        await Parallel
+            .ForEachAsync(batch.States.GroupBy(state => CopyIndex.PageOf(state.Id)), AtOnce(cancellationToken), async (states, token) =>
             {
                 var page = await index.ReadAsync(states.Key);
                 foreach (var state in states)
@@ -35,32 +37,34 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
                     token.ThrowIfCancellationRequested();
                     await (state.IsDeleted ? RemoveIfGoneAsync(state.Id, page) : CopyAsync(state.Id, page));
                 }
-            }
-        );
-        head.State.Version = batch.Version;
-        await index.WriteAsync(CopyIndex.Head, head);
-        _seen = batch.Version;
+            })
+            .WaitAsync(cancellationToken);
+        (head.State.Version, head.State.Owner) = (batch.Version, batch.Owner);
+        await index.WriteAsync(CopyIndex.Head, head).WaitAsync(cancellationToken);
+        Mark = new(batch.Version, batch.Owner);
     }
 
     /// <summary>Copies have no version, so it asks the cluster for the original of each.</summary>
     public async Task RemoveOlderAsync(long version, CancellationToken cancellationToken)
     {
         Exception? failure = null;
-        await Parallel.ForAsync(0, CopyIndex.Pages, AtOnce(cancellationToken), async (number, token) =>
-        {
-            var page = await index.ReadAsync(number);
-            foreach (var id in page.State!.States.ConvertAll(index.IdOf))
-                try
-                {
-                    token.ThrowIfCancellationRequested();
-                    await RemoveIfGoneAsync(id, page);
-                }
-                catch (Exception cause) when (cause is not (OperationCanceledException or RegisterException))
-                {
-                    // One copy that cannot be read must not keep the others.
-                    failure = new InvalidOperationException($"The copy of the {id} cannot be cleared. {cause.Message}", cause);
-                }
-        });
+        await Parallel
+            .ForAsync(0, CopyIndex.Pages, AtOnce(cancellationToken), async (number, token) =>
+            {
+                var page = await index.ReadAsync(number);
+                foreach (var id in page.State!.States.ConvertAll(index.IdOf))
+                    try
+                    {
+                        token.ThrowIfCancellationRequested();
+                        await RemoveIfGoneAsync(id, page);
+                    }
+                    catch (Exception cause) when (cause is not (OperationCanceledException or RegisterException))
+                    {
+                        // One copy that cannot be read must not keep the others.
+                        failure = new InvalidOperationException($"The copy of the {id} cannot be cleared. {cause.Message}", cause);
+                    }
+            })
+            .WaitAsync(cancellationToken);
         if (failure is not null)
             throw failure;
     }
@@ -87,10 +91,24 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
         if (!page.State!.States.Contains(entry) || await originals.FindAsync(id, withBytes: false) is not null)
             return;
         // A state that was written again meanwhile has a copy again.
-        if (await LevelAsync(id, await classes.OfAsync(id)) is Leveled.Copied)
+        if (await ClearAsync(id) is Leveled.Copied)
             return;
         page.State.States.Remove(entry);
         await index.WriteAsync(CopyIndex.PageOf(id), page);
+    }
+
+    /// <summary>A clear needs the copy's ETag, and so a class that reads the copy.</summary>
+    private async Task<Leveled> ClearAsync(GrainStateId id)
+    {
+        for (var types = new Queue<Type>(await classes.ReadersOfAsync(id)); ; )
+            try
+            {
+                return await LevelAsync(id, types.Dequeue());
+            }
+            catch (Exception) when (types.Count > 0)
+            {
+                // The next class may fit.
+            }
     }
 
     private Task<Leveled> LevelAsync(GrainStateId id, Type type) =>

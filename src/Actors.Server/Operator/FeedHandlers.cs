@@ -13,6 +13,7 @@ internal static class FeedHandlers
         handlers.On(FeedOperations.Pause, (feed, silo) => AcceptAsync(Feeds(silo).PauseAsync(feed.Name, silo.Ended)));
         handlers.On(FeedOperations.Resume, (feed, silo) => AcceptAsync(Feeds(silo).ResumeAsync(feed.Name, silo.Ended)));
         handlers.On(FeedOperations.Rebuild, (feed, silo) => AcceptAsync(Feeds(silo).RebuildAsync(feed.Name, silo.Ended)));
+        handlers.On(FeedOperations.Adopt, (feed, silo) => AcceptAsync(Feeds(silo).AdoptAsync(feed.Name, silo.Ended)));
         handlers.On(FeedOperations.Remove, (feed, silo) => AcceptAsync(Feeds(silo).RemoveAsync(feed.Name, silo.Ended)));
     }
 

@@ -19,7 +19,7 @@ internal static class FeedCommands
             Steer(
                 FeedOperations.Pause,
                 "pause",
-                "Stop a feed after its present batch, until it is resumed. No change is lost.",
+                "Stop a feed until it is resumed, and cancel a call of its handler that hangs. No change is lost.",
                 "is paused"
             ),
             Steer(FeedOperations.Resume, "resume", "Continue a paused feed.", "is resumed"),
@@ -28,6 +28,12 @@ internal static class FeedCommands
                 "rebuild",
                 "Pass on all states again, then remove the other rows of the target.",
                 "will list all its states again"
+            ),
+            Steer(
+                FeedOperations.Adopt,
+                "adopt",
+                "Take over a target that belongs to another cluster, and replace all its data with this cluster's states.",
+                "will take over its target"
             ),
             Steer(FeedOperations.Remove, "remove", "Forget a feed that no silo has any more. Its target stays as it is.", "is removed"),
             Wait(runner, program),
@@ -88,7 +94,7 @@ internal static class FeedCommands
                     VisibleText.InLine($"  {state.Grain}, {(state.IsDeleted ? "deletion of " : "")}state '{state.State}': {state.Reason}")
                 );
             if (feed.SetAside.Count > NamedMax)
-                output.WriteLine("  and more: --json names all");
+                output.WriteLine("  and more: --json names up to 1,000");
         }
     }
 
@@ -118,7 +124,11 @@ internal static class FeedCommands
                     cancellationToken
                 );
                 if (hasPassed && status.SetAside is [])
-                    return Answer.Line(ExitCode.Done, status, $"The target of feed '{feed}' has all writes so far.");
+                    return Answer.Line(
+                        ExitCode.Done,
+                        status,
+                        VisibleText.InLine($"The target of feed '{feed}' has all writes so far. {status.Detail}".TrimEnd())
+                    );
                 show(VisibleText.InLine(status.Hindrance));
                 await Task.Delay(Pause, runner.Time, cancellationToken);
             }

@@ -39,20 +39,16 @@ internal static class GrainNames
     /// <summary>What else a person may mean by an id or a prefix.</summary>
     public static IEnumerable<string> Spellings(string typed) =>
         typed.Split('/', 2) is [var type, var key]
-            ? TypesLike(type).SelectMany(_ => KeysLike(key), (left, right) => $"{left}/{right}").Distinct().Where(id => id != typed)
+            ? GrainKeys
+                .TypesLike(type)
+                .SelectMany(_ => KeysLike(key), (left, right) => $"{left}/{right}")
+                .Distinct()
+                .Where(id => id != typed)
             : [];
 
     /// <summary>The id that Orleans gives a grain whose key is this decimal number; null if the key is none, or reads the same.</summary>
     public static string? AsNumber(string grain) =>
         grain.Split('/', 2) is [var type, var key] && GrainKeys.OfNumber(key) is { } other && other != key ? $"{type}/{other}" : null;
-
-    private static IEnumerable<string> TypesLike(string type)
-    {
-        var name = type[(type.LastIndexOf('.') + 1)..];
-        var lower = name.ToLowerInvariant();
-        var plain = lower.Length > "grain".Length && lower.EndsWith("grain", StringComparison.Ordinal) ? lower[..^"grain".Length] : lower;
-        return name is ['I', >= 'A' and <= 'Z', ..] && plain.Length > 1 ? [type, plain[1..], plain] : [type, plain];
-    }
 
     private static IEnumerable<string> KeysLike(string key) =>
         [key, GrainKeys.OfGuid(key) ?? GrainKeys.OfNumber(key) ?? GrainKeys.OfHexadecimal(key) ?? key];

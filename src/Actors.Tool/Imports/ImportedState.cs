@@ -1,5 +1,5 @@
-using Actors.GrainState.Json;
 using System.Text.Json;
+using Actors.GrainState.Json;
 using Actors.GrainState.Versions;
 using Actors.Operations;
 

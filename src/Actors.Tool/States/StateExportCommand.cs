@@ -81,11 +81,14 @@ internal static class StateExportCommand
         /// <returns>The number of states.</returns>
         public async Task<long> WriteAsync(Action<ReadOnlySpan<byte>> write, Action<string> tell, CancellationToken cancellationToken)
         {
-            var lines = new StateLines(bytes =>
-            {
-                write(bytes);
-                Bytes += bytes.Length;
-            }, isPlain);
+            var lines = new StateLines(
+                bytes =>
+                {
+                    write(bytes);
+                    Bytes += bytes.Length;
+                },
+                isPlain
+            );
             await foreach (var page in source.ReadAsync(null, long.MaxValue, Paging.LimitMax, cancellationToken))
             {
                 lines.Write(page.Items);

@@ -1,7 +1,7 @@
-using Actors.GrainState.Json;
 using System.Buffers;
 using System.CommandLine;
 using System.Text;
+using Actors.GrainState.Json;
 using Actors.Operations;
 
 namespace Actors.Tool;
@@ -38,7 +38,11 @@ internal static class StateGetCommand
                 new StateLines(StateLines.OutputOf(terminal), parsed.GetValue(plain)).Write(states);
             else
                 foreach (var state in states)
-                    Print(parsed.GetValue(plain) ? AsPlain(state, terminal) : state, terminal, isNamed: terminal.IsOutputTerminal || parsed.GetValue(command.Output!) is not null);
+                    Print(
+                        parsed.GetValue(plain) ? AsPlain(state, terminal) : state,
+                        terminal,
+                        isNamed: terminal.IsOutputTerminal || parsed.GetValue(command.Output!) is not null
+                    );
             return states.FirstOrDefault(state => state.Bytes is null) is { } damaged
                 ? Answer.Failure(ExitCode.Lost, "damaged", StateLines.DamageOf(damaged))
                 : Answer.Printed;

@@ -1,9 +1,9 @@
-using System.CommandLine;
-using Actors.GrainState.Json;
 using System.Buffers;
+using System.CommandLine;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Actors.GrainState.Json;
 using Actors.Operations;
 
 namespace Actors.Tool;

@@ -62,6 +62,8 @@ internal static class StateRenameCommand
             if (plan.IsEmpty)
                 return AnswerOf(rename, plan, isDryRun, null)
                     .Noting($"empty: {await new StateSearch(data, cancellationToken).WhyEmptyAsync(rename.From)}");
+            if (!access.Runner.AsJson(parsed))
+                plan.Feeds.ForEach(feed => access.Runner.Terminal.Error.WriteLine(VisibleText.InLine($"feed: {feed}")));
             if (refusal is not null || isDryRun)
                 return isDryRun ? AnswerOf(rename, plan, isDryRun: true, refusal) : Answer.Failure(ExitCode.Lost, "refused", refusal!);
             var made = await RunAsync(plan);
@@ -69,7 +71,7 @@ internal static class StateRenameCommand
 
             async Task<Totals> RunAsync(Totals? plan)
             {
-                var (totals, after, isShown) = (new Totals(), (string?)null, !access.Runner.AsJson(parsed));
+                var (totals, after, isShown) = (new Totals { Feeds = plan?.Feeds ?? [] }, (string?)null, !access.Runner.AsJson(parsed));
                 await ProgressLine.ShowAsync(
                     access.Runner.Terminal.ErrorConsole,
                     isShown,
@@ -115,6 +117,7 @@ internal static class StateRenameCommand
                 Left = totals.Taken.Count + totals.Refused.Count,
                 totals.Unchecked,
                 totals.Nameless,
+                totals.Feeds,
             },
             VisibleText.InLine(
                 $"{(isDryRun ? "dry run: would move" : "renamed: moved")} {totals} from {rename.From} to {rename.To}"
@@ -150,6 +153,8 @@ internal static class StateRenameCommand
 
         public long Nameless { get; private set; }
 
+        public required List<string> Feeds { get; init; }
+
         public ProblemSample Taken { get; } = new();
 
         public ProblemSample Refused { get; } = new();
@@ -160,6 +165,7 @@ internal static class StateRenameCommand
         {
             (States, Overwritten, Unchecked) = (States + step.States, Overwritten + step.Overwritten, Unchecked + step.Unchecked);
             (Reminders, Fences, Nameless) = (Reminders + step.Reminders, Fences + step.Fences, Nameless + step.Nameless);
+            Feeds.AddRange(step.Feeds ?? []);
             foreach (var state in step.Taken ?? [])
                 Taken.Add(state);
             foreach (var state in step.Refused ?? [])

@@ -67,15 +67,61 @@ public sealed class LeavingTests(PostgresServer server)
         await AddAsync(cluster, "plain/zoe", 1);
         string[] reasons = ["one row for the states 'tally' of twin/tom and plain/tom", "classOf", "back changed"];
         Assert.All(reasons, reason => Assert.True(logs.Has(reason), reason));
-        Assert.Equal(ids.Length, (await FeedsOf(cluster).ListAsync(Token))[0].SetAside.Count);
+        Assert.Equal(ids.Length, (await cluster.Feeds().ListAsync(Token))[0].SetAside.Count);
 
         foreach (var (id, etag) in ids.Zip(etags))
             await states.ClearAsync(id, etag, Token);
-        await FeedsOf(cluster).WaitAsync(Feed, Token);
+        await cluster.Feeds().WaitAsync(Feed, Token);
         Assert.Equal(["tom", "zoe"], await CopiesAsync(database));
         var copy = new GrainState<Tally>(new());
         await cluster.Services("n1").GetRequiredKeyedService<IGrainStorage>(New).ReadStateAsync("tally", GrainId.Parse("plain/tom"), copy);
         Assert.Equal(1, copy.State!.Sum);
+    }
+
+    [Theory(Explicit = true, Timeout = Hang.AfterMs), InlineData(false), InlineData(true)]
+    public async Task The_copy_of_a_renamed_type_leaves_without_its_grain_class(bool isBinary)
+    {
+        var (database, hasClass) = (await NewDatabaseAsync(), true);
+        var nodes = new MemoryCluster(1);
+        await using (var before = await StartAsync())
+        {
+            await before.SetAsync("former/tom", new Tally { Sum = 1 }, "tally");
+            await before.Feeds().WaitAsync(Feed, Token);
+        }
+        hasClass = false;
+        await using var cluster = await StartAsync();
+        await cluster.SetAsync("plain/tom", new Tally { Sum = 2 }, "tally");
+        await cluster.SetAsync<Tally>("former/tom", null, "tally");
+        await cluster.Feeds().WaitAsync(Feed, Token);
+        Assert.Equal(["tom"], await CopiesAsync(database));
+        Assert.Empty(await database.QueryAsync("select id_text from states where position('former' in payload) > 0"));
+
+        Task<InProcessTestCluster> StartAsync() =>
+            new InProcessTestClusterBuilder(1)
+                .UseWriteOnceInMemory(nodes)
+                .ConfigureSilo(
+                    (_, silo) =>
+                    {
+                        AdoNet(database)(silo, New);
+                        silo.Services.PostConfigure<ClusterOptions>(o => o.ClusterId = o.ServiceId = "shop");
+                        silo.Services.AddGrainStorageStateFeed(Feed, "", New, _ => hasClass ? typeof(Tally) : null);
+                        if (isBinary)
+                            silo.Services.AddSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>();
+                    }
+                )
+                .DeployAsync();
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task An_empty_cluster_clears_no_copy_of_production()
+    {
+        var database = await NewDatabaseAsync();
+        await using (var first = await DeployAsync(AdoNet(database)))
+            await AddAsync(first, "plain/live", 1);
+        await database.QueryAsync("update states set payload = convert_to(replace(convert_from(payload, 'UTF8'), '/memory', ''), 'UTF8')");
+        await using var empty = await DeployAsync(AdoNet(database));
+        await empty.HasProblemAsync("feed-foreign", "belongs to cluster");
+        Assert.Equal(["live"], await CopiesAsync(database));
     }
 
     [Theory]
@@ -102,7 +148,7 @@ public sealed class LeavingTests(PostgresServer server)
         var sums = new ConcurrentDictionary<GrainId, int>();
         await using (var cluster = await DeployAsync(addStorage, silos: 3))
         {
-            var (grains, feeds, calls, goesOn) = (cluster.Grains("n2"), FeedsOf(cluster), 0, true);
+            var (grains, feeds, calls, goesOn) = (cluster.Grains("n2"), cluster.Feeds(), 0, true);
             string[] types = ["plain", "with/slash", "late", "account", "journal", "subscriber"];
             await feeds.WaitAsync(Feed, Token);
             await feeds.PauseAsync(Feed, Token);
@@ -180,12 +226,10 @@ public sealed class LeavingTests(PostgresServer server)
                 (o.Invariant, o.ConnectionString) = ("Npgsql", $"{database.Connection};Max Auto Prepare=10;No Reset On Close=true")
             );
 
-    private static IStateFeeds FeedsOf(InProcessTestCluster cluster) => cluster.Services("n1").GetRequiredService<IStateFeeds>();
-
     private static async Task AddAsync(InProcessTestCluster cluster, string grain, int amount)
     {
         await cluster.Grains("n1").GetGrain<ITally>(GrainId.Parse(grain)).AddAsync(amount);
-        await FeedsOf(cluster).WaitAsync(Feed, GrainId.Parse(grain), Token);
+        await cluster.Feeds().WaitAsync(Feed, GrainId.Parse(grain), Token);
     }
 
     private static Task<List<string>> CopiesAsync(Database database) =>

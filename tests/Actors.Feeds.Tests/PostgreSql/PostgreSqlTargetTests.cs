@@ -1,5 +1,6 @@
 using System.Text;
 using Actors.Feeds.PostgreSql;
+using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
 namespace Actors.Feeds.Tests;
@@ -28,7 +29,7 @@ public sealed class PostgreSqlTargetTests(PostgresServer server) : IAsyncLifetim
             await SendAsync(leader, version, State("ada", null), State("bob", "2"), State("never", null));
         await Assert.ThrowsAsync<InvalidOperationException>(() => SendAsync(former, 2, State("ada", "1"), State("bob", "1")));
         await former.RemoveOlderAsync(1, Token);
-        Assert.Equal(["(Default,cart,bob,state,4,,2,,)"], await _database.QueryAsync("select carts::text from carts"));
+        Assert.Equal(["(Default,cart,bob,state,4,,2,,,2)"], await _database.QueryAsync("select carts::text from carts"));
         Assert.Equal(4, await former.GetVersionAsync(Token));
     }
 
@@ -121,6 +122,7 @@ public sealed class PostgreSqlTargetTests(PostgresServer server) : IAsyncLifetim
     [InlineData("drop table carts_feed")]
     [InlineData("truncate carts; insert into carts values ('', '', '', '', 0)")]
     [InlineData("truncate carts, carts_feed")]
+    [InlineData("update carts set version = 1; cluster carts using carts_pkey")]
     [InlineData("delete from carts")]
     [InlineData("update carts_feed set version = 1")]
     public async Task A_table_that_has_lost_rows_is_behind(string loss)
@@ -159,6 +161,102 @@ public sealed class PostgreSqlTargetTests(PostgresServer server) : IAsyncLifetim
         _database = new($"{_database.Connection};Username=clerk");
         await SendAsync(await OpenAsync(), 1, State("ada", "1"));
         Assert.Equal(["ada"], await IdsAsync());
+    }
+
+    [Theory]
+    [InlineData("vacuum full carts")]
+    [InlineData("alter table carts add total numeric generated always as (plain_state::numeric) stored")]
+    public async Task A_rewritten_table_has_lost_nothing(string rewrite)
+    {
+        var target = await OpenAsync();
+        await SendAsync(target, 1, State("ada", "1"), State("bob", "1"), State("cy", "1"), State("old", "1"));
+        await SendAsync(target, 2, State("ada", "2"), State("bob", null), State("cy", "2"));
+        await target.RemoveOlderAsync(2, Token);
+        await _database.QueryAsync(rewrite);
+        Assert.Equal(2, await target.GetVersionAsync(Token));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Old_rows_leave_in_steps_that_have_versions_and_fit_the_timeout_and_a_held_row_keeps_no_other()
+    {
+        var target = await OpenAsync();
+        await SendAsync(target, 1, [.. Enumerable.Range(0, 1500).Select(key => State($"{key}", "1"))]);
+        await _database.QueryAsync(
+            """
+            create function slow() returns trigger language plpgsql as $$ begin
+                if (select count(*) from gone) > 200 then raise query_canceled; end if;
+                if exists (select from gone where id = '1') then raise restrict_violation; end if;
+                return null; end $$;
+            create trigger slow after delete on carts referencing old table as gone execute function slow()
+            """
+        );
+        var (removal, version) = (new RowRemoval(2, [IdOf("7")]), 1L);
+        await Assert.ThrowsAsync<StateRefusedException>(async () =>
+        {
+            while (!await target.RemoveStepAsync(removal, new("carts", ++version, []), Token))
+                Assert.Equal(version, await target.GetVersionAsync(Token));
+        });
+        Assert.Equal(["1", "7"], await IdsAsync());
+    }
+
+    [Theory]
+    [InlineData("create unique index one on carts (coalesce(plain_state, '0'))", "select count(*) from carts")]
+    [InlineData(
+        "create unique index one on carts (state); alter table carts add note int; update carts set note = 1",
+        "select sum(note) from carts"
+    )]
+    public async Task Rows_swap_unique_values_and_a_true_duplicate_is_named(string setup, string count)
+    {
+        var target = await OpenAsync();
+        await SendAsync(target, 1, State("ada", "1"), State("bob", "2"), State("cy", "3"));
+        await _database.QueryAsync(setup);
+        ChangedState[] swap = [State("ada", "2"), State("bob", "1")];
+        var refusal = await Assert.ThrowsAsync<StateRefusedException>(() => SendAsync(target, 2, [.. swap, State("dan", "3")]));
+        Assert.Equal(("SQLSTATE 23505, constraint one", IdOf("dan")), (refusal.Message, Assert.Single(refusal.States)));
+        await SendAsync(target, 3, swap);
+        Assert.Equal(["2", "1", "3"], await _database.QueryAsync("select plain_state from carts order by id"));
+        Assert.Equal(["3"], await _database.QueryAsync(count));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_locked_row_is_refused()
+    {
+        var target = await OpenAsync();
+        await SendAsync(target, 1, State("ada", "1"));
+        await using var user = new NpgsqlConnection(_database.Connection);
+        await user.OpenAsync(Token);
+        await using var locking = new NpgsqlCommand("begin; select from carts for update", user);
+        await locking.ExecuteNonQueryAsync(Token);
+        Assert.Contains("55P03", (await Assert.ThrowsAsync<StateRefusedException>(() => SendAsync(target, 2, State("ada", "2")))).Message);
+        await SendAsync(target, 3, State("bob", "1"));
+    }
+
+    [Fact]
+    public async Task Of_two_clusters_that_find_a_new_table_only_the_first_writes_it()
+    {
+        var (first, second) = (await OpenAsync(), await OpenAsync());
+        await first.HandleAsync(new("carts", 1, []) { Owner = "a" }, Token);
+        await Assert.ThrowsAsync<InvalidOperationException>(() => second.HandleAsync(new("carts", 2, []) { Owner = "b" }, Token));
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task Of_several_hosts_the_primary_gets_the_rows()
+    {
+        await using var standby = await server.StartStandbyAsync();
+        _database = new($"{_database.Connection};Host={standby.Address},{server.Address}");
+        await SendAsync(await OpenAsync(), 1, State("ada", "1"));
+        Assert.Equal(1, await _targets[0].GetVersionAsync(Token));
+    }
+
+    [Theory]
+    [InlineData("Host=127.0.0.1", true)]
+    [InlineData("Host=127.0.0.1;Tcp Keepalive=false", false)]
+    [InlineData("Host=/run/postgresql", false)]
+    public void A_TCP_connection_has_a_keepalive_by_default(string connection, bool has)
+    {
+        var settings = new NpgsqlConnectionStringBuilder(connection);
+        PostgreSqlFeedServiceCollectionExtensions.KeepAlive(settings);
+        Assert.Equal(has, settings.TcpKeepAlive);
     }
 
     private static string Hex(string text) => Convert.ToHexString(Encoding.UTF8.GetBytes(text));

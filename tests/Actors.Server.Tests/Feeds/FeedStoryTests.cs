@@ -1,6 +1,7 @@
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
+using Actors.Server.Feeds;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -51,6 +52,60 @@ public sealed class FeedStoryTests
         );
         await feeds.RemoveAsync(_mirror.Name, End);
         Assert.Empty(await feeds.ListAsync(End));
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task While_silos_disagree_no_selected_row_is_deleted()
+    {
+        await using var nodes = new NodeSet();
+        await nodes.StartAsync((builder, name) => builder.UseWriteOnce(o => nodes.Fill(o, name)));
+        var node = nodes.Services("n1");
+        foreach (var key in (string[])["a", "b", "c"])
+            await _mirror.SetAsync(node, key, 1);
+        await nodes.StartGuestAsync("first", silo => _mirror.AddTo(silo));
+        await _mirror.HasAsync(nodes.Services("first"), "a=1 b=1 c=1");
+        await nodes.StartGuestAsync("a", silo => _mirror.AddTo(silo, keys: "a"));
+        await nodes.StartGuestAsync("b", silo => _mirror.AddTo(silo, keys: "b"));
+        await nodes.StartGuestAsync("second", silo => _mirror.AddTo(silo));
+        await nodes.StopAsync("first");
+        await _mirror.SetAsync(node, "c", 2);
+        await _mirror.HasAsync(node, "a=1 b=1 c=2");
+
+        await nodes.StopAsync("second");
+        await _mirror.HasAsync(node, "a=1 b=1 c=2");
+        var leader = (await node.GetRequiredService<IStateFeeds>().ListAsync(End))[0].Silo;
+        await nodes.StopAsync(leader is "a" ? "b" : "a");
+        await Eventually.IsAsync("the other rows leave", () => Task.FromResult(_mirror.Rows == $"{leader}=1"));
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task More_bad_states_than_the_record_names_stop_no_good_one_and_outlast_their_leader()
+    {
+        await using var nodes = new NodeSet(1);
+        var (port, keys) = (FreePorts.Consecutive(4), Enumerable.Range(1000, AsideStates.NamedMax + 100).Select(key => $"{key}").ToList());
+        _mirror.Before = batch =>
+            batch.States.All(state => state.Id == _mirror.IdOf("good")) ? Task.CompletedTask : throw new IOException();
+        await StartAsync();
+        var (silo, feeds) = (nodes.Services("n1"), nodes.Services("n1").GetRequiredService<IStateFeeds>());
+        foreach (var some in keys.Append("good").Chunk(50))
+            await Task.WhenAll(some.Select(key => _mirror.SetAsync(silo, key, 1)));
+        _mirror.Plant(keys[0]);
+        await feeds.RebuildAsync(_mirror.Name, End);
+        await feeds.WaitAsync(_mirror.Name, _mirror.IdOf("good").Grain, End);
+        var status = (await feeds.ListAsync(End))[0];
+        Assert.Equal((keys.Count, "1000=0 good=1"), (status.SetAsideCount, _mirror.Rows));
+        var unnamed = keys.Select(key => $"{_mirror.IdOf(key).Grain}").Except(status.SetAside.Select(state => state.Grain)).First();
+        var leader = silo.GetRequiredService<RunningFeeds>().Find(_mirror.Name)!;
+        await Eventually.IsAsync("a wait for an unnamed state learns of it", async () =>
+            await leader.ReportAsync(TimeSpan.Zero, unnamed) is { HasPassed: true, Status.SetAside: [_] }
+        );
+        await nodes.StopAsync();
+
+        _mirror.Before = _ => Task.CompletedTask;
+        await StartAsync();
+        await _mirror.HasAsync(nodes.Services("n1"), string.Join(' ', keys.Append("good").Select(key => $"{key}=1")));
+
+        Task StartAsync() => nodes.StartAsync((builder, node) => _mirror.AddTo(builder.UseWriteOnceLocalhost(port, nodes.DataOf(node))));
     }
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]

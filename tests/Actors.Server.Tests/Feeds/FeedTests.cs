@@ -119,6 +119,69 @@ public sealed class FeedTests(FeedTests.Silos silos) : IClassFixture<FeedTests.S
         );
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_pause_cancels_a_call_that_hangs()
+    {
+        var (mirror, hangs) = (await BeginAsync("hung"), new TaskCompletionSource());
+        mirror.Before = _ => hangs.TrySetResult() ? Task.Delay(Timeout.Infinite, mirror.Token) : Task.CompletedTask;
+        await mirror.SetAsync(Silo, "a", 1);
+        await hangs.Task;
+        await Feeds.PauseAsync(mirror.Name, End);
+        await InPhaseAsync(mirror, FeedPhase.Paused);
+        await Feeds.ResumeAsync(mirror.Name, End);
+        await mirror.HasAsync(Silo, "a=1");
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task With_a_timeout_a_state_that_hangs_the_handler_is_set_aside()
+    {
+        var mirror = await BeginAsync("timed");
+        mirror.Before = batch => Task.Delay(batch.States.Any(state => state.Id == mirror.IdOf("a")) ? Timeout.Infinite : 0, mirror.Token);
+        await mirror.SetAsync(Silo, "a", 1);
+        await mirror.SetAsync(Silo, "b", 2);
+        await Feeds.WaitAsync(mirror.Name, mirror.IdOf("b").Grain, End);
+        Assert.Equal(
+            ("b=2", "TimeoutException"),
+            (mirror.Rows, Assert.Single((await InPhaseAsync(mirror, FeedPhase.Following)).SetAside).Reason)
+        );
+        mirror.Before = _ => Task.CompletedTask;
+    }
+
+    [Fact]
+    public async Task The_SQLSTATE_of_an_outage_sets_no_state_aside()
+    {
+        var mirror = await BeginAsync("full");
+        mirror.Before = batch => batch.States is [] ? Task.CompletedTask : throw new DiskFullException();
+        await mirror.SetAsync(Silo, "a", 1);
+        Assert.Empty((await InPhaseAsync(mirror, FeedPhase.Failing)).SetAside);
+        mirror.Before = _ => Task.CompletedTask;
+        await mirror.HasAsync(Silo, "a=1");
+    }
+
+    [Fact]
+    public async Task A_selection_without_a_class_or_a_state_gets_a_suggestion()
+    {
+        Assert.Contains("Do you mean cart?", (await InPhaseAsync(new("typo"), FeedPhase.Failing)).Detail);
+        var selections = Silo.GetRequiredService<FeedSelections>();
+        foreach (var typed in (string[])["ICartGrain", "carts", "Cart/eu-"])
+            Assert.Contains("Do you mean cart?", (await selections.FindUnmatchedAsync(typed, End))!.Detail);
+        Assert.Contains("mean Default?", (await selections.FindUnmatchedAsync(new() { Storage = "default" }, End))!.Detail);
+        Assert.Null(await selections.FindUnmatchedAsync("cart/none", End));
+    }
+
+    [Fact]
+    public async Task A_rename_names_the_feeds_that_it_affects()
+    {
+        await BeginAsync("idle");
+        var renamer = Silo.GetRequiredService<Data.TypeRenamer>();
+        Assert.Contains(
+            "Feed 'idle' selects cart/idle-*. Its target gains the moved states.",
+            (await renamer.StepAsync(new("gone", "cart"), null, isDryRun: true, End)).Feeds!
+        );
+        Assert.Empty((await renamer.StepAsync(new("gone", "other"), null, isDryRun: true, End)).Feeds!);
+        Assert.Contains("loses", FeedSelections.EffectOf(new("cart", "basket"), await InPhaseAsync(new("idle"), FeedPhase.Following)));
+    }
+
     [Fact]
     public async Task Mistakes_are_refused_with_their_cause()
     {
@@ -160,15 +223,36 @@ public sealed class FeedTests(FeedTests.Silos silos) : IClassFixture<FeedTests.S
         return status;
     }
 
+    private sealed class DiskFullException : System.Data.Common.DbException
+    {
+        public override string SqlState => "53100";
+    }
+
     public sealed class Silos : IAsyncLifetime
     {
         internal List<Mirror> Mirrors { get; } =
-        [new("plain"), new("idle"), new("picky"), new("down"), new("mute"), new("mended"), new("late")];
+        [
+            new("plain"),
+            new("idle"),
+            new("picky"),
+            new("down"),
+            new("mute"),
+            new("mended"),
+            new("late"),
+            new("hung"),
+            new("timed"),
+            new("full"),
+        ];
 
         internal InProcessTestCluster Cluster { get; private set; } = null!;
 
         public async ValueTask InitializeAsync() =>
-            Cluster = await TestClusters.DeployAsync(silo => Mirrors.ForEach(mirror => mirror.AddTo(silo)));
+            Cluster = await TestClusters.DeployAsync(silo =>
+            {
+                Mirrors.ForEach(mirror => mirror.AddTo(silo));
+                silo.Services.Configure<StateFeedOptions>("timed", o => o.HandlerTimeout = TimeSpan.FromMilliseconds(300));
+                silo.Services.AddStateFeed("typo", "Cart", _ => new Mirror("typo"));
+            });
 
         public async ValueTask DisposeAsync()
         {

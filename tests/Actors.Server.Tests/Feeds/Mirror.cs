@@ -17,6 +17,9 @@ internal sealed class Mirror(string name) : IStateFeedHandler
 
     public Func<StateBatch, Task> Before { get; set; } = _ => Task.CompletedTask;
 
+    /// <summary>That of the last batch.</summary>
+    public CancellationToken Token { get; private set; }
+
     public string Rows => string.Join(' ', _rows.Select(row => $"{row.Key}={row.Value.Items}").Order(StringComparer.Ordinal));
 
     private static CancellationToken End => TestContext.Current.CancellationToken;
@@ -47,6 +50,7 @@ internal sealed class Mirror(string name) : IStateFeedHandler
 
     public async Task HandleAsync(StateBatch batch, CancellationToken cancellationToken)
     {
+        Token = cancellationToken;
         await Before(batch);
         if (Version is not null)
             Version = batch.Version > Version ? batch.Version : throw new InvalidOperationException("The batch is late.");

@@ -10,6 +10,7 @@ public sealed class RenameTests(RealDataTests.Application application) : DataTes
         var (first, second) = (application.Grains.GetGrain<ICartGrain>(1), application.Grains.GetGrain<ICartGrain>(2));
         foreach (var grain in (string[])["bag/1", "bag/2"])
             await ExpectAsync(0, $"state set {grain} {{\"Items\":[\"old\"]}} --state things --if-absent");
+        await ExpectAsync(1, """state set bag/1 {"Stock":{"a":2,"$id":"1"}}""", "reordered");
         await second.AddAsync("new");
         const string Rename = "state rename bag cart --state things=items";
 

@@ -40,6 +40,19 @@ public sealed class StateTests : DataTests
         Assert.Equal(Indented.ReplaceLineEndings("\n"), Tool.Output);
     }
 
+    [Fact]
+    public async Task The_plain_form_is_for_queries_and_no_import_takes_it_or_sorted_keys()
+    {
+        Data.Put("cart/ada", """[{"$id":"0","n":1},{"$ref":"0"}]""");
+        await ExpectAsync(0, "state get cart/ada --plain");
+        Assert.Equal("""[{"n":1},{"n":1}]""", Tool.RawText);
+        await ExpectAsync(0, $"state export --plain --output {PathOf("all")}");
+        Assert.Contains(""","plain":[{"n":1},{"n":1}]}""", await File.ReadAllTextAsync(PathOf("all")));
+        await ExpectAsync(2, $"state import {PathOf("all")}", "--plain");
+        await File.WriteAllTextAsync(PathOf("all"), """{"grain":"cart/bob","state":"state","value":{"n":1,"$id":"0"}}""");
+        await ExpectAsync(2, $"state import {PathOf("all")}", "reordered");
+    }
+
     [Theory]
     [InlineData("state get cart/ada", "\u001b[2J", "00000000  1b 5b 32 4a")]
     [InlineData("state get cart/ada", "\"\u009b2J\u202e\"", @"\u009b2J\u202e")]

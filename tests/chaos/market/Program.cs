@@ -4,13 +4,24 @@ using Actors;
 var builder = WebApplication.CreateBuilder(args);
 builder.UseOrleans(silo => silo.AddWriteOnceGrainStorage("sessions", o => o.ExpireAfter = TimeSpan.FromSeconds(5)));
 if (builder.Configuration["Database"] is { } database)
-    builder.Services.AddPostgreSqlStateFeed("states", "", database).AddStateFeed<Careless>("careless", "cart");
+    builder
+        .Services.AddPostgreSqlStateFeed("states", builder.Configuration["States"] ?? "", database)
+        .AddStateFeed<Careless>("careless", "cart");
 else
     builder.Services.AddHostedService<Customers>();
 
 var app = builder.Build();
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
+app.MapPut("/carts/{key}/{text}", (string key, string text, int? count) =>
+    Parallel.ForAsync(0, count ?? 1, new ParallelOptions { MaxDegreeOfParallelism = 32 }, (number, _) =>
+        new(CartOf(key, number).WriteAsync(text))
+    )
+);
+app.MapDelete("/carts/{key}", (string key) => CartOf(key, 0).ClearAsync());
 app.Run();
+
+INotes CartOf(string key, int number) =>
+    app.Services.GetRequiredService<IGrainFactory>().GetGrain<INotes>(GrainId.Create("cart", $"{key}{number}"));
 
 public interface INotes : IGrainWithStringKey
 {
@@ -71,11 +82,17 @@ internal sealed class Customers(IGrainFactory grains) : BackgroundService
     }
 }
 
-/// <summary>A second feed, which must not disturb the first one. It blocks its thread, ignores its token, and throws.</summary>
+/// <summary>A second feed, which must not disturb the first one. It blocks its thread, ignores its token, and throws. The file
+/// "hang" makes one call hang until it is cancelled.</summary>
 internal sealed class Careless : IStateFeedHandler, IDisposable
 {
     public Task HandleAsync(StateBatch batch, CancellationToken cancellationToken)
     {
+        if (File.Exists("hang"))
+        {
+            File.Delete("hang");
+            cancellationToken.WaitHandle.WaitOne();
+        }
         Thread.Sleep(Random.Shared.Next(300));
         return !File.Exists("load")
             ? Task.CompletedTask

@@ -1,5 +1,5 @@
-using Actors.GrainState.Json;
 using System.Reflection;
+using Actors.GrainState.Json;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Transactions;
 using Actors.GrainState.Versions;

@@ -12,6 +12,9 @@ using Actors.Server.Node;
 
 namespace Actors.Server.Data;
 
+/// <inheritdoc cref="RenameStep" path="/param[@name='Feeds']"/>
+internal delegate Task<IReadOnlyList<string>> RenameEffects(TypeRename rename, CancellationToken cancellationToken);
+
 /// <summary>
 /// Makes one step of a <see cref="TypeRename"/>: first the fences, so that no activation with a moved state has a low token; then the
 /// states; and last the reminders, whose ticks activate grains. Each thing is copied before it is removed, and a copy that exists counts as
@@ -24,7 +27,8 @@ internal sealed class TypeRenamer(
     StateChanges changes,
     StoredReminders reminders,
     ActiveGrains active,
-    DeclaredSilos silos
+    DeclaredSilos silos,
+    RenameEffects? feeds = null
 )
 {
     private const int StepMax = 128,
@@ -53,6 +57,7 @@ internal sealed class TypeRenamer(
         ).WaitAsync(cancellationToken);
         return step with
         {
+            Feeds = isDryRun && after is null && feeds is not null ? await feeds(rename, cancellationToken) : null,
             Next =
                 step.Next is not null ? $"{part}:{step.Next}"
                 : part + 1 < Kinds * prefixes.Length ? $"{part + 1}:"

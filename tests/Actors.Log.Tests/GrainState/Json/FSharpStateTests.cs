@@ -9,7 +9,7 @@ public sealed class FSharpStateTests(StateReleases releases) : IClassFixture<Sta
 {
     private static readonly DateTimeOffset Moment = new(2024, 3, 4, 5, 6, 7, TimeSpan.FromMinutes(345));
 
-    private static readonly Dictionary<string, Action<StateReleases>> All = new()
+    private static readonly Dictionary<string, Func<StateReleases, Task>> All = new()
     {
         ["an offset"] = Case(Some(Moment)),
         ["a voption"] = Case((FSharpValueOption<DateTimeOffset>.Some(Moment), FSharpValueOption<int>.None)),
@@ -32,10 +32,10 @@ public sealed class FSharpStateTests(StateReleases releases) : IClassFixture<Sta
     public static TheoryData<string> States => [.. All.Keys];
 
     [Theory, MemberData(nameof(States))]
-    public void A_state_reads_back_equal_and_an_upgrade_makes_it_no_worse(string state)
+    public async Task A_state_reads_back_equal_and_an_upgrade_makes_it_no_worse(string state)
     {
         releases.Silos.Log.All.Clear();
-        All[state](releases);
+        await All[state](releases);
         Assert.Empty(releases.Silos.Warnings);
     }
 
@@ -62,11 +62,12 @@ public sealed class FSharpStateTests(StateReleases releases) : IClassFixture<Sta
 
     private static FSharpMap<TKey, TValue> MapOf<TKey, TValue>(TKey key, TValue value) => new([Tuple.Create(key, value)]);
 
-    private static Action<StateReleases> Case<T>(T value, bool isIn06 = true) =>
-        releases =>
+    private static Func<StateReleases, Task> Case<T>(T value, bool isIn06 = true) =>
+        async releases =>
         {
             var (facts, json) = (Facts.Of(Hold(value)), releases.Writer.Serialize(Hold(value)));
             Assert.Equal(facts, Facts.Of(releases.Reader.Deserialize<Holder<T>>(json)));
+            await new StateCase<Holder<T>>(Hold(value), IsWholeIn04: false).MovesAsync(releases);
             if (!isIn06)
                 return;
             var earlier = releases.Of06.Serialize(Hold(value));

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Actors.GrainState.Storage;
 using Actors.Protocol.Node.Identity;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
@@ -165,6 +166,13 @@ public sealed class LibraryTypeTests : IDisposable
             var type = AppDomain.CurrentDomain.GetAssemblies().Select(each => each.GetType(line.Groups[2].Value)).OfType<Type>().First();
             await WriteAsync(silo = WithLine(line.Groups[1].Value, type), Hold(value), name);
         }
+        // These types can move only to a storage with a serializer that keeps them.
+        var (here, other) = ((WriteOnceGrainStorage)silo, new OtherStorage(_silos.SerializerOf(_ => silo)));
+        Assert.Equal(
+            Leveled.Copied,
+            await new StateCopies(here, other, movesIn: false).LevelAsync<Holder<T>>(name, CartStorage.Grain, false)
+        );
+        Assert.Equal(Leveled.None, await new StateCopies(here, other, movesIn: true).LevelAsync<Holder<T>>(name, CartStorage.Grain, false));
         return (await ReadAsync<Holder<T>>(silo, name)).Value!;
     }
 

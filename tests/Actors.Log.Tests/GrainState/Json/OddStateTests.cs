@@ -1,6 +1,6 @@
+using Actors.GrainState.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
-using Actors.GrainState.Storage;
 
 namespace Actors.Log.Tests;
 

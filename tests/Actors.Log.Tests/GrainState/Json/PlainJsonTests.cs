@@ -9,7 +9,10 @@ public sealed class PlainJsonTests(StateReleases releases) : IClassFixture<State
     [InlineData("[{'$id':'0','a':1.50},{'$ref':'0'}]", "[{'a':1.50},{'a':1.50}]")]
     [InlineData("[{'$ref':'1'},{'$id':'1','$values':[2]}]", "[[2],[2]]")]
     [InlineData("{'$id':'0','a':[{'$id':'1','up':{'$ref':'0'}}]}", "{'a':[{'up':{'$cycle':3}}]}")]
-    [InlineData("{'$id':'0','$type':'Shop.Box`1[[Shop.Card, Shop]], Shop','$default:a':null}", "{'$type':'Shop.Box`1[Shop.Card]','a':null}")]
+    [InlineData(
+        "{'$id':'0','$type':'Shop.Box`1[[Shop.Card, Shop]], Shop','$default:a':null}",
+        "{'$type':'Shop.Box`1[Shop.Card]','a':null}"
+    )]
     [InlineData("{'$id':'0','$values':[1],'$id':'7'}", "{'$values':[1],'$id':'7'}")]
     [InlineData("{'$id':'urn:a','b':{'$ref':'urn:a'},'c':{'$type':'x','$value':1}}", null)]
     [InlineData("{'$type':'System.Text.Json','$value':{'$id':'1'}}", "{'$id':'1'}")]

@@ -1,9 +1,9 @@
+using System.Text.Json;
+using Actors.GrainState.Json;
+using Actors.GrainState.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Newtonsoft.Json.Serialization;
 using Orleans.Serialization;
-using Actors.GrainState.Json;
-using Actors.GrainState.Storage;
-using System.Text.Json;
 using Orleans.Storage;
 
 namespace Actors.Log.Tests;
@@ -31,8 +31,13 @@ public sealed class StateReleases : IDisposable
 
     /// <summary>The JSON of Orleans' providers, as if each class had <c>[GenerateSerializer]</c>.</summary>
     internal IGrainStorageSerializer OfOrleans =>
-        field ??= Silos.SerializerOf(silos => silos.Release03(services =>
-            services.PostConfigure<OrleansJsonSerializerOptions>(o => o.JsonSerializerSettings.SerializationBinder = new DefaultSerializationBinder())));
+        field ??= Silos.SerializerOf(silos =>
+            silos.Release03(services =>
+                services.PostConfigure<OrleansJsonSerializerOptions>(o =>
+                    o.JsonSerializerSettings.SerializationBinder = new DefaultSerializationBinder()
+                )
+            )
+        );
 
     internal WriteOnceGrainStorage Storage => field ??= (WriteOnceGrainStorage)Silos.Present();
 
@@ -112,7 +117,13 @@ internal sealed record StateCase<T>(T State, bool IsWholeIn04, bool Ends04 = fal
         Task<Leveled> LevelAsync(bool movesIn) => new StateCopies(here, other, movesIn).LevelAsync<T>(name, CartStorage.Grain, false);
 
         static List<string> ValuesOf(T state) =>
-            Facts.Of(state).ConvertAll(fact => fact.Split(" = Decimal ") is [_, var number] && number.Contains('.') ? fact.TrimEnd('0').TrimEnd('.') : fact);
+            Facts
+                .Of(state)
+                .ConvertAll(fact =>
+                    fact.Split(" = Decimal ") is [_, var number] && number.Contains('.') ? fact.TrimEnd('0').TrimEnd('.')
+                    : fact.EndsWith(" -0", StringComparison.Ordinal) ? $"{fact[..^2]}0"
+                    : fact
+                );
     }
 
     private static void RequireAll(List<string> expected, List<string> actual, BinaryData json)

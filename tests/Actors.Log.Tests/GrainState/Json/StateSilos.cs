@@ -44,7 +44,8 @@ internal sealed class StateSilos : IDisposable
         Build(services => services.Configure<OrleansJsonSerializerOptions>(options => configure(options.JsonSerializerSettings)));
 
     /// <summary>It has Orleans' own serializer.</summary>
-    public IGrainStorage Release03(Action<IServiceCollection>? add = null) => Released(add, services => services.GetRequiredService<IGrainStorageSerializer>());
+    public IGrainStorage Release03(Action<IServiceCollection>? add = null) =>
+        Released(add, services => services.GetRequiredService<IGrainStorageSerializer>());
 
     /// <summary>It has the serializer from the assembly of the release.</summary>
     public IGrainStorage Release04() => Released(null, services =>

@@ -18,12 +18,20 @@ internal sealed class OtherStorage(IGrainStorageSerializer? serializer = null) :
     {
         await Before(false);
         var (json, etag) = _rows.GetValueOrDefault((stateName, grainId));
-        grainState.State = json is null ? (serializer is null ? Activator.CreateInstance<T>() : grainState.State) : serializer is not null ? serializer.Deserialize<T>(new(json))! : JsonSerializer.Deserialize<T>(json)!;
+        grainState.State =
+            json is null ? (serializer is null ? Activator.CreateInstance<T>() : grainState.State)
+            : serializer is not null ? serializer.Deserialize<T>(new(json))!
+            : JsonSerializer.Deserialize<T>(json)!;
         (grainState.ETag, grainState.RecordExists) = (etag, json is not null);
     }
 
     public Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        ChangeAsync(stateName, grainId, grainState, serializer?.Serialize(grainState.State).ToString() ?? JsonSerializer.Serialize(grainState.State));
+        ChangeAsync(
+            stateName,
+            grainId,
+            grainState,
+            serializer?.Serialize(grainState.State).ToString() ?? JsonSerializer.Serialize(grainState.State)
+        );
 
     public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
         ChangeAsync(stateName, grainId, grainState, null);

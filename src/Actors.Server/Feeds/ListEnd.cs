@@ -1,0 +1,49 @@
+namespace Actors.Server.Feeds;
+
+/// <summary>Removes the rows that a list has not written. A failure here delays no change.</summary>
+/// <param name="compare">Reads the selections of the running silos.</param>
+internal sealed class ListEnd(FeedTarget target, AsideStates aside, Func<Task<SelectionView>> compare)
+{
+    private RowRemoval? _removal;
+
+    /// <summary>Why the last removal has failed; null if it has not.</summary>
+    public string? Failure { get; private set; }
+
+    /// <summary>Whether the next step waits for the feed's next retry.</summary>
+    public bool IsWaiting { get; set; }
+
+    /// <returns>Whether the list is over.</returns>
+    public async Task<bool> StepAsync(long since, CancellationToken cancellationToken)
+    {
+        var view = await compare();
+        if (view.Silent is { } silo)
+            return Wait($"Silo '{silo}' may select other states, and does not answer.");
+        if (_removal?.Version != since)
+            _removal = new(since, aside.Existing());
+        _removal.IsPostponed = view.IsDisputed || aside.HasForgotten;
+        try
+        {
+            if (!_removal.IsPostponed && !await target.RemoveStepAsync(_removal))
+                return false;
+        }
+        catch (Exception failure) when (failure is not FeedChangedException && !cancellationToken.IsCancellationRequested)
+        {
+            await target.RequireUpAsync();
+            return Wait(failure.Message);
+        }
+        (aside.OwesRemoval, _removal, Failure) = (_removal.IsPostponed, null, null);
+        return true;
+    }
+
+    /// <summary>Whether another list can now do what the last one has left out.</summary>
+    public async Task<bool> IsListDueAsync() =>
+        aside.HasForgotten
+            ? aside.Count <= AsideStates.RememberedMax / 2
+            : aside is { OwesRemoval: true, Count: <= AsideStates.NamedMax } && !(await compare()).IsDisputed;
+
+    private bool Wait(string reason)
+    {
+        (Failure, IsWaiting) = ($"The feed cannot remove the rows of states that are gone. {reason}", true);
+        return false;
+    }
+}
