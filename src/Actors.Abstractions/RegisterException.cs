@@ -20,8 +20,8 @@ public abstract class RegisterException(string fact, string advice, Exception? i
 [GenerateSerializer, Alias("actors.no-quorum-exception")]
 public sealed class NoQuorumException(string fact, string advice = "", Exception? inner = null) : RegisterException(fact, advice, inner)
 {
-    /// <summary>Whether the disks are the cause. Known only in the process that has refused the write.</summary>
-    [field: NonSerialized]
+    /// <summary>Whether the disks are the cause. A silo before 0.7 does not send this.</summary>
+    [Id(0)]
     internal bool LacksRoom { get; init; }
 }
 

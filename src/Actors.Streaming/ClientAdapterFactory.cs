@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Streaming.Orleans10;
 using Orleans.Serialization;
 using Orleans.Streams;
@@ -57,7 +56,7 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
                 await appender.AppendAsync(stream, id, since.Value, entry).ConfigureAwait(false);
                 return;
             }
-            catch (NoQuorumException refusal) when (since is null && ClusterRoom.IsRefusal(refusal))
+            catch (NoQuorumException refusal) when (since is null && refusal.LacksRoom)
             {
                 throw;
             }

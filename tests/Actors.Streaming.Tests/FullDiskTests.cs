@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -40,5 +39,5 @@ public sealed class FullDiskTests
     }
 
     private static async Task<bool> IsRefusedAsync(Func<Task> call) =>
-        await Record.ExceptionAsync(call) is { } failure && ClusterRoom.IsRefusal(Assert.IsType<NoQuorumException>(failure));
+        await Record.ExceptionAsync(call) is { } failure && Assert.IsType<NoQuorumException>(failure).LacksRoom;
 }

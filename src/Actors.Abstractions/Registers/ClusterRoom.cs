@@ -27,9 +27,6 @@ internal sealed class ClusterRoom(Func<Task<IReadOnlyList<NodeView>>> inspect, T
 
     public static NoQuorumException Refusal(string reason) => new($"{reason} {Advice}") { LacksRoom = true };
 
-    /// <summary>Also knows a refusal that another process has sent.</summary>
-    public static bool IsRefusal(NoQuorumException exception) => exception.Message.EndsWith(Advice, StringComparison.Ordinal);
-
     /// <summary>Proposes if there is room. Otherwise, a register that is decided still tells its winner.</summary>
     public static Task<Outcome> ProposeAsync(
         ILogRegisters registers,

@@ -62,6 +62,10 @@ internal sealed record StateChangeResult(
     /// <summary>For such a dry run: whether the cluster still has the state's tombstone. Silos before 0.7 do not tell.</summary>
     [Id(6)]
     public bool WasCleared { get; init; }
+
+    /// <summary>What the operator should know about a change that was made; null if there is nothing.</summary>
+    [Id(7)]
+    public string? Warning { get; init; }
 }
 
 [GenerateSerializer, Alias("actors.state-change-outcome")]

@@ -49,13 +49,13 @@ internal static class Editing
 
     private static Edit EditOf(StateChangeResult result)
     {
-        var active = result.WasActive ? WasActive : "";
+        var notes = $"{(result.WasActive ? WasActive : "")} {result.Warning}".TrimEnd();
         var check = result.CheckedAs is null ? " No silo knows its class, so it was not checked." : "";
         return result.Outcome switch
         {
             StateChangeOutcome.Unchanged => new(Status200OK, "The state is already as you asked. Nothing was written."),
-            StateChangeOutcome.Created or StateChangeOutcome.Replaced => new(Status200OK, $"The state is written.{check}{active}"),
-            StateChangeOutcome.Cleared => new(Status200OK, $"The state is cleared.{active}"),
+            StateChangeOutcome.Created or StateChangeOutcome.Replaced => new(Status200OK, $"The state is written.{check}{notes}"),
+            StateChangeOutcome.Cleared => new(Status200OK, $"The state is cleared.{notes}"),
             StateChangeOutcome.Conflict => new(
                 Status409Conflict,
                 "Nothing was written: the state has changed since it was shown. Check its present version below before you try again."

@@ -1,11 +1,11 @@
 using Actors.Dashboard.Cluster;
 using Actors.Dashboard.Logs;
-using Actors.Log.Locks;
 using Actors.Operations;
 using Actors.Server.Background;
 using Actors.Server.Clustering;
 using Actors.Server.Operator;
 using Actors.Server.Problems;
+using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -45,11 +45,11 @@ internal sealed class Sources
             staleMax: TimeSpan.FromSeconds(10)
         );
         Logs = new(name => new LogWatch(services.GetRequiredService<IRegisters>(), name, Time), Time);
-        Locks = new(name => new LockService(services.GetRequiredService<IRegisters>(), name, LockOptions.OnlyShown, Time), Time);
+        Locks = services.GetService<ShownLocks>() ?? new(services, Time);
         _application.ApplicationStopping.Register(() =>
         {
             Logs.CloseAfter(TimeSpan.Zero);
-            Locks.CloseAfter(TimeSpan.Zero);
+            Locks.Dispose();
         });
     }
 
@@ -72,7 +72,7 @@ internal sealed class Sources
 
     public Watched<LogWatch> Logs { get; }
 
-    public Watched<LockService> Locks { get; }
+    public ShownLocks Locks { get; }
 
     /// <summary>Asks the cluster for something. If there is no answer, says why.</summary>
     public async Task<(T? Answer, string? Problem)> AskAsync<T>(
@@ -93,7 +93,7 @@ internal sealed class Sources
         catch (Exception exception) when (!aborted.IsCancellationRequested)
         {
             Pipeline.Bugs.Note(
-                "A request of the dashboard",
+                "a request of the dashboard",
                 exception,
                 mayBeInput: exception is ArgumentException or NotSupportedException
             );

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Backups;
 
 namespace Actors.Operations;
@@ -40,6 +41,9 @@ internal sealed class BackupFollower(
     private string? _needsBase;
     private (BackupChain Chain, Task<(BackupFile File, ChainPosition Position)> Base)? _next;
     private (long At, TimeSpan Pause) _baseFailure;
+
+    /// <summary>Gets each exception that the follower survives.</summary>
+    public Action<Exception>? OnException { get; init; }
 
     /// <summary>Runs until it is cancelled. It reports failures, and tries again.</summary>
     /// <exception cref="BackupException">The directory cannot be used.</exception>
@@ -248,7 +252,8 @@ internal sealed class BackupFollower(
         {
             cancellationToken.ThrowIfCancellationRequested();
             _isFull |= FollowedDirectory.IsFull(exception);
-            events?.Report(new(BackupEventKind.Failed, exception.Message));
+            OnException?.Invoke(exception);
+            events?.Report(new(BackupEventKind.Failed, exception.IsBug() ? $"{exception}" : exception.Message));
             return false;
         }
     }

@@ -19,6 +19,6 @@ internal sealed partial class BugLog(ILogger logger, TimeProvider time)
             LogFailure(_logger, mayBeInput ? LogLevel.Information : LogLevel.Error, work, exception);
     }
 
-    [LoggerMessage(Message = "{Work} has failed with an exception. If its message does not explain the failure, report this stack trace.")]
+    [LoggerMessage(Message = "Exception in {Work}. If the message does not explain the failure, report this stack trace.")]
     private static partial void LogFailure(ILogger logger, LogLevel level, string work, Exception exception);
 }

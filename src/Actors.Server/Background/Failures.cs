@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Actors.Server.Background;
 
@@ -15,12 +17,15 @@ internal sealed record Failure(string Subject, string Reason, string? Remedy, lo
 
 /// <summary>Remembers what fails, and since when, until it succeeds.</summary>
 /// <param name="log">Gets each failure.</param>
-internal sealed class Failures(TimeProvider time, Action<Failure>? log = null)
+/// <param name="logger">Gets the stack traces of bugs.</param>
+internal sealed class Failures(TimeProvider time, Action<Failure>? log = null, ILogger? logger = null)
 {
     /// <summary>Work that needs other nodes fails for a while when they restart.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     private readonly ConcurrentDictionary<string, Failure> _failing = new();
+
+    public BugLog Bugs { get; } = new(logger ?? NullLogger.Instance, time);
 
     public ICollection<string> Subjects => _failing.Keys;
 
@@ -59,6 +64,7 @@ internal sealed class Failures(TimeProvider time, Action<Failure>? log = null)
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
+            Bugs.Note(subject, exception);
             Add(subject, exception.Message);
             throw;
         }

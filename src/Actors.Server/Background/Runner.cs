@@ -31,7 +31,7 @@ internal sealed class Runner(TimeProvider time, CancellationToken stopping)
     {
         await RestartingLoop.RunAsync(
             () => PaceAsync(routine),
-            failure => routine.Failures.Add(routine.Subject, failure.Message),
+            failure => Report(routine, Fail(routine, failure)),
             stopping,
             keepsScheduler: true
         );
@@ -67,8 +67,14 @@ internal sealed class Runner(TimeProvider time, CancellationToken stopping)
         }
         catch (Exception exception)
         {
-            return stopping.IsCancellationRequested ? new Finished() : new Failed(exception.Message);
+            return stopping.IsCancellationRequested ? new Finished() : Fail(routine, exception);
         }
+    }
+
+    private static Failed Fail(Routine routine, Exception exception)
+    {
+        routine.Failures.Bugs.Note(routine.Subject, exception);
+        return new(exception.Message);
     }
 
     /// <returns>The pause before the next pass.</returns>

@@ -27,7 +27,7 @@ internal sealed partial class RosterKeeper(
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
         // Until a pass succeeds, silos only count for longer. The store reports a failure that lasts.
-        var failures = new Failures(time, failure => LogFailed(failure.Reason));
+        var failures = new Failures(time, failure => LogFailed(failure.Reason), logger);
         var runner = new Runner(time, stoppingToken);
         if (!options.Value.Votes)
             return runner.RunAsync(new("admission", failures, AskAsync) { Interval = AgeMax });

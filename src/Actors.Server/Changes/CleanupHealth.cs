@@ -25,11 +25,16 @@ internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnCloc
     /// <summary>When the present step began; null while nothing is being deleted.</summary>
     private volatile StrongBox<long>? _stepAt;
 
-    public Failures Failures { get; } = new(time, failure =>
-        {
-            if (failure.IsNews)
-                LogFailure(loggers.CreateLogger(Category), silo.Value.SiloName, failure.Reason);
-        });
+    public Failures Failures { get; } =
+        new(
+            time,
+            failure =>
+            {
+                if (failure.IsNews)
+                    LogFailure(loggers.CreateLogger(Category), silo.Value.SiloName, failure.Reason);
+            },
+            loggers.CreateLogger(Category)
+        );
 
     private string Node => silo.Value.SiloName;
 

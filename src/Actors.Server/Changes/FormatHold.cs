@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Membership;
@@ -80,7 +81,7 @@ internal sealed class FormatHold(Reconfiguration reconfiguration, Func<RetryingR
     private ClusterConfiguration RequireServing() =>
         reconfiguration.Present is { Epoch: > 0 } present
             ? present
-            : throw new InvalidOperationException("This node is starting. Ask again, or ask another node.");
+            : throw new InvalidOperationException("This node is starting. Ask again, or ask another node.").Expected();
 
     private End KnownOf(int format) => _known is var known && known.Format == format ? known : new(format, 0, new());
 

@@ -40,7 +40,7 @@ internal sealed partial class Removal(
         // The signal first: the stores may move at any moment.
         while (reconfiguration.Moved is var moved && !IsRemoved)
             await moved.WaitAsync(stopping);
-        var failures = new Failures(time, failure => LogUnknown(node, failure.Reason));
+        var failures = new Failures(time, failure => LogUnknown(node, failure.Reason), logger);
         await new Runner(time, stopping).RunAsync(new("removal", failures, token => LookAsync(registers, hasRegisters, token)));
     }
 

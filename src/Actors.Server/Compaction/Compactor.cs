@@ -35,7 +35,7 @@ internal sealed partial class Compactor(
     private static readonly TimeSpan AskedPatience = TimeSpan.FromSeconds(90);
 
     private readonly long _started = time.GetTimestamp();
-    private readonly Failures _failures = new(time, failure => LogFailure(logger, failure.Reason));
+    private readonly Failures _failures = new(time, failure => LogFailure(logger, failure.Reason), logger);
 
     /// <summary>When the last complete compaction of this process began.</summary>
     private volatile StrongBox<long>? _began;

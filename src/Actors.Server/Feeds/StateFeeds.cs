@@ -83,7 +83,7 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
     public async Task RemoveAsync(string feed, CancellationToken cancellationToken = default)
     {
         if ((await SilosAsync(cancellationToken))[feed].FirstOrDefault() is { } running)
-            throw new InvalidOperationException($"Silo '{running.Name}' has feed '{feed}'. Remove it from the code first.");
+            throw new InvalidOperationException($"Silo '{running.Name}' has feed '{feed}'. Remove it from the code first.").Expected();
         await ChangeAsync(feed, static _ => null, cancellationToken);
         await nodes.DropAsync(
             (await silo.Inspector.GetNodesAsync(cancellationToken)).Where(node => node.Answers).Select(node => node.Node),
@@ -124,7 +124,8 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
         return [.. feeds.OfType<FeedStatus>()];
     }
 
-    private static ArgumentException Unknown(string feed) => new($"The cluster has no feed '{feed}'. 'actors feed list' shows its feeds.");
+    private static ArgumentException Unknown(string feed) =>
+        new ArgumentException($"The cluster has no feed '{feed}'. 'actors feed list' shows its feeds.").Expected();
 
     private async Task WaitForAsync(string feed, string? grain, CancellationToken cancellationToken)
     {
@@ -143,7 +144,7 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
         await log.ChangeAsync(
             record =>
                 !log.Exists && !isDeclared ? throw Unknown(feed)
-                : FeedDefinition.TooEarly(silo.Registers.Format) is { } reason ? throw new InvalidOperationException(reason)
+                : FeedDefinition.TooEarly(silo.Registers.Format) is { } reason ? throw new InvalidOperationException(reason).Expected()
                 : change(record),
             cancellationToken
         );

@@ -18,6 +18,7 @@ using Actors.Server.Node;
 using Actors.Server.Node.Start;
 using Actors.Server.Operator;
 using Actors.Server.Problems;
+using Actors.Server.Singletons;
 using Actors.Settings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -86,6 +87,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         ApplicationMap.Add(builder.Services);
         builder.Services.AddSingleton<OperationPipeline>();
         builder.Services.AddSingleton<OperatorPort>();
+        builder.Services.AddSingleton<ShownLocks>();
         // By a factory: without AddWriteOnce, a host that validates its services would miss their parts.
         builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterCompaction>(services));
         builder.Services.AddSingleton(services => new MembershipGuest(

@@ -103,7 +103,7 @@ internal sealed partial class MapExpiry(
     /// <summary>Repeats work until it ends.</summary>
     private Routine RoutineOf(string what, Func<CancellationToken, Task> work)
     {
-        var failures = new Failures(time, failure => Log(LogLevel.Warning, failure.Reason, failure.Count));
+        var failures = new Failures(time, failure => Log(LogLevel.Warning, failure.Reason, failure.Count), _logger);
         return new(what, failures, PassAsync) { Retry = PauseAfter };
 
         async Task<PassResult> PassAsync(CancellationToken stopping)

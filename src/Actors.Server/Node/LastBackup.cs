@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -68,7 +69,7 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
     /// <exception cref="InvalidOperationException">The node does not vote, so the sender may be of another cluster.</exception>
     public Task TakeAsync(BackupRecord told) =>
         paxos.NotVotingReason is { } refusal
-            ? throw new InvalidOperationException(refusal)
+            ? throw new InvalidOperationException(refusal).Expected()
             : paxos.Node.DoAsync(acceptors =>
             {
                 var (key, stored) = (NodeKeys.OwnBackup, ReadStored());

@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Direct;
+using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Changes;
 using Actors.Server.Clustering;
@@ -73,7 +74,7 @@ internal sealed class MemberChanges(
     public Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
         store.AreOthersRunning
             ? ChangeAsync(change => change.SetZonesAsync(zones, cancellationToken), othersMayBeDown: false, cancellationToken)
-            : throw new InvalidOperationException("This node is starting or stopping. Ask again, or ask another node.");
+            : throw new InvalidOperationException("This node is starting or stopping. Ask again, or ask another node.").Expected();
 
     /// <summary>Retries if an automatic change of the format has taken the epoch that the change was meant for.</summary>
     private async Task<string?> ChangeAsync(

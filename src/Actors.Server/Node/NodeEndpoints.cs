@@ -3,10 +3,12 @@ using System.Text.Json;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Background;
 using Actors.Server.Backups;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Node;
 
@@ -17,6 +19,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly GuestEndpoint _guests = new(node);
     private readonly OldSilos _old = new(node);
+
+    private BugLog Bugs => field ??= new(node.Settings.Loggers.CreateLogger<NodeEndpoints>(), node.Settings.Time);
 
     private bool HasTls => node.Settings.Certificates is not null;
 
@@ -43,6 +47,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
         }
         catch (Exception exception) when (!context.RequestAborted.IsCancellationRequested)
         {
+            Bugs.Note("a request to the cluster transport", exception);
             await RefuseAsync(context, StatusCodes.Status503ServiceUnavailable, exception.Message);
         }
         catch (Exception) when (context.RequestAborted.IsCancellationRequested)

@@ -118,7 +118,11 @@ internal sealed class ClusterOperator(
         ContinuousBackupOptions? options,
         IProgress<BackupEvent>? progress,
         CancellationToken token
-    ) => new BackupFollower(directory, (options ?? new()).Validated(), FindVoterAsync, progress, time).RunAsync(token);
+    ) =>
+        new BackupFollower(directory, (options ?? new()).Validated(), FindVoterAsync, progress, time)
+        {
+            OnException = exception => pipeline.Bugs.Note("the continuous backup", exception),
+        }.RunAsync(token);
 
     private async Task<BackupSummary> RunAsync(
         Func<BackupJob, Task<BackupSummary>> run,

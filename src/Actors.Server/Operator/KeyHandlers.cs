@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Actors.Log;
-using Actors.Log.Locks;
 using Actors.Operations;
 using Actors.Protocol.Register;
 using Actors.Server.Http;
@@ -29,8 +28,12 @@ internal static class KeyHandlers
             RegisterHandlers.ProposeAsync(http, Registers(silo), Keys, RegisterHandlers.KeyOf(key.Name))
         );
         handlers.OnHttp(RegisterOperations.ReadLog, ReadLogAsync);
-        handlers.OnHttp(RegisterOperations.FindLock, FindLockAsync);
-        handlers.On(RegisterOperations.FindLeader, FindLeaderAsync);
+        handlers.OnHttp(RegisterOperations.FindLock, (asked, silo, http) =>
+            LockHandlers.FindAsync(http, Locks(silo).Of(asked.Service is { Length: > 0 } service ? service : "locks"), asked.Name)
+        );
+        handlers.On(RegisterOperations.FindLeader, async (singleton, silo) =>
+            await Locks(silo).FindLeaderAsync(singleton.Name, silo.Ended) is { } leader ? new LeaderStatus(leader.Node, leader.Token) : null
+        );
         // The command line asks for all items at once.
         handlers.OnHttp(MapOperations.List, (_, silo, http) =>
             Map(silo).UseAsync(map => MapHandlers.ListAsync(http, map, int.MaxValue, silo.Time, stopping: default))
@@ -48,29 +51,14 @@ internal static class KeyHandlers
             await http.WriteLineAsync(slot);
     }
 
-    private static async Task FindLockAsync(RegisterOperations.ServiceLock asked, SiloCall silo, HttpContext http)
-    {
-        await using var locks = Locks(silo, asked.Service is { Length: > 0 } service ? service : "locks");
-        await LockHandlers.FindAsync(http, locks, asked.Name);
-    }
-
-    private static async Task<LeaderStatus?> FindLeaderAsync(Named singleton, SiloCall silo)
-    {
-        await using var locks = Locks(silo, LeaderElection.LocksNameOf(singleton.Name));
-        return await locks.Leases.FindAsync(singleton.Name, silo.Ended) is { } grant && !HasDied(silo, LockService.OwnerOf(grant.Owner))
-            ? new(LockService.OwnerOf(grant.Owner), grant.Token)
-            : null;
-    }
-
-    /// <summary>The grant of a leader that was killed stays until another silo asks for it. An Orleans client has no row.</summary>
-    private static bool HasDied(SiloCall silo, string owner) =>
-        silo.Get<IClusterMembershipService>().CurrentSnapshot.Members.Values.Where(member => member.Name == owner).ToList()
-            is [_, ..] starts
-        && starts.TrueForAll(start => start.Status == SiloStatus.Dead);
-
     private static IRegisters Registers(SiloCall silo) => silo.Get<SiloRegisters>().Registers;
 
     private static ApplicationMap Map(SiloCall silo) => silo.Get<ApplicationMap>();
 
-    private static LockService Locks(SiloCall silo, string service) => new(Registers(silo), service, LockOptions.OnlyShown, silo.Time);
+    private static ShownLocks Locks(SiloCall silo)
+    {
+        // Refuses a silo without registers.
+        _ = Registers(silo);
+        return silo.Get<ShownLocks>();
+    }
 }

@@ -35,7 +35,7 @@ internal sealed class OperatorPort(IServiceProvider services, OperationPipeline 
         }
         catch (Exception exception) when (!context.RequestAborted.IsCancellationRequested && !context.Response.HasStarted)
         {
-            pipeline.Bugs.Note("A request to the operator port", exception);
+            pipeline.Bugs.Note("a request to the operator port", exception);
             await OperatorDialect.ProblemOf(exception).WriteAsync(context);
         }
     }

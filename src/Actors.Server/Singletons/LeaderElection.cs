@@ -30,17 +30,9 @@ internal sealed class LeaderElection(IServiceProvider services, IOptionsMonitor<
 
     public LockService LocksOf(string name) => _locks.GetOrAdd(name, NewLocks);
 
-    public IAsyncEnumerable<Leader?> WatchAsync(string name, CancellationToken cancellationToken) =>
-        WatchAsync(LocksOf(name), name, cancellationToken);
-
-    /// <summary>The same by a service with the name <see cref="LocksNameOf"/>.</summary>
-    public static async IAsyncEnumerable<Leader?> WatchAsync(
-        LockService locks,
-        string name,
-        [EnumeratorCancellation] CancellationToken cancellationToken
-    )
+    public async IAsyncEnumerable<Leader?> WatchAsync(string name, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var holder in locks.Leases.WatchAsync(name, cancellationToken))
+        await foreach (var holder in LocksOf(name).Leases.WatchAsync(name, cancellationToken))
             yield return holder is null ? null : new Leader(LockService.OwnerOf(holder.Owner), holder.Token);
     }
 

@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Log.KeyValues;
 using Actors.Log.Machines;
@@ -5,7 +6,7 @@ using Actors.Operations;
 
 namespace Actors.Tool;
 
-/// <summary>From exceptions to named failures, one line each.</summary>
+/// <summary>From exceptions to named failures, one line each. A bug also has its stack trace.</summary>
 internal static class Failures
 {
     /// <param name="exception">What went wrong.</param>
@@ -37,8 +38,11 @@ internal static class Failures
                 $"The command was interrupted before it had an answer. {advice}"
             ),
             InvalidDataException => Answer.Failure(ExitCode.Lost, "foreign-value", exception.Message),
-            _ => Answer.Failure(ExitCode.Unknown, "failed", $"{exception.GetType().Name}: {exception.Message.ReplaceLineEndings(" ")}"),
+            _ => exception.IsBug() ? Unnamed(exception).Noting($"{exception}") : Unnamed(exception),
         };
+
+    private static Answer Unnamed(Exception exception) =>
+        Answer.Failure(ExitCode.Unknown, "failed", $"{exception.GetType().Name}: {exception.Message.ReplaceLineEndings(" ")}");
 }
 
 /// <summary>The command line is invalid.</summary>

@@ -9,30 +9,43 @@ internal static class ScheduleCommands
 {
     private const int NameMax = 200;
 
-    public static Command Create(Runner runner, OperatorProgram program) =>
-        new ToolCommand("schedule", "Schedules of the application: jobs that run at planned times.")
+    public static Command Create(Runner runner, OperatorProgram program)
+    {
+        return new ToolCommand("schedule", "Schedules of the application: jobs that run at planned times.")
         {
             List(runner, program),
             new OccurrenceCommands(runner, program).Run(),
             new OccurrenceCommands(runner, program).Cancel(),
-            Steer(runner, program, ScheduleOperations.Pause, "pause", "Pause a schedule. A running occurrence continues.", "is paused"),
+            Steer(ScheduleOperations.Pause, "pause", "Pause a schedule. A running occurrence continues.", "is paused"),
             Steer(
-                runner,
-                program,
                 ScheduleOperations.Resume,
                 "resume",
                 "Resume a schedule. Occurrences that were due during the pause are skipped.",
                 "is resumed"
             ),
             Steer(
-                runner,
-                program,
                 ScheduleOperations.Remove,
                 "remove",
                 "Remove a schedule that the application no longer has, with its history.",
                 "is removed"
             ),
         };
+
+        ToolCommand Steer(Change<Named> change, string action, string description, string done)
+        {
+            var name = NameArgument();
+            var steer = new ToolCommand(action, description, $"{program.Prefix}schedule {action} invoicing") { name };
+            runner.Handle(steer, async (parsed, cancellationToken) =>
+            {
+                using var cluster = program.Open(parsed);
+                var schedule = parsed.GetRequiredValue(name);
+                return await cluster.CallAsync(change, new(schedule), cancellationToken) is { Reason: var refusal }
+                    ? Answer.Failure(ExitCode.Lost, "refused", refusal)
+                    : Answer.Line(ExitCode.Done, new { Name = schedule }, $"{schedule} {done}");
+            });
+            return steer;
+        }
+    }
 
     public static Argument<string> NameArgument() =>
         new("NAME")
@@ -80,26 +93,4 @@ internal static class ScheduleCommands
     }
 
     private static string TimeOf(DateTimeOffset? time) => $"{time?.UtcDateTime:yyyy-MM-dd HH:mm:ss}";
-
-    private static ToolCommand Steer(
-        Runner runner,
-        OperatorProgram program,
-        Change<Named> change,
-        string action,
-        string description,
-        string done
-    )
-    {
-        var name = NameArgument();
-        var steer = new ToolCommand(action, description, $"{program.Prefix}schedule {action} invoicing") { name };
-        runner.Handle(steer, async (parsed, cancellationToken) =>
-        {
-            using var cluster = program.Open(parsed);
-            var schedule = parsed.GetRequiredValue(name);
-            return await cluster.CallAsync(change, new(schedule), cancellationToken) is { Reason: var refusal }
-                ? Answer.Failure(ExitCode.Lost, "refused", refusal)
-                : Answer.Line(ExitCode.Done, new { Name = schedule }, $"{schedule} {done}");
-        });
-        return steer;
-    }
 }

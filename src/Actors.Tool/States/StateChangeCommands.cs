@@ -148,9 +148,12 @@ internal static class StateChangeCommands
                 Etag = result.ETag,
                 result.CheckedAs,
                 result.WasActive,
+                result.Warning,
             },
             VisibleText.InLine($"{outcome}: {change.Id}{(result.ETag is null ? "" : $", ETag {result.ETag}")}")
         );
+        if (result.Warning is not null)
+            answer = answer.Noting($"warning: {result.Warning}");
         if (result.WasActive)
             answer = answer.Noting(
                 "active: The grain is asked to deactivate, and its next write is refused. Until then it may answer with the old state."

@@ -43,6 +43,15 @@ public sealed class ExceptionTests(ClusterFixture fixture)
         }
     }
 
+    [Fact]
+    public void A_full_disk_is_known_in_another_process_whatever_the_message()
+    {
+        using var services = new ServiceCollection().AddSerializer().BuildServiceProvider();
+        var serializer = services.GetRequiredService<Serializer>();
+        var sent = serializer.SerializeToArray<Exception>(new NoQuorumException("Other words.") { LacksRoom = true });
+        Assert.True(Assert.IsType<NoQuorumException>(serializer.Deserialize<Exception>(sent)).LacksRoom);
+    }
+
     /// <summary>A node of another version may know more of an exception, or less.</summary>
     [Fact]
     public void An_exception_of_another_version_is_read_as_far_as_it_is_known()

@@ -7,6 +7,6 @@ public sealed class LaterException(string fact, string advice) : RegisterExcepti
     /// <summary>As long as the real one.</summary>
     public const string Name = "actors.no-quorum-later-one";
 
-    [Id(0)]
+    [Id(1)]
     public string? More { get; set; }
 }

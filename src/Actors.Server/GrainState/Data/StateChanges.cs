@@ -1,3 +1,4 @@
+using Actors.GrainState.Versions;
 using Actors.Protocol.Declarations;
 using Actors.Server.Census;
 using Actors.Server.Declarations;
@@ -11,13 +12,26 @@ internal sealed class StateChanges(
     DeclaredSilos silos,
     DataServices others,
     RosterStore roster,
+    GrainLogs logs,
     ActiveGrains active,
     IGrainFactory grains
 )
 {
+    private const string OpenTransaction =
+        "The state had an unfinished transaction, which may now take effect in only some of its grains. Check the other participants.";
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     /// <inheritdoc cref="Operations.ILiveData.ChangeStateAsync"/>
+    public async Task<StateChangeResult> MakeAndWarnAsync(StateChange change, CancellationToken cancellationToken)
+    {
+        var isOpen =
+            change is { IsDryRun: false, ETag: not null }
+            && await OpenTransactions.AreInAsync(logs.StateOf(change.Id)).WaitAsync(cancellationToken);
+        var result = await MakeAsync(change, cancellationToken);
+        return isOpen && result.Outcome == change.Effect ? result with { Warning = OpenTransaction } : result;
+    }
+
     public async Task<StateChangeResult> MakeAsync(StateChange change, CancellationToken cancellationToken)
     {
         if (here.Has(change.Id.Storage) && classes.Has(change.Id.Grain))

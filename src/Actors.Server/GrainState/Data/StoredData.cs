@@ -92,7 +92,7 @@ internal sealed class StoredData(
 
     /// <inheritdoc/>
     public Task<StateChangeResult> ChangeStateAsync(StateChange change, CancellationToken cancellationToken) =>
-        editors.MakeAsync(change, cancellationToken);
+        editors.MakeAndWarnAsync(change, cancellationToken);
 
     /// <inheritdoc/>
     public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>

@@ -35,6 +35,9 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
     /// <summary>Is told now and then why it gets no answer, and null when it has got one again.</summary>
     public Action<string?>? OnStall { get; set; }
 
+    /// <summary>Gets each exception that the pass survives.</summary>
+    public Action<Exception>? OnException { get; set; }
+
     /// <summary>On how many logs the work has failed.</summary>
     public long Failed => Interlocked.Read(ref _failed);
 
@@ -97,14 +100,16 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
             }
             catch (Exception exception)
             {
-                Fail(exception.Message);
+                Fail(exception.Message, exception);
             }
         }
     }
 
     /// <summary>The work on one log has failed.</summary>
-    public void Fail(string reason)
+    public void Fail(string reason, Exception? cause = null)
     {
+        if (cause is not null)
+            OnException?.Invoke(cause);
         Failure = reason;
         Interlocked.Increment(ref _failed);
     }

@@ -33,11 +33,16 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
     private readonly ConcurrentDictionary<string, Pass> _running = new();
 
     /// <summary>The health checks tell of a cluster that does not answer for a moment, so only a failure that lasts is a warning.</summary>
-    public Failures Failures { get; } = new(time, failure =>
-        {
-            var level = time.GetElapsedTime(failure.Since) >= Failures.Patience ? LogLevel.Warning : LogLevel.Debug;
-            LogFailed(logger, level, failure.Subject, failure.Reason);
-        });
+    public Failures Failures { get; } =
+        new(
+            time,
+            failure =>
+            {
+                var level = time.GetElapsedTime(failure.Since) >= Failures.Patience ? LogLevel.Warning : LogLevel.Debug;
+                LogFailed(logger, level, failure.Subject, failure.Reason);
+            },
+            logger
+        );
 
     private KeyValuePair<string, object?> Node => new(WriteOnceMeter.NodeTag, silo.Value.SiloName);
 
@@ -48,6 +53,7 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
     public async Task<T> MeasureAsync<T>(string subject, Pass pass, Func<Task<T>> run)
     {
         _running[subject] = pass;
+        pass.OnException = exception => Failures.Bugs.Note(subject, exception);
         pass.OnStall = reason => Failures.Note(subject, reason);
         try
         {

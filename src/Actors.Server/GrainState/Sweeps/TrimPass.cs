@@ -81,7 +81,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             catch (Exception exception) when (!pass.Token.IsCancellationRequested)
             {
                 // Values go even if names cannot.
-                pass.Fail(exception.Message);
+                pass.Fail(exception.Message, exception);
             }
             cleared.Clear();
         }

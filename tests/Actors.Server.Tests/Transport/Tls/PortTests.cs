@@ -75,6 +75,18 @@ public sealed class PortTests(TlsNodes cluster)
         Assert.Equal(batchFromN2, await caller.AskAsync(port + 2, HttpMethod.Post, Wire.Acceptors, batch, node.Identity.Fingerprint));
     }
 
+    /// <summary><c>EntranceTests</c> walks the other entrances, and the audit log.</summary>
+    [Fact]
+    public async Task No_operation_is_open_to_the_certificate_of_a_client()
+    {
+        using var client = new Caller(cluster.Certificates.Of(ClusterRole.OrleansClient, "shop"));
+        foreach (var operation in Operator.SiloTarget.Operations)
+            Assert.Equal(
+                HttpStatusCode.Forbidden,
+                await client.AskAsync(cluster.PortOf("n1") + 2, new(operation.Method), Wire.Operator + operation.Path.Fill(_ => "1"))
+            );
+    }
+
     /// <summary>Direct connections share the port of the cluster transport. Orleans clients may do there what a gateway lets them
     /// do.</summary>
     [Fact]
