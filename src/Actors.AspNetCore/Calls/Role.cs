@@ -23,7 +23,6 @@ internal sealed partial class Role(string option, string? policy, bool followsGr
         where TBuilder : IEndpointConventionBuilder => (policy is null ? route : route.RequireAuthorization(policy)).WithMetadata(this);
 
     /// <summary>Refuses a caller that the application's authorization has not checked for this role.</summary>
-    /// <param name="context">The request.</param>
     /// <param name="metadata">That of its endpoint.</param>
     /// <exception cref="ProblemException">The caller does not have the role.</exception>
     public async ValueTask RequireAsync(HttpContext context, EndpointMetadataCollection metadata)

@@ -64,7 +64,6 @@ internal sealed class KeyRoutes
     }
 
     /// <summary>The key and the action that a request names; both null for the collection itself.</summary>
-    /// <param name="request">The request.</param>
     /// <param name="routed">What follows the collection, as routing has it.</param>
     /// <exception cref="ProblemException">The key is empty or malformed.</exception>
     private (string? Key, string? Action) Read(HttpRequest request, object? routed)

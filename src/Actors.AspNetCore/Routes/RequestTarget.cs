@@ -14,7 +14,6 @@ internal static class RequestTarget
     private const string Rules = "A target is UTF-8, percent-encoded; '/' within a key is the same as %2F, and %25 is a percent sign.";
 
     /// <summary>The end of the path as it was sent.</summary>
-    /// <param name="request">The request.</param>
     /// <param name="routed">That end as routing has it, after a slash.</param>
     /// <exception cref="ProblemException">The target could mean another path.</exception>
     public static string EndOf(HttpRequest request, string routed)

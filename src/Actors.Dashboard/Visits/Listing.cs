@@ -10,7 +10,6 @@ internal static class Listing
     public const int RowsMax = 50;
 
     /// <summary>Lists from the field <c>after</c> on. The cluster's pages may be short or empty, so it joins some.</summary>
-    /// <param name="visit">The request.</param>
     /// <param name="list">Gets a token and the most rows.</param>
     public static Task<(Listing<T>? Answer, string? Problem)> ListAsync<T>(
         this Visit visit,

@@ -28,11 +28,9 @@ internal static class HttpAnswers
     }
 
     /// <summary>Answers with a value as its writer has sent it.</summary>
-    /// <param name="context">The request.</param>
     /// <param name="status">With 304, the answer has only the headers.</param>
     /// <param name="etag">The ETag of the value, quoted.</param>
     /// <param name="contentType">Empty if unknown.</param>
-    /// <param name="value">The bytes.</param>
     public static Task WriteValueAsync(this HttpContext context, int status, string etag, string contentType, ReadOnlyMemory<byte> value)
     {
         var response = context.Response;

@@ -14,7 +14,6 @@ internal static class LiveAnswer
     /// own.</param>
     /// <param name="format">What to write for an event; nothing if it is written with a later one.</param>
     /// <param name="sign">What to write at the beginning, and after every 15 s without an event.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="end">Ends the answer, so that its caller asks another node.</param>
     public static async Task WriteAsync<T>(
         this HttpContext context,

@@ -10,10 +10,7 @@ internal static class MapHandlers
     private const int LimitDefault = 100;
 
     /// <summary>Answers with a page of items or, if the caller accepts events, with each change as it happens.</summary>
-    /// <param name="context">The request.</param>
-    /// <param name="map">The map.</param>
     /// <param name="limitMax">The most items of a page that this port allows.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="stopping">Ends a watch, so that the caller goes on at another node.</param>
     public static Task ListAsync(HttpContext context, KeyValueMap map, int limitMax, TimeProvider time, CancellationToken stopping)
     {
@@ -61,8 +58,6 @@ internal static class MapHandlers
     }
 
     /// <summary>Changes several keys together.</summary>
-    /// <param name="context">The request.</param>
-    /// <param name="map">The map.</param>
     /// <param name="requireWritable">Throws if the caller may not change a key.</param>
     public static async Task TransactAsync(HttpContext context, KeyValueMap map, Action<string> requireWritable)
     {

@@ -30,7 +30,6 @@ internal static class MapReads
         && request.Headers.UserAgent.ToString().StartsWith("Mozilla/", StringComparison.Ordinal);
 
     /// <summary>Answers a watch without events, so that a browser asks again in a second.</summary>
-    /// <param name="context">The request.</param>
     /// <param name="reason">One line, for a person who looks at the answer.</param>
     public static async Task PutOffAsync(HttpContext context, string reason)
     {
@@ -40,8 +39,6 @@ internal static class MapReads
     }
 
     /// <summary>Answers with a page of items.</summary>
-    /// <param name="context">The request.</param>
-    /// <param name="map">The map.</param>
     /// <param name="prefix">What the keys begin with.</param>
     /// <param name="after">The last key of the page before; null for the first page.</param>
     /// <param name="limit">The most items.</param>
@@ -60,9 +57,7 @@ internal static class MapReads
 
     /// <summary>Answers with each change as it happens.</summary>
     /// <param name="context">The request. It may name the last event that the caller has got.</param>
-    /// <param name="map">The map.</param>
     /// <param name="prefix">What the keys begin with.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="stopping">Ends the answer, so that the caller goes on at another node.</param>
     /// <exception cref="ProblemException">The header is malformed.</exception>
     public static async Task WatchAsync(HttpContext context, KeyValueMap map, string prefix, TimeProvider time, CancellationToken stopping)

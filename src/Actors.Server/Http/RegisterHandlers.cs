@@ -49,10 +49,7 @@ internal static class RegisterHandlers
     }
 
     /// <summary>Answers with the winner, and waits for one as long as the caller prefers.</summary>
-    /// <param name="context">The request.</param>
     /// <param name="registers">Where the register is.</param>
-    /// <param name="key">The register.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="stopping">Ends the wait, so that the caller asks another node.</param>
     public static async Task ReadAsync(
         HttpContext context,

@@ -88,8 +88,6 @@ internal static class RequestParts
     }
 
     /// <summary>A parameter of the query; null if it is absent.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="name">The parameter.</param>
     /// <param name="expected">What it must be, as in "a number".</param>
     public static T? ReadQuery<T>(this HttpRequest request, string name, string expected)
         where T : struct, IParsable<T> =>

@@ -41,7 +41,6 @@ internal sealed record TransactionRequest(
 }
 
 /// <summary>A condition on one key: either <paramref name="Version"/> or <paramref name="Exists"/>.</summary>
-/// <param name="Key">The key.</param>
 /// <param name="Version">Its value has this version.</param>
 /// <param name="Exists">Whether it has a value.</param>
 internal sealed record TransactionCondition(string Key, long? Version, bool? Exists)
@@ -101,7 +100,6 @@ internal sealed record TransactionModel(bool Done, long Version, IEnumerable<Cha
 }
 
 /// <summary>A key that was changed.</summary>
-/// <param name="Key">The key.</param>
 /// <param name="Version">The version of its value now; null if it has none.</param>
 /// <param name="Existed">Whether it had a value before.</param>
 internal sealed record ChangedModel(string Key, long? Version, bool Existed);

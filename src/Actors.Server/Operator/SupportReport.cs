@@ -7,11 +7,9 @@ using Actors.Server.Transport;
 namespace Actors.Server.Operator;
 
 /// <summary>What a maintainer asks for first, as one node has it.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="At">Its time of day.</param>
 /// <param name="Versions">Those of this library, of Orleans, of .NET and of the operating system.</param>
 /// <param name="Configuration">The options of the node. Of certificates, only the paths of the files.</param>
-/// <param name="Status">The cluster.</param>
 /// <param name="Figures">The figures of the nodes; null before the silo serves.</param>
 /// <param name="Log">The latest lines of the log.</param>
 internal sealed record SupportReport(

@@ -8,7 +8,6 @@ namespace Actors.Tool;
 /// <summary>Runs commands: connects, asks, prints the answer or the failure, and returns the exit code.</summary>
 /// <param name="json">The option with which every command prints JSON.</param>
 /// <param name="terminal">Where commands read and write.</param>
-/// <param name="time">The clock.</param>
 internal abstract class Runner(Option<bool> json, Terminal terminal, TimeProvider time)
 {
     private static readonly TimeSpan ExplainsWithin = TimeSpan.FromSeconds(5),

@@ -36,7 +36,6 @@ internal sealed class TlsFiles(string role, Func<string, string?>? environment =
     }
 
     /// <summary>What this caller shows to nodes, and demands of them; null without any of the three options.</summary>
-    /// <param name="parsed">The command line.</param>
     /// <param name="cluster">The id of the cluster; null for that which the caller's certificate names.</param>
     /// <param name="runner">Has the clock, and warns of certificates that end soon.</param>
     /// <exception cref="UsageException">One of them is missing, or its file cannot be used.</exception>

@@ -23,7 +23,6 @@ internal static class CompletionCommand
         }
         """;
 
-    /// <param name="runner">Runs it.</param>
     /// <param name="root">All that can be typed.</param>
     public static Command Create(Runner runner, Func<Command> root)
     {

@@ -38,8 +38,6 @@ internal sealed class ListOptions
         command.EndsWithReader = _ => true;
     }
 
-    /// <param name="parsed">The command line.</param>
-    /// <param name="source">The list.</param>
     /// <param name="form">How its items are shown.</param>
     /// <param name="whyEmpty">What to tell a person if it has none.</param>
     public async Task<Answer> PrintAsync<T>(

@@ -23,7 +23,6 @@ internal static class Pages
         };
 
     /// <summary>Reads pages, and asks for each while the caller works on the one before.</summary>
-    /// <param name="source">The list.</param>
     /// <param name="after">The token to begin with; null for the begin.</param>
     /// <param name="limit">The most items in all.</param>
     /// <param name="pageMax">The most items of a page.</param>

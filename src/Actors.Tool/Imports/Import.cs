@@ -4,7 +4,6 @@ namespace Actors.Tool;
 
 /// <summary>An import at the cluster: first a dry run of all states, then their changes, each on condition of the version that its dry
 /// run has seen.</summary>
-/// <param name="data">The cluster.</param>
 /// <param name="overwrites">Whether to replace another version than the one that was exported.</param>
 /// <param name="keepsNewer">Whether a state that may have been cleared since the export stays absent.</param>
 /// <param name="createsUncertain">Whether the <see cref="Uncertain"/> states are created even so.</param>

@@ -12,7 +12,6 @@ internal static class MapCommand
     /// <summary>What to do after a change with an unknown outcome.</summary>
     public const string Advice = "The change may still take effect: check with 'kv get' before you retry.";
 
-    /// <param name="runner">Runs the commands.</param>
     /// <param name="handle">Gives them their bodies.</param>
     public static Command Create(Runner runner, MapHandler handle) =>
         new ToolCommand("kv", "A key-value map with compare-and-set.")

@@ -22,12 +22,7 @@ internal sealed record ChangeCommand(
         LogInterval = TimeSpan.FromSeconds(5);
 
     /// <summary>Makes the command.</summary>
-    /// <param name="runner">Runs it.</param>
-    /// <param name="program">The program that has it.</param>
-    /// <param name="description">For the help.</param>
-    /// <param name="what">Its argument.</param>
     /// <param name="of">The change that the argument names.</param>
-    /// <param name="examples">For the help.</param>
     public static Command Command<T>(
         Runner runner,
         OperatorProgram program,

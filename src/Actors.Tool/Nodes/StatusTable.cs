@@ -7,7 +7,6 @@ namespace Actors.Tool;
 /// <summary>Shows a cluster to a person.</summary>
 internal static class StatusTable
 {
-    /// <param name="status">The cluster.</param>
     /// <param name="decisions">The decisions in a second, by the names of the nodes; null if they are not known.</param>
     /// <param name="now">For the age of the last backup.</param>
     public static IRenderable Of(ClusterStatus status, IReadOnlyDictionary<string, double>? decisions, DateTimeOffset now)

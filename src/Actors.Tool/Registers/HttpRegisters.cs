@@ -9,7 +9,6 @@ namespace Actors.Tool;
 /// </summary>
 /// <param name="http">A client whose base address is the node's, without a timeout of its own.</param>
 /// <param name="timeout">How long a call may take.</param>
-/// <param name="time">The clock.</param>
 internal sealed class HttpRegisters(HttpClient http, TimeSpan timeout, TimeProvider time) : IRegisters
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(20);

@@ -7,7 +7,6 @@ namespace Actors.Tool;
 
 internal static class RegisterAcceptorsCommand
 {
-    /// <param name="runner">Runs it.</param>
     /// <param name="ask">Asks the acceptors of a register.</param>
     public static Command Create(Runner runner, Func<ParseResult, RegisterKey, CancellationToken, Task<IReadOnlyList<AcceptorStatus>>> ask)
     {

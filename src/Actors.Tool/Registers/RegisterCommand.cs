@@ -6,7 +6,6 @@ namespace Actors.Tool;
 
 internal static class RegisterCommand
 {
-    /// <param name="runner">Runs the commands.</param>
     /// <param name="set">The command that proposes a value.</param>
     /// <param name="ask">Asks the acceptors of a register.</param>
     /// <param name="examples">More ways to read a register.</param>
