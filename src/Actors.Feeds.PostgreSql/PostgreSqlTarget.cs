@@ -44,14 +44,21 @@ internal sealed class PostgreSqlTarget(string feed, FeedTables tables, NpgsqlDat
             {
                 await WriteAsync(batch, change with { FreesValues = true }, cancellationToken);
             }
-            catch (StateRefusedException)
+            catch (StateRefusedException again)
             {
-                throw new StateRefusedException(conflict.Message, conflict.InnerException)
-                {
-                    States = await FeedTransaction.RunAsync(source, sql => change.FindConflictsAsync(sql, _seen), cancellationToken),
-                };
+                throw await NamingAsync(conflict, change.MayBeSwap(again) ? change.FindConflictsAsync : change.FindInvalidAsync);
             }
         }
+        catch (StateRefusedException refusal) when (change.Written.Length > 1)
+        {
+            throw await NamingAsync(refusal, change.FindInvalidAsync);
+        }
+
+        async Task<StateRefusedException> NamingAsync(Exception refusal, Func<FeedTransaction, TableMark, Task<GrainStateId[]>> find) =>
+            new(refusal.Message, refusal.InnerException)
+            {
+                States = await FeedTransaction.RunAsync(source, sql => find(sql, _seen), cancellationToken),
+            };
     }
 
     public Task<bool> RemoveStepAsync(RowRemoval removal, StateBatch? batch, CancellationToken cancellationToken) =>

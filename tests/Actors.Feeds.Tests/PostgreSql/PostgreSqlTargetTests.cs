@@ -232,6 +232,17 @@ public sealed class PostgreSqlTargetTests(PostgresServer server) : IAsyncLifetim
     }
 
     [Fact]
+    public async Task One_refusal_names_all_bad_states_of_a_batch()
+    {
+        var target = await OpenAsync();
+        await _database.QueryAsync("create index on carts ((plain_state::int))");
+        ChangedState[] bad = [.. Enumerable.Range(0, 600).Select(key => State($"{key}", "{}"))];
+        var refusal = await Assert.ThrowsAsync<StateRefusedException>(() => SendAsync(target, 1, [.. bad, State("\0'\"", "1")]));
+        Assert.Equal(bad.Select(state => state.Id), refusal.States);
+        Assert.Empty(await IdsAsync());
+    }
+
+    [Fact]
     public async Task Of_two_clusters_that_find_a_new_table_only_the_first_writes_it()
     {
         var (first, second) = (await OpenAsync(), await OpenAsync());
