@@ -13,6 +13,7 @@ internal static class DatabaseSettings
     private const double BufferBloomRatio = 0.02;
     private const int KiB = 1024,
         MetaBufferBytes = 4 * KiB * KiB,
+        UnmergedBytesMax = 1024 * KiB * KiB,
         LogFileBytes = 1024 * KiB,
         CompactedBytesPerSecondMax = 640 * KiB * KiB;
 
@@ -65,6 +66,10 @@ internal static class DatabaseSettings
         var settings = Family(table, (nint)options.WriteBufferBytes, options.Compress ? Lz4 : Uncompressed);
         rocksdb_cache_destroy(cache);
         rocksdb_options_set_max_write_buffer_number(settings, 2);
+        // RocksDB throttles writes at 20 unmerged files. Small buffers would get there before the pace of compactions has risen.
+        var files = (int)Math.Clamp(UnmergedBytesMax / options.WriteBufferBytes, 20, 100);
+        rocksdb_options_set_level0_slowdown_writes_trigger(settings, files);
+        rocksdb_options_set_level0_stop_writes_trigger(settings, 2 * files);
         rocksdb_options_set_memtable_prefix_bloom_size_ratio(settings, BufferBloomRatio);
         // Most requested keys are new. A filter detects that without a walk through the buffer's list.
         rocksdb_options_set_memtable_whole_key_filtering(settings, 1);
@@ -79,11 +84,11 @@ internal static class DatabaseSettings
     }
 
     /// <summary>At full speed, a compaction delays the syncs of votes by hundreds of milliseconds. After an idle second, RocksDB's rate
-    /// limit is a twentieth of the maximum. It rises by 5 % for each busy second, because a fixed limit could stall writes. Only reads are
-    /// limited, so flushes, which writes wait for, keep their speed.</summary>
+    /// limit is a twentieth of the maximum. While compactions lag, it doubles in 4 s, so it gives way before writes stall. Only reads
+    /// are limited, so flushes, which writes wait for, keep their speed.</summary>
     private static void PaceCompactions(nint settings)
     {
-        const int RefillMicroseconds = 10_000,
+        const int RefillMicroseconds = 2_500,
             Fairness = 10;
         var limiter = rocksdb_ratelimiter_create_with_mode(CompactedBytesPerSecondMax, RefillMicroseconds, Fairness, ReadsOnly, tunes: 1);
         rocksdb_options_set_ratelimiter(settings, limiter);

@@ -78,6 +78,12 @@ internal static partial class Native
     internal static partial void rocksdb_options_set_max_write_buffer_number(nint options, int count);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_options_set_level0_slowdown_writes_trigger(nint options, int files);
+
+    [LibraryImport(Library)]
+    internal static partial void rocksdb_options_set_level0_stop_writes_trigger(nint options, int files);
+
+    [LibraryImport(Library)]
     internal static partial void rocksdb_options_set_memtable_prefix_bloom_size_ratio(nint options, double ratio);
 
     [LibraryImport(Library)]
