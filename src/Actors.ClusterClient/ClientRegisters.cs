@@ -2,6 +2,7 @@ using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Admitting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
@@ -35,14 +36,14 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     /// <param name="timeout">How long a call may take, at most a day. Default: 15 s.</param>
     /// <param name="timeProvider">The clock. Default: the system's.</param>
     public ClientRegisters(IGrainFactory client, TimeSpan? timeout = null, TimeProvider? timeProvider = null)
-        : this(client, timeout, isDefault: timeout is null || timeout == DefaultTimeout, timeProvider) { }
+        : this(client, new CallTime(timeout ?? DefaultTimeout, IsDefault: timeout is null || timeout == DefaultTimeout), timeProvider) { }
 
     /// <summary>For a guest, whose default timeout is that of a node.</summary>
-    internal ClientRegisters(IGrainFactory client, TimeSpan? timeout, bool isDefault, TimeProvider? timeProvider)
+    internal ClientRegisters(IGrainFactory client, CallTime timeout, TimeProvider? timeProvider)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout ?? DefaultTimeout, TimeSpan.Zero, nameof(timeout));
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout ?? DefaultTimeout, TimeSpan.FromDays(1), nameof(timeout));
-        (_client, _timeout, _time) = (client, timeout ?? DefaultTimeout, timeProvider ?? TimeProvider.System);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout.Timeout, TimeSpan.Zero, nameof(timeout));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout.Timeout, TimeSpan.FromDays(1), nameof(timeout));
+        (_client, _timeout, _time) = (client, timeout.Timeout, timeProvider ?? TimeProvider.System);
         Func<Handshake, DirectLink?>? linkTo = client is IClusterClient { ServiceProvider: var services }
             ? node => LinkTo(node, services)
             : null;
@@ -53,8 +54,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
         Gate = new AdmissionGate(_time);
         _admission = new(
             Gate,
-            _timeout,
-            isDefault,
+            timeout,
             (key, own, left, token) => _proposers.CallAsync(key, own, left, token),
             key => _proposers.Current?.Find(key) is not null
         );
@@ -62,6 +62,8 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     /// <summary>Admits the calls of the application.</summary>
     internal AdmissionGate Gate { get; }
+
+    AdmissionGate ILogRegisters.Gate => Gate;
 
     int ILogRegisters.Format => _proposers.Format;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Log.KeyValues;
 using Actors.Protocol.Register;
@@ -16,6 +17,10 @@ internal sealed class JournalCatalog(
     ShardOwners? owners = null
 ) : IAsyncDisposable
 {
+    /// <summary>Admits the reads and writes of the journals' contents. Both wait out an outage, so they have no real deadline.</summary>
+    public AdmissionLane Admission { get; } =
+        new((registers as ILogRegisters)?.Gate, new(TimeSpan.FromDays(30), IsDefault: false), "Journal");
+
     /// <summary>Finds a journal; null if there is none.</summary>
     public async Task<OpenJournal?> FindAsync(JournalId id, CancellationToken cancellationToken)
     {

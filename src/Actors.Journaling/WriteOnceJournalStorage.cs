@@ -19,7 +19,7 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
     public async ValueTask ReadAsync(IJournalStorageConsumer consumer, CancellationToken cancellationToken)
     {
         while (await LookFinallyAsync(cancellationToken).ConfigureAwait(false) is { } journal)
-            if (await journal.Log.ReadAsync(cancellationToken).ConfigureAwait(false) is { } content)
+            if (await catalog.Admission.RunAsync(0, journal.Log.ReadAsync, cancellationToken).ConfigureAwait(false) is { } content)
             {
                 consumer.Read(content, journal.Metadata, complete: true);
                 return;
@@ -79,15 +79,11 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
         return null;
     }
 
-    public async ValueTask AppendAsync(ReadOnlySequence<byte> value, CancellationToken cancellationToken) =>
-        await (await OpenAsync(cancellationToken).ConfigureAwait(false))
-            .Log.AppendAsync(value, formatKey, cancellationToken)
-            .ConfigureAwait(false);
+    public ValueTask AppendAsync(ReadOnlySequence<byte> value, CancellationToken cancellationToken) =>
+        WriteAsync(value.Length, (log, token) => log.AppendAsync(value, formatKey, token), cancellationToken);
 
-    public async ValueTask ReplaceAsync(ReadOnlySequence<byte> value, CancellationToken cancellationToken) =>
-        await (await OpenAsync(cancellationToken).ConfigureAwait(false))
-            .Log.ReplaceAsync(value, formatKey, cancellationToken)
-            .ConfigureAwait(false);
+    public ValueTask ReplaceAsync(ReadOnlySequence<byte> value, CancellationToken cancellationToken) =>
+        WriteAsync(value.Length, (log, token) => log.ReplaceAsync(value, formatKey, token), cancellationToken);
 
     public async ValueTask DeleteAsync(CancellationToken cancellationToken)
     {
@@ -98,6 +94,15 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
         _journal = null;
         // Finds that the journal has ended, and removes its entry.
         await catalog.FindAsync(id, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>A write goes first: after a failed one, Orleans reads the whole journal again.</summary>
+    private async ValueTask WriteAsync(long bytes, Func<JournalLog, CancellationToken, Task> write, CancellationToken cancellationToken)
+    {
+        var log = (await OpenAsync(cancellationToken).ConfigureAwait(false)).Log;
+        await catalog
+            .Admission.RunAsync(int.CreateSaturating(bytes), token => write(log, token), finishesWork: true, cancellationToken)
+            .ConfigureAwait(false);
     }
 
     private async Task<OpenJournal?> LookAsync(CancellationToken cancellationToken)

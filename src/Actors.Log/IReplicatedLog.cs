@@ -29,7 +29,8 @@ public interface IReplicatedLog<T> : IAsyncDisposable
     /// attempt does not count, and it is forgotten whether an earlier one did.</exception>
     /// <exception cref="ArgumentException">The entry is too large, or has text with an unpaired surrogate.</exception>
     /// <exception cref="LogFullException">More than 32 MiB wait to be appended here, perhaps because there is no quorum.
-    /// Nothing was done.</exception>
+    /// Nothing was done. Without a caller's id, an entry waits for admission instead, and may be shed: see
+    /// <see cref="UnknownOutcomeException.IsOverloaded"/>.</exception>
     Task<long> AppendAsync(T entry, EntryId id, CancellationToken cancellationToken = default);
 
     /// <summary>Appends an entry under a new id. Repeating the call appends another entry.</summary>

@@ -1,3 +1,5 @@
+using Actors.Protocol.Node.Admitting;
+
 namespace Actors.Log;
 
 /// <summary>Options for writing and following a log.</summary>
@@ -5,7 +7,12 @@ public sealed record LogOptions
 {
     /// <summary>How long an append may take before it ends with "unknown outcome", at most a day. Default: 15 s, as for a
     /// register.</summary>
-    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(15);
+    /// <remarks>With the default, the wait for admission is extra, up to 25 s in all. Any other timeout includes that wait.</remarks>
+    public TimeSpan Timeout { get; init; } = DefaultTimeout;
+
+    internal CallTime CallTime => new(Timeout, IsDefault: Timeout == DefaultTimeout);
+
+    private static TimeSpan DefaultTimeout => TimeSpan.FromSeconds(15);
 
     /// <summary>The time without a new slot after which a reader looks for a gap, 10 ms to 10 s. Default: 200 ms.</summary>
     /// <remarks>A node that dies while it appends leaves one. The time doubles until a new slot comes.</remarks>

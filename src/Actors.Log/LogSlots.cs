@@ -23,6 +23,9 @@ internal sealed class LogSlots(IRegisters registers, string log, LifeGeneration?
     /// <inheritdoc cref="ILogRegisters.Peers"/>
     public ILogPeers? Peers => _registers.Peers;
 
+    /// <inheritdoc cref="ILogRegisters.Gate"/>
+    public AdmissionGate? Gate => _registers.Gate;
+
     /// <inheritdoc cref="ILogRegisters.Format"/>
     public int Format => _registers.Format;
 

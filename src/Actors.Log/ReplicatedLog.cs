@@ -14,10 +14,16 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
         LogDriver.StartAtEndAsync(new LogSlots(registers, name), EntryWindow.DefaultSlots, options, time, cancellationToken)
     );
 
+    private readonly LogAdmission _admission = new((registers as ILogRegisters)?.Gate, name, options.CallTime);
+
     public async Task<EntryId> NewIdAsync(Guid? value, CancellationToken cancellationToken) =>
         new(value ?? Guid.NewGuid(), (await DriverAsync(cancellationToken).ConfigureAwait(false)).Next);
 
-    public async Task<long> AppendAsync(T entry, EntryId id, CancellationToken cancellationToken)
+    public Task<long> AppendAsync(T entry, EntryId id, CancellationToken cancellationToken) => AdmitAsync(entry, id, cancellationToken);
+
+    public Task<long> AppendAsync(T entry, CancellationToken cancellationToken) => AdmitAsync(entry, null, cancellationToken);
+
+    private async Task<long> AdmitAsync(T entry, EntryId? id, CancellationToken cancellationToken)
     {
         var payload = JsonSerializer.SerializeToUtf8Bytes(entry, json);
         if (payload.Length > SlotBatch.BytesMax)
@@ -26,7 +32,15 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
                 nameof(entry)
             );
         await ClusterRoom.RequireAsync(registers).ConfigureAwait(false);
+        return await _admission
+            .AppendAsync(id, payload.Length, token => SendAsync(payload, id, token), cancellationToken)
+            .ConfigureAwait(false);
+    }
+
+    private async Task<long> SendAsync(byte[] payload, EntryId? given, CancellationToken cancellationToken)
+    {
         var driver = await DriverAsync(cancellationToken).ConfigureAwait(false);
+        var id = given ?? new(Guid.NewGuid(), driver.Next);
         var applied = await driver.AppendAsync(id, payload, cancellationToken).ConfigureAwait(false);
         return applied.Admission != Admission.Expired
             ? applied.FirstSlot

@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
+using Actors.Protocol.Node.Admitting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Runtime.Metrics;
@@ -8,14 +10,11 @@ using Actors.Runtime.Tracing;
 namespace Actors.Runtime;
 
 /// <summary>
-/// The one thread that writes a node's store. It takes all batches that wait, has them answered with one write, and goes on: the slower
-/// the disk, the larger the write.
+/// The one thread that writes a node's store. It takes batches from its <see cref="AcceptorQueue{TRequest}"/>, has them answered with
+/// one write, and goes on.
 /// </summary>
 internal sealed class AcceptorLoop : IDisposable
 {
-    private const int MessagesMax = 4096,
-        BytesMax = 4 * 1024 * 1024;
-
     /// <summary>Up to so many replies are sent sooner than another thread wakes up for them.</summary>
     private const int BriefMessagesMax = 16;
 
@@ -24,7 +23,8 @@ internal sealed class AcceptorLoop : IDisposable
     // Set outside the lock. A monitor wakes the thread while its lock is held, so the thread falls asleep and is woken three times more.
     // A BlockingCollection spins before it sleeps, which costs a fifth of a core at one caller.
     private readonly AutoResetEvent _alarm = new(false);
-    private Queue<Request> _arrived = new();
+    private readonly AcceptorQueue<Request> _arrived = new();
+    private readonly string _node;
     private bool _isAsleep,
         _stopping;
     private readonly AcceptorEngine _engine;
@@ -43,7 +43,7 @@ internal sealed class AcceptorLoop : IDisposable
     /// <param name="onVoting">Told when the node stops voting, and why, and with null when it votes again.</param>
     /// <param name="observer">Told what arrives and what is answered, while it is on; null for none.</param>
     /// <param name="metrics">Told how much was answered at once; null to count nothing.</param>
-    /// <param name="node">For the thread's name.</param>
+    /// <param name="node">The node's name.</param>
     public AcceptorLoop(
         AcceptorEngine engine,
         Action<IReadOnlyList<KeyValuePair<RegisterKey, Proposal>>> onChosen,
@@ -55,7 +55,7 @@ internal sealed class AcceptorLoop : IDisposable
     )
     {
         (_engine, _onChosen, _onViolated, _onVoting, _observer, _metrics) = (engine, onChosen, onViolated, onVoting, observer, metrics);
-        _refusesBecause = engine.NotVotingReason;
+        (_node, _refusesBecause) = (node, engine.NotVotingReason);
         _thread = new Thread(Run) { IsBackground = true, Name = $"acceptor {node}" };
         _thread.Start();
     }
@@ -84,12 +84,17 @@ internal sealed class AcceptorLoop : IDisposable
     {
         Request request;
         bool wakes;
+        var bytes = asked.Bytes;
         lock (_lock)
         {
             if (_stopping)
                 return Task.FromException<AcceptorResult>(new StoreException("The node is stopping."));
+            request = new Request(asked, does, goesOnHere: _isAsleep && isBrief);
+            if (does is not null)
+                _arrived.AddOwn(request);
+            else if (!_arrived.TryAdd(request, asked.From, asked.Messages.Count, bytes))
+                return Task.FromException<AcceptorResult>(new NotVotingException(_node, "Too many requests wait for its disk."));
             (wakes, _isAsleep) = (_isAsleep, false);
-            _arrived.Enqueue(request = new Request(asked, does, goesOnHere: wakes && isBrief));
         }
         if (wakes)
             _alarm.Set();
@@ -110,49 +115,37 @@ internal sealed class AcceptorLoop : IDisposable
 
     private void Run()
     {
-        var taken = new Queue<Request>();
         var waiting = new List<Request>();
         var messages = new List<RegisterMessage>();
-        while (TakeAll(ref taken))
+        Predicate<Request> isRefused = request => !Admits(request);
+        while (Take(waiting))
         {
-            while (taken.Count > 0)
+            var (started, seen) = (Stopwatch.GetTimestamp(), default(StoreMark));
+            waiting.RemoveAll(isRefused);
+            foreach (var request in waiting)
             {
-                StoreMark seen = default;
-                var bytes = 0;
-                // What the node does for itself is done alone: a vote that was collected before the node moves must not be stored after it.
-                while (
-                    messages.Count < MessagesMax
-                    && bytes < BytesMax
-                    && taken.TryPeek(out var next)
-                    && (waiting.Count == 0 || (next.Does ?? waiting[0].Does) is null)
-                )
-                {
-                    taken.Dequeue();
-                    if (!Admits(next))
-                        continue;
-                    bytes += next.Bytes;
-                    waiting.Add(next);
-                    messages.AddRange(next.Messages);
-                    seen = StoreMark.Join(seen, next.Seen);
-                }
-                if (waiting.Count > 0)
-                    Process(waiting, messages, seen);
-                waiting.Clear();
-                messages.Clear();
+                messages.AddRange(request.Messages);
+                seen = StoreMark.Join(seen, request.Seen);
             }
+            if (waiting.Count > 0)
+                Process(waiting, messages, seen);
+            waiting.Clear();
+            messages.Clear();
+            lock (_lock)
+                _arrived.OnWritten(Stopwatch.GetElapsedTime(started));
         }
     }
 
-    /// <summary>Waits for requests and exchanges the empty queue for theirs; false when there will be none any more.</summary>
-    private bool TakeAll(ref Queue<Request> taken)
+    /// <summary>Waits for the requests of the next write; false when there will be none any more.</summary>
+    private bool Take(List<Request> taken)
     {
         while (true)
         {
             lock (_lock)
             {
-                if (_arrived.Count > 0 || _stopping)
+                if (!_arrived.IsEmpty || _stopping)
                 {
-                    (_arrived, taken) = (taken, _arrived);
+                    _arrived.Take(taken);
                     return taken.Count > 0;
                 }
                 _isAsleep = true;
@@ -238,8 +231,6 @@ internal sealed class AcceptorLoop : IDisposable
         public string From => request.From;
 
         public StoreMark Seen => request.Seen;
-
-        public int Bytes => request.Bytes;
 
         public IReadOnlyList<RegisterMessage> Messages => request.Messages;
 

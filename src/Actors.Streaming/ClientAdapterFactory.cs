@@ -1,3 +1,4 @@
+using Actors.Log;
 using Actors.Streaming.Orleans10;
 using Orleans.Serialization;
 using Orleans.Streams;
@@ -49,7 +50,7 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
         var (appender, id, started) = (grains.GetGrain<IStreamAppender>(_appender), Guid.NewGuid(), time.GetTimestamp());
         long? since = null;
         RequestContext.Set(StreamAppender.ServiceKey, serviceId);
-        while (true)
+        for (var isFirst = true; ; isFirst = false)
             try
             {
                 since ??= await appender.NextAsync(stream).ConfigureAwait(false);
@@ -59,6 +60,13 @@ internal sealed class ClientAdapterFactory(string name, string serviceId, IGrain
             catch (NoQuorumException refusal) when (since is null && refusal.LacksRoom)
             {
                 throw;
+            }
+            catch (RegisterException shed) when (shed is UnknownOutcomeException { IsOverloaded: true } or LogFullException)
+            {
+                // Retries would add to the overload.
+                if (isFirst)
+                    throw;
+                throw new UnknownOutcomeException($"Stream {stream}: the cluster is overloaded, and an earlier attempt has no answer.");
             }
             catch (Exception exception)
                 when (exception is OrleansException or TimeoutException or RegisterException or TypeLoadException

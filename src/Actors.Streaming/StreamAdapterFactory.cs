@@ -213,7 +213,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
         _logs.GetOrAdd(name, name => new QueueLog(
             Registers,
             $"{Prefix}/{name}",
-            _services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
+            _services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.CallTime,
             _time
         ));
 }

@@ -25,17 +25,16 @@ public sealed class AcceptorLoopTests : IDisposable
     }
 
     [Fact]
-    public async Task What_waits_is_written_in_pieces_of_about_4_MiB()
+    public async Task What_waits_is_written_in_pieces_of_at_most_4_MiB()
     {
         var writes = await WritesOfAsync([.. Enumerable.Repeat(MiB, 12)]);
-        Assert.All(writes, bytes => Assert.InRange(bytes, 1, 5 * MiB));
+        Assert.All(writes, bytes => Assert.InRange(bytes, 1, 4 * MiB));
         Assert.Equal(12 * MiB, writes.Sum());
-        Assert.Equal(3, writes.Count);
     }
 
     [Fact]
     public async Task A_batch_that_is_larger_is_written_all_the_same_and_nothing_with_it() =>
-        Assert.Equal([6 * MiB, 1000], await WritesOfAsync([6 * MiB, 1000]));
+        Assert.Equal([6 * MiB, 10_000], await WritesOfAsync([6 * MiB, 10_000]));
 
     /// <summary>A request is decoded before it waits for the acceptors, and the node may move meanwhile: it would vote in an epoch that it
     /// has left.</summary>

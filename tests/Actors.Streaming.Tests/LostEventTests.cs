@@ -83,7 +83,7 @@ public sealed class LostEventTests
         Assert.Equal([0], Take(cursor, 1));
         var (node, calls) = (_registers.Connect(), 0);
         node.Fault = (_, next) => Interlocked.Increment(ref calls) == 1 ? throw new SiloUnavailableException() : next();
-        await using var log = new QueueLog(node, "failures", TimeSpan.FromSeconds(10), TimeProvider.System);
+        await using var log = new QueueLog(node, "failures", new(TimeSpan.FromSeconds(10), IsDefault: true), TimeProvider.System);
         var failures = new FailureLog(
             "events",
             log,
@@ -106,7 +106,7 @@ public sealed class LostEventTests
     public async Task An_operator_sends_a_failure_again_without_the_events_of_the_others()
     {
         var (node, sent, read) = (_registers.Connect(), new List<StreamId>(), new ConcurrentQueue<RegisterKey>());
-        await using var log = new QueueLog(node, "failures", TimeSpan.FromSeconds(10), TimeProvider.System);
+        await using var log = new QueueLog(node, "failures", new(TimeSpan.FromSeconds(10), IsDefault: true), TimeProvider.System);
         var failures = new FailureLog(
             "events",
             log,

@@ -22,8 +22,8 @@ internal sealed class QueueAgent : IAsyncDisposable
 
     public QueueAgent(IRegisters registers, WriteOnceStreamOptions options, TimeProvider? recordsBy = null, TimeProvider? waitsBy = null)
     {
-        Log = new QueueLog(registers, Name, TimeSpan.FromSeconds(10), TimeProvider.System);
-        _failures = new QueueLog(registers, "streams/failures", TimeSpan.FromSeconds(10), TimeProvider.System);
+        Log = new QueueLog(registers, Name, new(TimeSpan.FromSeconds(10), IsDefault: true), TimeProvider.System);
+        _failures = new QueueLog(registers, "streams/failures", new(TimeSpan.FromSeconds(10), IsDefault: true), TimeProvider.System);
         Failures = new("events", _failures, () => options.FailuresMax, Serializer, TimeProvider.System, (_, _, _) => Task.CompletedTask);
         waitsBy ??= TimeProvider.System;
         var cache = new EventCache(options.CacheBytes, 1, waitsBy);

@@ -9,9 +9,6 @@ internal sealed class AdmissionGate
     /// <summary>The outcome of a call that was shed.</summary>
     public static readonly Outcome Overloaded = new(OutcomeKind.Unknown, null, 0, 0) { IsOverloaded = true };
 
-    /// <summary>With the default timeout, a call ends within this time, its wait included. Orleans gives up after 30 s.</summary>
-    public static readonly TimeSpan CallMax = TimeSpan.FromSeconds(25);
-
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _lock = new();
@@ -27,6 +24,8 @@ internal sealed class AdmissionGate
     public Action<TimeSpan, bool>? Waited { get; set; }
 
     public int WaitingCalls => _queue.Waiting.Calls;
+
+    public TimeProvider Time => _time;
 
     private TimeSpan Now => _time.GetElapsedTime(_started);
 

@@ -28,6 +28,9 @@ public interface ILogRegisters : IRegisters
     /// <summary>The other nodes that may currently append to the same logs; null if these registers do not belong to a node.</summary>
     internal ILogPeers? Peers => null;
 
+    /// <summary>Admits the calls of the application; null if nothing limits them.</summary>
+    internal AdmissionGate? Gate => null;
+
     /// <summary>Where machines tell of their health; null if nothing asks for it.</summary>
     internal RunningMachines? Machines => null;
 

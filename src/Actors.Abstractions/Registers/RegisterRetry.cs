@@ -10,15 +10,18 @@ internal static class RegisterRetry
     /// <param name="left">How long to repeat it.</param>
     /// <param name="time">The clock.</param>
     /// <param name="last">What the first attempt ended with.</param>
+    /// <param name="earlier">Ends the time early.</param>
     /// <exception cref="RegisterException">What the last attempt ended with.</exception>
     public static async Task<T> AgainAsync<T>(
         Func<CancellationToken, Task<T>> call,
         TimeSpan left,
         TimeProvider time,
-        RegisterException last
+        RegisterException last,
+        CancellationToken earlier = default
     )
     {
         using var deadline = new CancellationTokenSource(left, time);
+        using var link = earlier.Register(deadline.Cancel);
         try
         {
             return await UntilKnownAsync(call, time, deadline.Token).ConfigureAwait(false);

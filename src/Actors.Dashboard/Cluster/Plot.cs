@@ -30,6 +30,12 @@ public sealed record Plot(
         Of("fsync", "Write latency (fsync)", FigureText.Seconds, rates => rates.StoreWrite?.TotalSeconds),
         Of("batch", "Messages per write", FigureText.Number, rates => rates.AcceptorBatch),
         Of("sent", "Messages per batch sent", FigureText.Number, rates => rates.PeerBatch),
+        Of("queue", "Queue time", FigureText.Seconds, rates => rates.QueueSeconds),
+        Of("shed", "Calls shed/s", FigureText.Rate, rates => rates.ShedPerSecond),
+        Of("processor", "Processor use", FigureText.Share, rates => rates.ProcessorShare) with
+        {
+            Ceiling = 1,
+        },
         new("store", "Store size", FigureText.Bytes, node => node.StoreSizes()),
     ];
 

@@ -1,9 +1,10 @@
+using Actors.Infrastructure;
 using Orleans.Storage;
 
 namespace Actors.GrainState.Fences;
 
 /// <summary>The fence of one activation. Starts before the activation reads its states.</summary>
-internal sealed class ActivationFence(FenceLog log) : IActivationFence, ILifecycleObserver
+internal sealed class ActivationFence(FenceLog log, AdmissionLane? lane = null) : IActivationFence, ILifecycleObserver
 {
     private (long Slot, long Token)? _taken;
 
@@ -13,7 +14,7 @@ internal sealed class ActivationFence(FenceLog log) : IActivationFence, ILifecyc
         _taken ?? throw new InvalidOperationException("The activation has no token yet. It gets one before OnActivateAsync.");
 
     public async Task OnStart(CancellationToken cancellationToken = default) =>
-        _taken = await log.TakeAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
+        _taken = await (lane?.RunAsync(0, TakeAsync, cancellationToken) ?? TakeAsync(cancellationToken)).ConfigureAwait(false);
 
     public Task OnStop(CancellationToken cancellationToken = default) => Task.CompletedTask;
 
@@ -28,4 +29,6 @@ internal sealed class ActivationFence(FenceLog log) : IActivationFence, ILifecyc
                 $"A later activation of the grain has taken the fence from this one, which has token {Token}."
             );
     }
+
+    private Task<(long Slot, long Token)> TakeAsync(CancellationToken cancellationToken) => log.TakeAsync().WaitAsync(cancellationToken);
 }

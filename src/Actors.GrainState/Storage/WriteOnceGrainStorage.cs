@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Actors.GrainState.Fences;
 using Actors.GrainState.Transactions;
 using Actors.GrainState.Versions;
-using Actors.Infrastructure;
 using Orleans.Storage;
 
 namespace Actors.GrainState.Storage;
@@ -54,54 +53,49 @@ internal sealed class WriteOnceGrainStorage(
             log.TrimAtEndOf(caller);
         if (fence is null && activation is not null)
             _positions.KeepFor(activation, grainState);
-        using var ticket = await logs.AdmitAsync(grainId).ConfigureAwait(false);
-        StateVersion latest;
-        try
+        // The fence and the move have had their turns.
+        await AdmitAsync(grainId, log, 0, finishesWork: fence is not null || IsMoving, ReadAsync).ConfigureAwait(false);
+
+        async Task ReadAsync()
         {
-            latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
+            var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
+            // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
+            if (StateRecord.IsState(latest.Record))
+                await log.NameAsync(latest.Life).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // An activation whose fence was taken over must not take the state back when it reads it again.
+            if (fence is not null && !_positions.TryGetValue(grainState, out _))
+                latest = await log.TakeAsync(latest).ConfigureAwait(false);
+            if (activation is null && kind is not StateKind.Plain && !MayBeLoading(grainId, log))
+                kind = StateKind.Plain;
+            // Another grain only looks.
+            if (caller == activation || caller!.GrainId.IsClient())
+                latest = await _open.SettleAsync(log, latest, kind, settled).ConfigureAwait(false);
+            (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
+            if (fence is not null)
+                await fence.RequireCurrentAsync().ConfigureAwait(false);
+            // Later writes build on what was read now.
+            var position = log.PositionAt(latest, latest.ETag);
+            if (state is { } bytes)
+            {
+                logs.Admission.LaneOf(grainId.Type).Flow.OnSize(bytes.Length);
+                if (latest.Won is not null)
+                    await log.RenewAsync(position, latest, bytes).ConfigureAwait(false);
+                (grainState.State, grainState.ETag, grainState.RecordExists) = (
+                    Decode<T>(new(grainId, stateName, name), log, latest, bytes),
+                    position.ETag,
+                    true
+                );
+            }
+            else
+                Forget(grainState);
+            _positions.AddOrUpdate(grainState, position);
         }
-        catch (NoQuorumException)
-        {
-            ticket?.OnNoQuorum();
-            throw;
-        }
-        // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
-        if (StateRecord.IsState(latest.Record))
-            await log.NameAsync(latest.Life).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        // An activation whose fence was taken over must not take the state back when it reads it again.
-        if (fence is not null && !_positions.TryGetValue(grainState, out _))
-            latest = await log.TakeAsync(latest).ConfigureAwait(false);
-        if (activation is null && kind is not StateKind.Plain && !MayBeLoading(grainId, log))
-            kind = StateKind.Plain;
-        // Another grain only looks.
-        if (caller == activation || caller!.GrainId.IsClient())
-            latest = await _open.SettleAsync(log, latest, kind, settled).ConfigureAwait(false);
-        (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
-        if (fence is not null)
-            await fence.RequireCurrentAsync().ConfigureAwait(false);
-        // Later writes build on what was read now.
-        var position = log.PositionAt(latest, latest.ETag);
-        if (state is { } bytes)
-        {
-            ticket?.Bytes = bytes.Length;
-            if (latest.Won is not null)
-                await log.RenewAsync(position, latest, bytes).ConfigureAwait(false);
-            (grainState.State, grainState.ETag, grainState.RecordExists) = (
-                Decode<T>(new(grainId, stateName, name), log, latest, bytes),
-                position.ETag,
-                true
-            );
-        }
-        else
-            Forget(grainState);
-        _positions.AddOrUpdate(grainState, position);
     }
 
     /// <inheritdoc/>
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         var (caller, isEncoded) = (callers?.GrainContext, false);
-        AdmissionGate.Ticket? ticket = null;
         try
         {
             var state = codec.Encode(stateName, grainId, grainState.State);
@@ -110,17 +104,18 @@ internal sealed class WriteOnceGrainStorage(
             var log = LogOf(stateName, grainId, grainState);
             log.TrimAtEndOf(caller);
             await logs.RequireRoomAsync().ConfigureAwait(false);
-            _positions.TryGetValue(grainState, out var read);
-            ticket = await logs.AdmitAsync(grainId, state.Length, read).ConfigureAwait(false);
-            var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
-            position.HasWritten = true;
-            await log.WriteAsync(position, state, hasOpenTransaction).ConfigureAwait(false);
-            (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
+            await AdmitAsync(grainId, log, state.Length, IsStarted(grainState), WriteAsync).ConfigureAwait(false);
+
+            async Task WriteAsync()
+            {
+                var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
+                position.HasWritten = true;
+                await log.WriteAsync(position, state, hasOpenTransaction).ConfigureAwait(false);
+                (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
+            }
         }
         catch (Exception failure) when (failure is not InconsistentStateException)
         {
-            if (failure is NoQuorumException)
-                ticket?.OnNoQuorum();
             OnUnknown(grainId, grainState, caller);
             // If this fails too, the transactions end at their timeout.
             if (!isEncoded && TransactionRecords.Is(typeof(T)))
@@ -129,7 +124,6 @@ internal sealed class WriteOnceGrainStorage(
         }
         finally
         {
-            ticket?.Dispose();
             if (_positions.TryGetValue(grainState, out var known) && known.Log.IsOf(stateName, grainId))
                 codec.Problems.OnVersion(new(grainId, stateName, name), known.Log, known.Version);
         }
@@ -139,28 +133,29 @@ internal sealed class WriteOnceGrainStorage(
     public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         var (log, caller) = (LogOf(stateName, grainId, grainState), callers?.GrainContext);
-        _positions.TryGetValue(grainState, out var read);
-        using var ticket = await logs.AdmitAsync(grainId, writer: read).ConfigureAwait(false);
-        var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
-        // A subscription with unknown outcome must not come after its removal.
-        var isClear =
-            position is { ETag: null, Open.Count: 0 }
-            && stateName != SubscriptionLists.StateName
-            && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsClear;
         try
         {
-            if (!isClear)
-                await log.ClearAsync(position).ConfigureAwait(false);
+            await AdmitAsync(grainId, log, 0, IsStarted(grainState), ClearAsync).ConfigureAwait(false);
         }
         catch (Exception failure) when (failure is not InconsistentStateException)
         {
-            if (failure is NoQuorumException)
-                ticket?.OnNoQuorum();
             OnUnknown(grainId, grainState, caller);
             throw;
         }
         codec.Problems.OnWritten(new(grainId, stateName, name));
         Forget(grainState);
+
+        async Task ClearAsync()
+        {
+            var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
+            // A subscription with unknown outcome must not come after its removal.
+            var isClear =
+                position is { ETag: null, Open.Count: 0 }
+                && stateName != SubscriptionLists.StateName
+                && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsClear;
+            if (!isClear)
+                await log.ClearAsync(position).ConfigureAwait(false);
+        }
     }
 
     /// <summary>The class as which activations on this silo have read such a state; null if none has.</summary>
@@ -178,7 +173,13 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <summary>Whether there was ever a version of a state, also if it was cleared since.</summary>
     public async Task<bool> HasBegunAsync(string stateName, GrainId grainId) =>
-        (await NewLog(stateName, grainId).FindAsync(0).ConfigureAwait(false)).Record is not null;
+        (
+            await logs
+                .Admission.LaneOf(grainId.Type)
+                .RunAsync(0, token => NewLog(stateName, grainId).FindAsync(0).WaitAsync(token))
+                .ConfigureAwait(false)
+        ).Record
+            is not null;
 
     /// <summary>The latest version, for a caller that is not an activation: it takes no fence, and does not write.</summary>
     /// <returns>Null if there was never a version. A state that was cleared is no record.</returns>
@@ -201,7 +202,9 @@ internal sealed class WriteOnceGrainStorage(
         if (latest.Record is not null)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
         var hasOpenTransaction = HasOpenTransaction(stateName, grainId, state, caller: null);
-        await log.WriteAsync(log.PositionAt(latest, etag: null), bytes, hasOpenTransaction).ConfigureAwait(false);
+        var position = log.PositionAt(latest, etag: null);
+        await AdmitAsync(grainId, log, bytes.Length, finishesWork: true, () => log.WriteAsync(position, bytes, hasOpenTransaction))
+            .ConfigureAwait(false);
     }
 
     /// <summary>The state of a grain that has none.</summary>
@@ -209,6 +212,11 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <summary>Whether both are the same when they are serialized.</summary>
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
+
+    private Task AdmitAsync(GrainId grainId, StateLog log, int bytes, bool finishesWork, Func<Task> call) =>
+        logs.Admission.LaneOf(grainId.Type).RunAsync(bytes, deadline => log.Limit.RunAsync(call, deadline), finishesWork);
+
+    private bool IsStarted(object grainState) => _positions.TryGetValue(grainState, out var position) && position.IsStarted;
 
     /// <summary>Whether a caller outside of all grains may be the grain itself, behind a wrapper that has left its scheduler. Any other
     /// such caller only looks: if it settled the state, the grain's next write would be refused.</summary>

@@ -11,12 +11,8 @@ internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, Ti
     /// <inheritdoc cref="Infrastructure.ClusterRoom.RequireAsync"/>
     public ValueTask RequireRoomAsync() => Infrastructure.ClusterRoom.RequireAsync(registers());
 
-    /// <summary>Makes the silo's admission control, or null if its registers have none. Called when it is needed.</summary>
-    public Lazy<StateAdmission?>? Admission { get; init; }
-
-    /// <inheritdoc cref="StateAdmission.EnterAsync"/>
-    public ValueTask<Infrastructure.AdmissionGate.Ticket?> AdmitAsync(GrainId grain, int bytes = 0, StatePosition? writer = null) =>
-        Admission?.Value?.EnterAsync(grain, bytes, writer) ?? default;
+    /// <summary>By default, each call is admitted at once.</summary>
+    public StateAdmission Admission { get; init; } = new(static () => null, default);
 
     /// <summary>The log of a grain's state.</summary>
     /// <exception cref="ArgumentException">A name is not well-formed Unicode.</exception>
@@ -30,7 +26,7 @@ internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, Ti
     public LogLife FenceOf(GrainId grain) => Of(GrainLogNames.FenceOf(grain));
 
     /// <summary>The log with a name.</summary>
-    public LogLife Of(string name) => new(new LogSlots(registers(), name, new LifeGeneration()), timeout, time);
+    public LogLife Of(string name) => new(new LogSlots(registers(), name, new LifeGeneration()), new(timeout), time);
 
     /// <summary>The state in a hashed log; null if its name is not stored.</summary>
     /// <exception cref="RegisterException">There was no answer.</exception>

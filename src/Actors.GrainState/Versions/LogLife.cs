@@ -7,9 +7,9 @@ namespace Actors.GrainState.Versions;
 /// counts. All calls retry until there is an answer, so a restart of nodes delays callers but causes no error.</summary>
 /// <remarks>Its reads throw <see cref="OtherGenerationException"/> when the life may be over.</remarks>
 /// <param name="slots">Its slots.</param>
-/// <param name="timeout">How long each call asks.</param>
+/// <param name="limit">How long each call asks.</param>
 /// <param name="time">The clock.</param>
-internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider time)
+internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time)
 {
     /// <summary>Trims it after the writes through this object.</summary>
     public GrainLogTrims Trims { get; } = new(slots, time);
@@ -21,8 +21,10 @@ internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider tim
 
     public TimeProvider Time => time;
 
+    public StepLimit Limit => limit;
+
     /// <summary>A log in the same registers: in the life of a generation, or in the one that its first read finds.</summary>
-    public LogLife Of(string name, long? generation = null) => new(slots.Of(name, new LifeGeneration(generation)), timeout, time);
+    public LogLife Of(string name, long? generation = null) => new(slots.Of(name, new LifeGeneration(generation)), limit, time);
 
     /// <summary>The key for one proposal in this life.</summary>
     /// <param name="slot">The slot.</param>
@@ -37,11 +39,11 @@ internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider tim
         try
         {
             // Not by AskAsync: the garbage collector moves every object that waits with a write.
-            return RequireKnown(key, await slots.ProposeAsync(key, own, CancellationToken.None).ConfigureAwait(false));
+            return RequireKnown(key, await slots.ProposeAsync(key, own, limit.Deadline).ConfigureAwait(false));
         }
         catch (RegisterException exception) when (TimeLeft(started) is { } left)
         {
-            var outcome = await RegisterRetry.AgainAsync(Repetition(key, own), left, time, exception).ConfigureAwait(false);
+            var outcome = await RegisterRetry.AgainAsync(Repetition(key, own), left, time, exception, limit.Deadline).ConfigureAwait(false);
             // The attempts before may have left votes.
             return outcome with { WentOn = true };
         }
@@ -112,19 +114,19 @@ internal sealed class LogLife(LogSlots slots, TimeSpan timeout, TimeProvider tim
         return outcome;
     }
 
-    private TimeSpan? TimeLeft(long started) => timeout - time.GetElapsedTime(started) is { Ticks: > 0 } left ? left : null;
+    private TimeSpan? TimeLeft(long started) => limit.Timeout - time.GetElapsedTime(started) is { Ticks: > 0 } left ? left : null;
 
     private async Task<TResult> AskAsync<TResult>(Func<CancellationToken, Task<TResult>> ask)
     {
         var started = time.GetTimestamp();
         try
         {
-            // Registers answer in time by themselves. A deadline would cost each call a timer.
-            return await ask(CancellationToken.None).ConfigureAwait(false);
+            // Registers answer in time by themselves. A deadline for every call would cost a timer each.
+            return await ask(limit.Deadline).ConfigureAwait(false);
         }
         catch (RegisterException exception) when (TimeLeft(started) is { } left)
         {
-            return await RegisterRetry.AgainAsync(ask, left, time, exception).ConfigureAwait(false);
+            return await RegisterRetry.AgainAsync(ask, left, time, exception, limit.Deadline).ConfigureAwait(false);
         }
     }
 }

@@ -4,38 +4,40 @@ using Actors.Protocol.Node.Admitting;
 
 namespace Actors.GrainState.Versions;
 
-/// <summary>Admits each read or write of a state as a whole, with all its parts. Each grain type is a flow.</summary>
-/// <param name="gate">The gate of the silo.</param>
-/// <param name="waitMax">How long a call may wait. Its timeout begins afterwards, with its first message.</param>
-internal sealed class StateAdmission(AdmissionGate gate, TimeSpan waitMax)
+/// <summary>Gives each grain type a lane for its states and fences.</summary>
+/// <param name="gate">Returns the gate of the silo, if its registers have one. Called when the gate is needed.</param>
+internal sealed class StateAdmission(Func<AdmissionGate?> gate, CallTime time)
 {
-    /// <summary>For so long after its read, the first write of an activation finishes started work.</summary>
-    private static readonly TimeSpan StartedFor = TimeSpan.FromSeconds(5);
+    private readonly ConcurrentDictionary<GrainType, AdmissionLane> _lanes = new();
 
-    private readonly ConcurrentDictionary<GrainType, AdmissionFlow> _flows = new();
+    public CallTime Time => time;
 
-    /// <summary>Waits for the turn of a call. Dispose of the ticket when the call ends.</summary>
-    /// <param name="grain">The grain.</param>
-    /// <param name="bytes">The size of the state that is written; otherwise 0.</param>
-    /// <param name="writer">Where a writer stands, if it has read.</param>
-    /// <exception cref="RegisterException">The call was not admitted.</exception>
-    public async ValueTask<AdmissionGate.Ticket?> EnterAsync(GrainId grain, int bytes, StatePosition? writer)
+    public AdmissionLane LaneOf(GrainType type) =>
+        Find(type) ?? _lanes.GetOrAdd(type, new AdmissionLane(gate(), time, $"State of grain type '{type}'"));
+
+    /// <summary>Null until a grain of the type has used its state on this silo.</summary>
+    public AdmissionLane? Find(GrainType type) => _lanes.TryGetValue(type, out var lane) ? lane : null;
+}
+
+/// <summary>The time for the calls on one log of a grain, in all its lives.</summary>
+/// <param name="Timeout">How long each step asks.</param>
+internal sealed record StepLimit(TimeSpan Timeout)
+{
+    /// <summary>Ends all steps of the present call, if that call has spent a part of its time waiting for admission.</summary>
+    public CancellationToken Deadline { get; private set; }
+
+    public Task RunAsync(Func<Task> call, CancellationToken deadline) => deadline.CanBeCanceled ? RunUntilAsync(call, deadline) : call();
+
+    private async Task RunUntilAsync(Func<Task> call, CancellationToken deadline)
     {
-        var finishesWork = writer is { HasWritten: false } && writer.Life.Time.GetElapsedTime(writer.Since) < StartedFor;
-        var ticket = new AdmissionGate.Ticket(gate, _flows.GetOrAdd(grain.Type, static _ => new()), bytes, waitMax, finishesWork);
+        Deadline = deadline;
         try
         {
-            if (gate.TryEnter(ticket) || await gate.WaitAsync(ticket, CancellationToken.None).ConfigureAwait(false) is not { } refusal)
-                return ticket;
-            var subject = $"The state of grain {grain}";
-            throw refusal.IsOverloaded
-                ? UnknownOutcomeException.Overloaded(subject)
-                : new NoQuorumException($"{subject}: too few nodes answer, so this attempt was not sent.", "Retry when more nodes are up.");
+            await call().ConfigureAwait(false);
         }
-        catch
+        finally
         {
-            ticket.Dispose();
-            throw;
+            Deadline = default;
         }
     }
 }

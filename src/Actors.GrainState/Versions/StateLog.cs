@@ -23,6 +23,8 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
     /// <inheritdoc cref="StateLog" path="/param[@name='keepsName']"/>
     public bool KeepsName => keepsName;
 
+    public StepLimit Limit => _life.Limit;
+
     /// <summary>What this writer writes to clear the state.</summary>
     public RegisterValue Tombstone => keepsName ? StateRecord.Kept : StateRecord.Cleared;
 

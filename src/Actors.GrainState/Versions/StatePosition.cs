@@ -48,6 +48,9 @@ internal sealed class StatePosition
     /// <summary>Whether the activation has written since its read.</summary>
     public bool HasWritten { get; set; }
 
+    /// <summary>Whether a write finishes started work: the first one, soon after the activation's read.</summary>
+    public bool IsStarted => !HasWritten && Life.Time.GetElapsedTime(Since).TotalSeconds < 5;
+
     /// <summary>The slot for which it proposes next. No slot between this and <see cref="Version"/> has a version.</summary>
     public long Next { get; set; }
 

@@ -361,16 +361,7 @@ public sealed class KeyValueMap : IAsyncDisposable
         // First, so that no item expires in a map that the nodes do not know.
         if (command.SetsExpiry())
             await _listing.RequireAsync(cancellationToken).ConfigureAwait(false);
-        var result = await _machine
-            .ExecuteAsync(
-                command with
-                {
-                    Quota = _quota,
-                },
-                id ?? await NewIdAsync(null, cancellationToken).ConfigureAwait(false),
-                cancellationToken
-            )
-            .ConfigureAwait(false);
+        var result = await _machine.AdmitAsync(command with { Quota = _quota }, id, cancellationToken).ConfigureAwait(false);
         return result.OverQuota ? throw new QuotaExceededException(_name, _quota.Bytes, _quota.Keys) : result;
     }
 

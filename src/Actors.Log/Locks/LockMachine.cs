@@ -22,6 +22,7 @@ internal sealed class LockMachine : IAsyncDisposable
             OwnRules = [(Format: FormatRange.Second, ApplyWithGroups)],
             // Only a process that holds several locks asks for groups. One that looks at locks writes nothing.
             IsPatient = true,
+            HasLeases = true,
             Restored = static (state, least) => state.Restored(least),
             Limit = new(_quota, SizeOf, "locks", Remedy),
         };

@@ -30,6 +30,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     private readonly TimeProvider _time;
     private readonly MachineRegisters _registers;
     private readonly LazyRunner<MachineRun<TState, TResult>> _running;
+    private readonly LogAdmission _commands;
+    private readonly AdmissionLane _queries;
 
     /// <param name="registers">The cluster, as a node or a client sees it.</param>
     /// <param name="name">1 to 481 bytes of UTF-8. It names the log as well.</param>
@@ -57,6 +59,8 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         // A state that cannot be written could never be put in a snapshot, and that would show long after.
         _ = JsonSerializer.Deserialize<TState>(JsonSerializer.SerializeToUtf8Bytes(initial, _options.Json), _options.Json);
         _registers = new MachineRegisters(registers, name, _options, loggers?.CreateLogger(typeof(ReplicatedStateMachine<,,>).Namespace!));
+        _commands = new(_registers.Log.Gate, name, options.Log.CallTime);
+        _queries = new(_registers.Log.Gate, options.Log.CallTime, $"State machine '{name}'");
         _running = new(token =>
             MachineRun<TState, TResult>.StartAsync(
                 new MachineHost(
@@ -116,10 +120,13 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <summary>Whether later rules wait for <see cref="BringRulesAsync"/> or <see cref="RequireRulesAsync"/>. Default: false.</summary>
     internal bool IsPatient { get; init; }
 
+    /// <summary>Whether leases depend on the machine, so that its calls skip admission. Default: false.</summary>
+    internal bool HasLeases { get; init; }
+
     /// <summary>The quota that its rules keep. Default: none.</summary>
     internal MachineLimit<TState>? Limit { get; init; }
 
-    /// <inheritdoc cref="Infrastructure.ILogRegisters.Ended"/>
+    /// <inheritdoc cref="ILogRegisters.Ended"/>
     internal CancellationToken Ended => _registers.Log.Ended;
 
     /// <summary>Logs the failures of a background loop that works for this machine.</summary>
@@ -136,7 +143,11 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <exception cref="IdReusedException">The id was used for another command.</exception>
     /// <exception cref="LogFullException">Too much waits here: see
     /// <see cref="IReplicatedLog{T}.AppendAsync(T, EntryId, CancellationToken)"/>.</exception>
-    public async Task<TResult> ExecuteAsync(TCommand command, EntryId id, CancellationToken cancellationToken = default)
+    public Task<TResult> ExecuteAsync(TCommand command, EntryId id, CancellationToken cancellationToken = default) =>
+        AdmitAsync(command, id, cancellationToken);
+
+    /// <summary>Applies a command under the caller's id, or under a new one.</summary>
+    internal async Task<TResult> AdmitAsync(TCommand command, EntryId? id, CancellationToken cancellationToken)
     {
         var payload = JsonSerializer.SerializeToUtf8Bytes(command, _options.Json);
         if (payload.Length > SlotBatch.BytesMax)
@@ -144,6 +155,16 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
                 $"A command has at most {SlotBatch.BytesMax} bytes of JSON; this one has {payload.Length}.",
                 nameof(command)
             );
+        return await (
+            HasLeases
+                ? SendAsync(payload, id, cancellationToken)
+                : _commands.AppendAsync(id, payload.Length, token => SendAsync(payload, id, token), cancellationToken)
+        ).ConfigureAwait(false);
+    }
+
+    private async Task<TResult> SendAsync(byte[] payload, EntryId? given, CancellationToken cancellationToken)
+    {
+        var id = given ?? await NewIdAsync(null, cancellationToken).ConfigureAwait(false);
         var (run, applied) = await AppendAsync(id, payload, cancellationToken).ConfigureAwait(false);
         if (applied.Admission == Admission.Expired || run.Find(id.Value) is not { } outcome)
             throw new UnknownOutcomeException(
@@ -162,13 +183,15 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
 
     /// <summary>Applies a command under a new id: a repeated call is another command.</summary>
     /// <inheritdoc cref="ExecuteAsync(TCommand, EntryId, CancellationToken)"/>
-    public async Task<TResult> ExecuteAsync(TCommand command, CancellationToken cancellationToken = default) =>
-        await ExecuteAsync(command, await NewIdAsync(null, cancellationToken).ConfigureAwait(false), cancellationToken)
-            .ConfigureAwait(false);
+    public Task<TResult> ExecuteAsync(TCommand command, CancellationToken cancellationToken = default) =>
+        AdmitAsync(command, null, cancellationToken);
 
     /// <summary>Returns the state with all commands that were answered before the call. Linearizable. Costs one look at the end of the
     /// log.</summary>
-    public async Task<StateAt<TState>> QueryAsync(CancellationToken cancellationToken = default)
+    public Task<StateAt<TState>> QueryAsync(CancellationToken cancellationToken = default) =>
+        HasLeases ? CatchUpAsync(cancellationToken) : _queries.RunAsync(0, CatchUpAsync, cancellationToken);
+
+    private async Task<StateAt<TState>> CatchUpAsync(CancellationToken cancellationToken)
     {
         while (true)
         {

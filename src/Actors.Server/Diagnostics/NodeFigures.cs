@@ -39,7 +39,27 @@ internal sealed record NodeFigures(
     [property: Id(15)] long? StoreBytes,
     [property: Id(16)] int Acceptors,
     [property: Id(17)] string? Inherits = null
-);
+)
+{
+    /// <summary>The processor time of this process, divided by its cores.</summary>
+    public static TimeSpan OwnProcessorTime => Environment.CpuUsage.TotalTime / Environment.ProcessorCount;
+
+    /// <summary>The node's <see cref="OwnProcessorTime"/>.</summary>
+    [Id(18)]
+    public TimeSpan ProcessorTime { get; init; }
+
+    /// <summary>Calls that were admitted after a wait.</summary>
+    [Id(19)]
+    public long Queued { get; init; }
+
+    /// <summary>The sum of these waits.</summary>
+    [Id(20)]
+    public long QueuedMs { get; init; }
+
+    /// <summary>Calls that admission control has shed.</summary>
+    [Id(21)]
+    public long Shed { get; init; }
+}
 
 /// <summary>The number of calls whose duration lies between the bound of the bucket before and that of this one.</summary>
 /// <param name="UpTo">The upper bound.</param>

@@ -17,7 +17,7 @@ internal interface INodeFiguresGrain : IGrainWithStringKey
 
 /// <inheritdoc cref="INodeFiguresGrain"/>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, Reentrant, GrainType("nodeobserver")]
-internal sealed class NodeFiguresGrain(RegisterHost node) : PinnedGrain(node), INodeFiguresGrain
+internal sealed class NodeFiguresGrain(RegisterHost node, AdmissionCounts admission) : PinnedGrain(node), INodeFiguresGrain
 {
     public Task<NodeFigures> FiguresAsync()
     {
@@ -43,6 +43,12 @@ internal sealed class NodeFiguresGrain(RegisterHost node) : PinnedGrain(node), I
                 RegisterHost.Node.Layout.Quorums.Acceptors,
                 RegisterHost.Inherits
             )
+            {
+                ProcessorTime = NodeFigures.OwnProcessorTime,
+                Queued = admission.Admitted,
+                QueuedMs = admission.WaitMs,
+                Shed = admission.Shed,
+            }
         );
     }
 }

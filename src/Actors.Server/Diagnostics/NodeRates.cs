@@ -22,6 +22,17 @@ internal sealed record NodeRates(
     long Failed
 )
 {
+    /// <summary>The share of the time that the store has spent in synced writes, stalls of RocksDB included.</summary>
+    public double DiskShare { get; init; }
+
+    /// <summary>The share of its cores that the node's process has used.</summary>
+    public double ProcessorShare { get; init; }
+
+    /// <summary>The mean wait of the calls that were admitted after a wait.</summary>
+    public double QueueSeconds { get; init; }
+
+    public double ShedPerSecond { get; init; }
+
     /// <summary>Null if the node was restarted in between, or if no time has passed.</summary>
     public static NodeRates? Between(NodeFigures earlier, NodeFigures later)
     {
@@ -42,7 +53,13 @@ internal sealed record NodeRates(
             Mean(later.AcceptorMessages - earlier.AcceptorMessages, later.AcceptorBatches - earlier.AcceptorBatches),
             Mean(later.PeerMessages - earlier.PeerMessages, later.PeerBatches - earlier.PeerBatches),
             later.NoQuorum + later.Unknown - earlier.NoQuorum - earlier.Unknown
-        );
+        )
+        {
+            DiskShare = (later.StoreWriteTime - earlier.StoreWriteTime).TotalSeconds / seconds,
+            ProcessorShare = (later.ProcessorTime - earlier.ProcessorTime).TotalSeconds / seconds,
+            QueueSeconds = Mean(later.QueuedMs - earlier.QueuedMs, later.Queued - earlier.Queued) / 1000 ?? 0,
+            ShedPerSecond = (later.Shed - earlier.Shed) / seconds,
+        };
     }
 
     private static double? Mean(double sum, long count) => count > 0 ? sum / count : null;

@@ -22,7 +22,7 @@ internal sealed class FenceMapper(GrainLogs logs) : IAttributeToFactoryMapper<Fe
 
     private ActivationFence Create(IGrainContext context)
     {
-        var fence = new ActivationFence(new FenceLog(logs.FenceOf(context.GrainId)));
+        var fence = new ActivationFence(new FenceLog(logs.FenceOf(context.GrainId)), logs.Admission.LaneOf(context.GrainId.Type));
         context.SetComponent(fence);
         context.ObservableLifecycle.Subscribe(nameof(ActivationFence), Stage, fence);
         return fence;

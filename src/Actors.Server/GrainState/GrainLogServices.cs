@@ -2,7 +2,6 @@ using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Server.Hosting;
-using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
@@ -21,21 +20,13 @@ internal static class GrainLogServices
             services.OwnClock()
         )
         {
-            Admission = new(() => AdmissionOf(services), LazyThreadSafetyMode.PublicationOnly),
+            Admission = services.GetService<StateAdmission>() ?? new(static () => null, default),
         });
         services.TryAddSingleton<StateProblems>();
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IProblemSource, StateProblems>(static services => services.GetRequiredService<StateProblems>())
         );
         services.TryAddSingleton<IAttributeToFactoryMapper<FenceAttribute>, FenceMapper>();
-    }
-
-    private static StateAdmission? AdmissionOf(IServiceProvider services)
-    {
-        var options = services.GetRequiredService<IOptions<WriteOnceOptions>>().Value;
-        var ofDefault = AdmissionGate.CallMax - WriteOnceOptions.DefaultTimeout;
-        var waitMax = options.HasDefaultTimeout || options.OperationTimeout > ofDefault ? ofDefault : options.OperationTimeout;
-        return services.GetService<SiloRegisters>()?.Gate is { } gate ? new(gate, waitMax) : null;
     }
 }
 

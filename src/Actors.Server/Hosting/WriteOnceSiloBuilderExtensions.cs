@@ -19,6 +19,7 @@ using Actors.Server.Health;
 using Actors.Server.Hosting;
 using Actors.Server.Maps;
 using Actors.Server.Node;
+using Actors.Server.Overload;
 using Actors.Server.Reminders;
 using Actors.Server.Sharing;
 using Actors.Server.Sweeps;
@@ -81,8 +82,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.TryAddSingleton<StoreMemory>();
         builder.Services.TryAddSingleton<LiveNodes>();
         builder.Services.AddSingleton<DiskReserve>();
-        builder.Services.AddSingleton<OverloadWatch>();
-        builder.Services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<OverloadWatch>());
+        builder.Services.AddAdmissionControl();
         builder.Services.AddSingleton<RegisterHost>();
         builder.Services.AddSingleton<AcceptorEndpoint>();
         builder.Services.AddSingleton<NodeInspector>();
@@ -141,7 +141,7 @@ public static class WriteOnceSiloBuilderExtensions
         var host = services.GetRequiredService<RegisterHost>();
         return new SiloRegisters(host, services.GetRequiredService<NodeInspector>(), host)
         {
-            Gate = services.GetRequiredService<OverloadWatch>().Watch(host.Gate),
+            Gate = services.GetRequiredService<AdmissionCounts>().Watch(host.Gate),
         };
     }
 
@@ -149,12 +149,7 @@ public static class WriteOnceSiloBuilderExtensions
     private static SiloRegisters GuestRegisters(IServiceProvider services)
     {
         var options = services.GetRequiredService<IOptions<WriteOnceOptions>>().Value;
-        var registers = new ClientRegisters(
-            services.GetRequiredService<IClusterClient>(),
-            options.OperationTimeout,
-            options.HasDefaultTimeout,
-            services.OwnClock()
-        );
-        return new SiloRegisters(registers, registers) { Gate = services.GetRequiredService<OverloadWatch>().Watch(registers.Gate) };
+        var registers = new ClientRegisters(services.GetRequiredService<IClusterClient>(), options.CallTime, services.OwnClock());
+        return new SiloRegisters(registers, registers) { Gate = services.GetRequiredService<AdmissionCounts>().Watch(registers.Gate) };
     }
 }

@@ -74,6 +74,8 @@ internal sealed class RegisterHost(
     /// <inheritdoc cref="DiskReserve.AlmostFull"/>
     public string? AlmostFull => disk.AlmostFull;
 
+    AdmissionGate ILogRegisters.Gate => Gate;
+
     ILogPeers ILogRegisters.Peers => this;
 
     private RegisterAdmission Admission => IsRunning ? _admission! : throw NotRunning();
@@ -102,7 +104,7 @@ internal sealed class RegisterHost(
             observer,
             disk.WhyNoVotes
         );
-        _admission = new(Gate, value.OperationTimeout, value.HasDefaultTimeout, CallAsync, key => Node.Decided.Knows(key));
+        _admission = new(Gate, value.CallTime, CallAsync, key => Node.Decided.Knows(key));
         var node = _node = PaxosNode.Start(settings, store.Take(), Logger, gate, memory);
         Relay = new DecisionRelay(new RelaySource(this, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time, Logger);
     }

@@ -1,4 +1,5 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Admitting;
 
 namespace Actors.Server.Hosting;
 
@@ -23,11 +24,12 @@ public sealed class WriteOnceOptions
     /// How long a call tries before it ends with "unknown outcome", 100 ms to 25 s (Orleans gives up after 30) and at least
     /// <see cref="ProposerOptions.NoQuorumAfter"/>. Default: 10 s.
     /// </summary>
+    /// <remarks>With the default, the wait for admission is extra, up to 25 s in all. Any other timeout includes that wait.</remarks>
     public TimeSpan OperationTimeout { get; set; } = DefaultTimeout;
 
-    internal bool HasDefaultTimeout => OperationTimeout == DefaultTimeout;
+    internal CallTime CallTime => new(OperationTimeout, IsDefault: OperationTimeout == DefaultTimeout);
 
-    internal static TimeSpan DefaultTimeout => TimeSpan.FromSeconds(10);
+    private static TimeSpan DefaultTimeout => TimeSpan.FromSeconds(10);
 
     /// <summary>How long a batch of messages to another node may take before it counts as lost, 10 ms to 10 s. Default: 1 s.</summary>
     public TimeSpan MessageTimeout { get; set; } = TimeSpan.FromSeconds(1);

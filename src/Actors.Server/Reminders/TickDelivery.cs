@@ -33,7 +33,7 @@ internal sealed partial class TickDelivery(
         {
             await SendUntilReceivedAsync(context);
         }
-        catch (Exception exception) when (exception is OrleansMessageRejectionException || table.Share?.HasClass(grain.Type) == false)
+        catch (Exception exception) when (IsRejection(exception) || table.Share?.HasClass(grain.Type) == false)
         {
             // The grain has not got it. If it was the first tick, the next silo that reads the table repeats it.
             first = null;
@@ -55,9 +55,10 @@ internal sealed partial class TickDelivery(
                 await context.Invoke();
                 return;
             }
-            catch (OrleansMessageRejectionException) when (pause <= PauseMax && !process.ApplicationStopping.IsCancellationRequested)
+            catch (Exception exception)
+                when (IsRejection(exception) && pause <= PauseMax && !process.ApplicationStopping.IsCancellationRequested)
             {
-                // The grain had a silo that does not answer any more.
+                // The grain had a silo that does not answer any more, or that is overloaded.
             }
             await Task.Delay(pause, time, process.ApplicationStopping)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
@@ -71,11 +72,19 @@ internal sealed partial class TickDelivery(
         {
             await context.Invoke();
         }
-        catch (OrleansMessageRejectionException exception)
+        catch (Exception exception) when (IsRejection(exception))
         {
-            throw new OrleansException($"The grain has received the tick, and failed: {exception.Message}", exception);
+            throw new OrleansException(
+                $"The grain has received the tick, and failed: {exception.Message}",
+                new AggregateException(exception)
+            );
         }
     }
+
+    /// <summary>Also if the activation has failed, because its fence or the read of its state was shed.</summary>
+    private static bool IsRejection(Exception exception) =>
+        exception is OrleansMessageRejectionException
+        || (exception.InnerException ?? exception) is UnknownOutcomeException { IsOverloaded: true };
 
     private async Task NoteAsync(GrainId grain, string reminder, string eTag)
     {

@@ -1,5 +1,6 @@
 using Actors.Log;
 using Actors.Protocol.Log;
+using Actors.Protocol.Node.Admitting;
 using Orleans.Serialization;
 
 namespace Actors.Streaming.Queues;
@@ -14,6 +15,7 @@ internal sealed class QueueLog : IAsyncDisposable
     private const long LatestBytesMax = 4 * 1024 * 1024;
 
     private readonly LogSlots _slots;
+    private readonly LogAdmission _admission;
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
     private readonly LazyRunner<LogDriver> _driver;
@@ -29,11 +31,12 @@ internal sealed class QueueLog : IAsyncDisposable
     /// <param name="name">The log's name.</param>
     /// <param name="timeout">How long an append is repeated before its outcome is unknown.</param>
     /// <param name="time">The clock.</param>
-    public QueueLog(IRegisters registers, string name, TimeSpan timeout, TimeProvider time)
+    public QueueLog(IRegisters registers, string name, CallTime timeout, TimeProvider time)
     {
-        (_slots, _timeout, _time) = (new LogSlots(registers, name), timeout, time);
+        (_slots, _timeout, _time) = (new LogSlots(registers, name), timeout.Timeout, time);
         _reader = NewReader();
-        var options = new LogOptions { Timeout = timeout };
+        var options = new LogOptions { Timeout = _timeout };
+        _admission = new(_slots.Gate, name, timeout);
         _driver = new(async token =>
         {
             _positions ??= await QueuePositions.ReadAsync(_slots, token).ConfigureAwait(false);
@@ -58,27 +61,33 @@ internal sealed class QueueLog : IAsyncDisposable
 
     /// <summary>Appends an entry under a new id.</summary>
     /// <inheritdoc cref="AppendAsync(EntryId, ReadOnlyMemory{byte})"/>
-    public async Task AppendAsync(ReadOnlyMemory<byte> entry) =>
-        await AppendAsync(new EntryId(Guid.NewGuid(), await NextAsync().ConfigureAwait(false)), entry).ConfigureAwait(false);
+    public Task AppendAsync(ReadOnlyMemory<byte> entry) => AdmitAsync(null, entry);
 
     /// <summary>Appends an entry, once for its id. Returns when it is on the disks of a majority.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
-    public async Task AppendAsync(EntryId id, ReadOnlyMemory<byte> entry)
+    public Task AppendAsync(EntryId id, ReadOnlyMemory<byte> entry) => AdmitAsync(id, entry);
+
+    private Task<AppliedEntry> AdmitAsync(EntryId? id, ReadOnlyMemory<byte> entry) =>
+        _admission.AppendAsync(id, entry.Length, deadline => SendAsync(id, entry, deadline), CancellationToken.None);
+
+    private async Task<AppliedEntry> SendAsync(EntryId? given, ReadOnlyMemory<byte> entry, CancellationToken deadline)
     {
+        var id = given ?? new(Guid.NewGuid(), await NextAsync(deadline).ConfigureAwait(false));
         AppliedEntry applied;
         try
         {
-            applied = await AskAsync(CancellationToken.None).ConfigureAwait(false);
+            applied = await AskAsync(deadline).ConfigureAwait(false);
         }
         catch (RegisterException exception)
         {
-            applied = await RegisterRetry.AgainAsync(AskAsync, _timeout, _time, exception).ConfigureAwait(false);
+            applied = await RegisterRetry.AgainAsync(AskAsync, _timeout, _time, exception, deadline).ConfigureAwait(false);
         }
         if (applied.Admission == Admission.Expired)
             throw new UnknownOutcomeException(
                 $"Queue '{_slots.Name}': an event was tried so long that the log has forgotten whether an earlier attempt counted. "
                     + "If you send it again, subscribers may get it twice."
             );
+        return applied;
 
         async Task<AppliedEntry> AskAsync(CancellationToken token) =>
             await (await DriverAsync(token).ConfigureAwait(false)).AppendAsync(id, entry, token).ConfigureAwait(false);

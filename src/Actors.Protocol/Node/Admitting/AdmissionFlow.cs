@@ -1,53 +1,84 @@
-using Actors.Protocol.Register;
-
 namespace Actors.Protocol.Node.Admitting;
 
-/// <summary>Calls that wait in one line, such as those for the states of one grain type. Only its <see cref="AdmissionQueue"/> changes
-/// it.</summary>
+/// <summary>Calls that wait in one line, such as those for the states of one grain type.</summary>
 internal sealed class AdmissionFlow
 {
-    private static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Period = TimeSpan.FromSeconds(2),
+        BurstMax = TimeSpan.FromSeconds(5);
 
+    private readonly LinkedList<AdmissionCall> _started = [],
+        _fresh = [];
     private long _period;
-    private int _ended,
-        _endedBefore;
-    private TimeSpan _answeredUpTo,
+    private int _admitted,
+        _admittedBefore,
+        _burstCalls;
+    private TimeSpan _backloggedAt,
+        _answeredUpTo,
         _noQuorumAt;
+    private TimeSpan? _shedAt;
 
-    /// <summary>The calls that finish started work, and then all others.</summary>
-    public LinkedList<AdmissionCall>[] Lines { get; } =
-    [
-        [],
-        [],
-    ];
+    /// <summary>Calls that finish started work go first.</summary>
+    public AdmissionCall? Next => (_started.First ?? _fresh.First)?.Value;
 
-    public AdmissionCall? Next => (Lines[0].First ?? Lines[1].First)?.Value;
-
-    public Load Waiting { get; set; }
+    public Load Waiting { get; private set; }
 
     public Load Running { get; set; }
 
     /// <summary>The moving average of its values' sizes. A read counts with it, because its own size is unknown until it ends.</summary>
     public int UsualBytes { get; private set; }
 
-    public TimeSpan? ShedAt { get; set; }
+    /// <summary>How often the waiting calls have failed together for lack of a quorum.</summary>
+    public int Outages { get; private set; }
 
-    /// <summary>Whether a new call is hopeless: the flow has just shed another, its line is a second old, and more calls wait than
-    /// ended in the last 2 to 4 s. A burst may use its whole time, but under lasting overload a long line would only delay every
-    /// call.</summary>
-    public bool Sheds(TimeSpan now)
+    /// <summary>Lets a call wait. False if the call is shed.</summary>
+    /// <param name="isFull">Whether the flow has no room for another call.</param>
+    public bool TryAdd(AdmissionCall call, bool isFull, TimeSpan now)
     {
-        Turn(now);
-        return now - ShedAt < 2 * Period && now - Lines[1].First?.Value.ArrivedAt > Period / 2 && Waiting.Calls > _ended + _endedBefore;
+        if (isFull || (!call.FinishesWork && IsHopeless(call, now)))
+        {
+            _shedAt = now;
+            return false;
+        }
+        call.Place = (call.FinishesWork ? _started : _fresh).AddLast(call);
+        if (Waiting.Calls == 0)
+            (_backloggedAt, _burstCalls) = (now, 0);
+        Waiting = Waiting.With(call.Bytes);
+        if (now - _backloggedAt < BurstMax)
+            _burstCalls = Math.Max(_burstCalls, Waiting.Calls);
+        return true;
     }
 
-    public void OnEnded(AdmissionCall call, TimeSpan now)
+    /// <summary>Takes a call out of the line. False if the call does not wait.</summary>
+    public bool Remove(AdmissionCall call)
+    {
+        if (call.Place is not { } place)
+            return false;
+        place.List!.Remove(place);
+        (call.Place, Waiting) = (null, Waiting.Without(call.Bytes));
+        return true;
+    }
+
+    /// <summary>A call that has waited for too long, and must be shed; null if there is none.</summary>
+    public AdmissionCall? FindLate(TimeSpan now)
+    {
+        var late = (_started.First?.Value.ExpiresAt <= now ? _started : _fresh).First?.Value;
+        if (late is null || late.ExpiresAt > now)
+            return null;
+        _shedAt = now;
+        return late;
+    }
+
+    public void OnAdmitted(AdmissionCall call, TimeSpan now)
     {
         Turn(now);
-        _ended++;
+        _admitted++;
+        call.AdmittedAt = now;
+    }
+
+    public void OnEnded(AdmissionCall call)
+    {
         if (call.IsAnswered && call.AdmittedAt > _answeredUpTo)
             _answeredUpTo = call.AdmittedAt;
-        OnSize(call.Bytes);
     }
 
     /// <summary>A call has found no quorum. Returns whether the calls that wait would find none either: it is the first such call of its
@@ -58,20 +89,38 @@ internal sealed class AdmissionFlow
         if (call.AdmittedAt < _noQuorumAt)
             return false;
         _noQuorumAt = now;
-        return _answeredUpTo <= call.AdmittedAt;
+        if (_answeredUpTo > call.AdmittedAt)
+            return false;
+        Outages++;
+        return true;
     }
 
+    /// <summary>Any thread may call this: a lost sample does no harm.</summary>
     public void OnSize(int bytes)
     {
         if (bytes > 0)
             UsualBytes = UsualBytes == 0 ? bytes : UsualBytes + ((bytes - UsualBytes) / 16);
     }
 
+    /// <summary>A burst may use its whole time. Under lasting overload, a long line would only delay every call and the recovery, so the
+    /// line is kept to the work of 2 to 4 s.</summary>
+    private bool IsHopeless(AdmissionCall call, TimeSpan now)
+    {
+        Turn(now);
+        var (moved, age) = (_admitted + _admittedBefore, now - _backloggedAt);
+        if (Waiting.Calls <= moved || !(now - _fresh.First?.Value.ArrivedAt > Period / 2))
+            return false;
+        var keepsGrowing = age > 2 * BurstMax && Waiting.Calls > 1.25 * _burstCalls;
+        var wouldExpire = age > BurstMax && Waiting.Calls > moved * ((call.ExpiresAt - now) / Period);
+        // A line that stands still waits for nodes that restart. Its speed tells nothing.
+        return now - _shedAt < 2 * Period || (moved > 0 && (keepsGrowing || wouldExpire));
+    }
+
     private void Turn(TimeSpan now)
     {
         var period = now.Ticks / Period.Ticks;
         if (period != _period)
-            (_endedBefore, _ended, _period) = (period == _period + 1 ? _ended : 0, 0, period);
+            (_admittedBefore, _admitted, _period) = (period == _period + 1 ? _admitted : 0, 0, period);
     }
 }
 
@@ -81,37 +130,4 @@ internal readonly record struct Load(int Calls, long Bytes)
     public Load With(int bytes) => new(Calls + 1, Bytes + bytes);
 
     public Load Without(int bytes) => new(Calls - 1, Bytes - bytes);
-}
-
-/// <summary>One call of the application, with all its rounds and parts.</summary>
-/// <param name="flow">Its flow.</param>
-/// <param name="bytes">The size of what it writes; 0 for a read.</param>
-/// <param name="waitMax">How long it may wait: the same for all calls of a flow.</param>
-/// <param name="finishesWork">Whether it goes first, as the write of a grain that has just read.</param>
-internal class AdmissionCall(AdmissionFlow flow, int bytes, TimeSpan waitMax, bool finishesWork = false)
-{
-    public AdmissionFlow Flow => flow;
-
-    /// <summary>The size of its value. A read may set it before it leaves.</summary>
-    public int Bytes { get; set; } = bytes;
-
-    public bool FinishesWork => finishesWork;
-
-    public TimeSpan ArrivedAt { get; set; }
-
-    public TimeSpan ExpiresAt => ArrivedAt + waitMax;
-
-    public TimeSpan AdmittedAt { get; set; }
-
-    /// <summary>Whether its end shows that a quorum answers.</summary>
-    public bool IsAnswered { get; set; } = true;
-
-    /// <summary>What it takes of the window.</summary>
-    public int Charge { get; set; }
-
-    /// <summary>A large value travels in parts, one after the other.</summary>
-    public int Steps => 1 + (Bytes / RegisterValue.MaxBytes);
-
-    /// <summary>Its place in its line; null unless it waits.</summary>
-    public LinkedListNode<AdmissionCall>? Place { get; set; }
 }

@@ -38,17 +38,13 @@ internal sealed class AdmissionQueue(long waitingBytesMax)
     public bool TryEnqueue(AdmissionCall call, TimeSpan now)
     {
         var flow = call.Flow;
-        if ((IsFull(Waiting, 1) && IsFull(flow.Waiting, _backlogged.Count)) || (!call.FinishesWork && flow.Sheds(now)))
-        {
-            flow.ShedAt = now;
-            return false;
-        }
         // Memory first, so that a failed allocation changes nothing.
-        var place = new LinkedListNode<AdmissionCall>(call);
-        if (flow.Waiting.Calls == 0)
+        _backlogged.EnsureCapacity(_backlogged.Count + 1);
+        if (!flow.TryAdd(call, IsFull(Waiting, 1) && IsFull(flow.Waiting, _backlogged.Count), now))
+            return false;
+        if (flow.Waiting.Calls == 1)
             _backlogged.Add(flow);
-        flow.Lines[call.FinishesWork ? 0 : 1].AddLast(call.Place = place);
-        (Waiting, flow.Waiting) = (Waiting.With(call.Bytes), flow.Waiting.With(call.Bytes));
+        Waiting = Waiting.With(call.Bytes);
         return true;
     }
 
@@ -56,7 +52,7 @@ internal sealed class AdmissionQueue(long waitingBytesMax)
     public void Leave(AdmissionCall call, TimeSpan now)
     {
         _window.OnEnded(call, IsWindowFull, now);
-        call.Flow.OnEnded(call, now);
+        call.Flow.OnEnded(call);
         (Running, call.Flow.Running) = (Running.Without(call.Charge), call.Flow.Running.Without(call.Charge));
     }
 
@@ -78,10 +74,8 @@ internal sealed class AdmissionQueue(long waitingBytesMax)
     public AdmissionCall? ShedNext(TimeSpan now)
     {
         foreach (var flow in _backlogged)
-        foreach (var line in flow.Lines)
-            if (line.First?.Value is { } call && call.ExpiresAt <= now)
+            if (flow.FindLate(now) is { } call)
             {
-                flow.ShedAt = now;
                 Withdraw(call);
                 return call;
             }
@@ -91,10 +85,9 @@ internal sealed class AdmissionQueue(long waitingBytesMax)
     /// <summary>Takes a call out of its line. False if it does not wait.</summary>
     public bool Withdraw(AdmissionCall call)
     {
-        if (call.Place is not { } place)
+        if (!call.Flow.Remove(call))
             return false;
-        place.List!.Remove(place);
-        (call.Place, Waiting, call.Flow.Waiting) = (null, Waiting.Without(call.Bytes), call.Flow.Waiting.Without(call.Bytes));
+        Waiting = Waiting.Without(call.Bytes);
         if (call.Flow.Waiting.Calls == 0)
             _backlogged.Remove(call.Flow);
         return true;
@@ -108,7 +101,8 @@ internal sealed class AdmissionQueue(long waitingBytesMax)
 
     private void Admit(AdmissionCall call, TimeSpan now)
     {
-        (call.AdmittedAt, call.Charge) = (now, Math.Min(call.Bytes > 0 ? call.Bytes : call.Flow.UsualBytes, RegisterValue.MaxBytes));
+        call.Flow.OnAdmitted(call, now);
+        call.Charge = Math.Min(call.Bytes > 0 ? call.Bytes : call.Flow.UsualBytes, RegisterValue.MaxBytes);
         (Running, call.Flow.Running) = (Running.With(call.Charge), call.Flow.Running.With(call.Charge));
     }
 }

@@ -6,14 +6,10 @@ namespace Actors.Protocol.Node.Proposing;
 /// means only that a node is skipped. It never counts as an answer.</summary>
 internal sealed class Peer(string node, int index, ProposerOptions options)
 {
-    private readonly Queue<Envelope> _queue = new();
-    private readonly List<Envelope> _taken = [];
     private readonly List<Batch> _underWay = [];
     private readonly BatchLimits _limits = new(options);
     private TimeSpan _nextProbe;
     private TimeSpan? _answeredAt;
-    private long _queuedBytes;
-    private int _hints;
     private bool _isUrgent,
         _isPressing;
 
@@ -22,9 +18,11 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     public bool Suspected { get; private set; }
 
     /// <summary>Whether a hint queues. Then a batch will leave after now, because hints never become stale.</summary>
-    public bool HasHint => _hints > 0;
+    public bool HasHint => Outbox.HasHint;
 
     public RoundTrips RoundTrips { get; private init; } = new(options);
+
+    private Outbox Outbox => field ??= new(_limits);
 
     /// <summary>The same node in the next epoch. Its speed, its last answer and the decisions that it has not been told yet stay valid. All
     /// other messages that queue for it belong to the old epoch, and are dropped.</summary>
@@ -40,7 +38,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
             _nextProbe = _nextProbe,
             _answeredAt = _answeredAt,
         };
-        foreach (var (operation, acceptor, hint, postedAt) in _queue)
+        foreach (var (operation, acceptor, hint, postedAt) in Outbox.Clear())
             if (operation is null && (hint.Message is not Learn || keeps(hint.Key)))
                 // Its store may be another one now, which has no votes of the old epoch.
                 moved.Enqueue(
@@ -71,23 +69,23 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>Queues a message for the next batch. A hint, which belongs to no operation, does not cause a batch.</summary>
     public void Enqueue(Envelope envelope)
     {
-        Add(envelope);
+        Outbox.Add(envelope);
         _isUrgent |= envelope.Operation is not null;
         _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsPrepared: false } };
     }
 
     /// <summary>Sends the queued hints now, even if no other message goes with them.</summary>
-    public void Hurry() => _isUrgent = _queue.Count > 0;
+    public void Hurry() => _isUrgent = Outbox.Count > 0;
 
     /// <summary>The next batch to send; null if none is due or if enough are under way. What queues meanwhile travels together.</summary>
     public Batch? TryTake(TimeSpan now)
     {
         if (!_isUrgent || _underWay.Count >= (Suspected ? 1 : options.BatchesUnderWayMax))
             return null;
-        if (_underWay.Count > 0 && !_isPressing && !_limits.AreWorthAnother(_queue.Count, _queuedBytes))
+        if (_underWay.Count > 0 && !_isPressing && !_limits.AreWorthAnother(Outbox.Count, Outbox.Bytes))
             return null;
-        var envelopes = Take();
-        _isUrgent = _queue.Count > 0;
+        var envelopes = Outbox.Take();
+        _isUrgent = Outbox.Count > 0;
         _isPressing &= _isUrgent;
         if (envelopes.Length == 0)
             return null;
@@ -116,20 +114,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     }
 
     /// <summary>Puts messages for whose replies an answer had no room in front of the queue.</summary>
-    public void Return(ReadOnlySpan<Envelope> unanswered)
-    {
-        var waiting = _queue.ToArray();
-        _queue.Clear();
-        foreach (var envelope in unanswered)
-        {
-            if (envelope.IsStale)
-                continue;
-            Add(envelope);
-            _isUrgent = true;
-        }
-        foreach (var envelope in waiting)
-            _queue.Enqueue(envelope);
-    }
+    public void Return(ReadOnlySpan<Envelope> unanswered) => _isUrgent |= Outbox.Return(unanswered);
 
     /// <summary>How far away it is. A node that is late is at least as far as it has kept this one waiting.</summary>
     public TimeSpan Distance(TimeSpan now) =>
@@ -148,12 +133,10 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         Suspected = true;
         _nextProbe = now + options.ProbeInterval;
         _limits.Halve();
-        var dropped = _queue.ToArray();
+        var dropped = Outbox.Clear();
         foreach (var envelope in dropped)
             if (!envelope.IsStale)
                 envelope.Operation?.OnDropped(envelope.Acceptor);
-        _queue.Clear();
-        (_queuedBytes, _hints) = (0, 0);
         _isUrgent = _isPressing = false;
         return dropped;
     }
@@ -163,30 +146,4 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
 
     /// <summary>For how long it has owed an answer and given none. A batch may be lost while the node answers others.</summary>
     private TimeSpan Silence(TimeSpan now) => now - (_answeredAt > _underWay[0].SentAt ? _answeredAt.Value : _underWay[0].SentAt);
-
-    private void Add(Envelope envelope)
-    {
-        _queue.Enqueue(envelope);
-        _queuedBytes += envelope.Bytes;
-        _hints += envelope.Operation is null ? 1 : 0;
-        envelope.Operation?.OnQueued(envelope.Acceptor);
-    }
-
-    private Envelope[] Take()
-    {
-        var bytes = 0;
-        while (_queue.TryPeek(out var envelope) && _limits.Admit(_taken.Count, bytes, envelope.Bytes))
-        {
-            _queue.Dequeue();
-            _queuedBytes -= envelope.Bytes;
-            _hints -= envelope.Operation is null ? 1 : 0;
-            if (envelope.IsStale)
-                continue;
-            _taken.Add(envelope);
-            bytes += envelope.Bytes;
-        }
-        var envelopes = _taken.ToArray();
-        _taken.Clear();
-        return envelopes;
-    }
 }

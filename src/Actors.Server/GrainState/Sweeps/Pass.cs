@@ -88,7 +88,11 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
         foreach (var some in logs.Chunk(AtOnce))
         {
             token.ThrowIfCancellationRequested();
+            var began = Elapsed;
             await Task.WhenAll(some.Select(TryAsync)).WaitAsync(token);
+            // Slow answers mean that callers queue. The pass leaves them half of its time; longer waits are outages.
+            if (!isUrgent && Elapsed - began is { TotalSeconds: > 0.5 and < 5 } busy)
+                await Task.Delay(busy, time, token);
             await PayAsync(some.Length * LogBytes);
         }
 

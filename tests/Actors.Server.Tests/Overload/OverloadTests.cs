@@ -1,10 +1,14 @@
 using System.Collections.Concurrent;
 using Actors.Infrastructure;
+using Actors.Log;
+using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Protocol.Node.Admitting;
 using Actors.Protocol.Register;
+using Actors.Server.Diagnostics;
 using Actors.Server.Http;
 using Actors.Server.Node;
+using Actors.Server.Overload;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
@@ -28,12 +32,13 @@ public sealed class OverloadTests
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_call_that_waits_too_long_is_never_sent_and_callers_and_operators_learn_why()
     {
-        var watch = new OverloadWatch(Options.Create(new SiloOptions { SiloName = "n1" }), _time);
-        watch.Watch(_gate);
+        var counts = new AdmissionCounts(Options.Create(new SiloOptions { SiloName = "n1" }), _time);
+        var watch = new OverloadWatch(counts, () => new NoNodes(), _time);
+        counts.Watch(_gate);
         var waiting = Full(isDefault: true).CallAsync(Key, null, default);
         Assert.Empty(await watch.FindProblemsAsync(default));
 
-        _time.Advance(TimeSpan.FromSeconds(15));
+        _time.Advance(TimeSpan.FromSeconds(23));
 
         await using var services = new ServiceCollection().AddSerializer().BuildServiceProvider();
         var wire = services.GetRequiredService<Serializer>();
@@ -102,7 +107,7 @@ public sealed class OverloadTests
     [Theory(Timeout = Hang.AfterMs)]
     [InlineData("n1")]
     [InlineData("web")]
-    public async Task States_take_turns_at_a_full_gate_and_locks_pass_it(string silo)
+    public async Task States_logs_and_maps_take_turns_at_a_full_gate_and_locks_pass_it(string silo)
     {
         await using var nodes = new NodeSet(1);
         await nodes.StartAsync(
@@ -130,13 +135,56 @@ public sealed class OverloadTests
                 .Range(0, 50)
                 .Select(key => storage.WriteStateAsync("count", GrainId.Create("cart", $"{key}"), new GrainState<int>(key)))
         );
+        Assert.NotEqual(0, Interlocked.Exchange(ref waits, 0));
+
+        await using var log = services.GetRequiredService<IRegisters>().Log<int>("orders");
+        await Task.WhenAll(Enumerable.Range(0, 20).Select(entry => log.AppendAsync(entry)));
+        Assert.NotEqual(0, Interlocked.Exchange(ref waits, 0));
+
+        await using var map = new KeyValueMap(services.GetRequiredService<IRegisters>());
+        await Task.WhenAll(Enumerable.Range(0, 20).Select(key => map.SetAsync($"{key}", [1])));
         Assert.NotEqual(0, waits);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_call_that_runs_out_of_time_after_its_wait_is_unknown_and_not_shed()
+    {
+        Full(isDefault: true);
+        var lane = new AdmissionLane(_gate, new(TimeSpan.FromSeconds(10), IsDefault: false), "Log 'orders'");
+        var (first, sent) = (new TaskCompletionSource(), new TaskCompletionSource());
+        _ = lane.RunAsync(0, _ => first.Task, finishesWork: false);
+        var second = lane.RunAsync(0, HangAsync, finishesWork: false);
+        _time.Advance(TimeSpan.FromSeconds(3));
+        first.SetResult();
+        await sent.Task;
+        _time.Advance(TimeSpan.FromSeconds(7));
+        Assert.False((await Assert.ThrowsAsync<UnknownOutcomeException>(() => second)).IsOverloaded);
+
+        Task HangAsync(CancellationToken deadline)
+        {
+            sent.SetResult();
+            return Task.Delay(Timeout.Infinite, deadline);
+        }
+    }
+
+    [Theory]
+    [InlineData(9, 1, "the disk. Time spent in synced writes: n2 90 %.")]
+    [InlineData(1, 8, "the processor: the disks keep up, and n2 uses 80 %")]
+    [InlineData(1, 1, "do not answer in time: n3")]
+    public void The_bottleneck_is_named_with_its_node(int writing, int computing, string cause)
+    {
+        var idle = new NodeFigures(default, null, [], 0, 0, 0, 0, [], 0, default, 0, 0, 0, 0, 0, null, 3);
+        var later = idle with { Uptime = TimeSpan.FromSeconds(10) };
+        var busy = later with { StoreWriteTime = TimeSpan.FromSeconds(writing), ProcessorTime = TimeSpan.FromSeconds(computing) };
+        Assert.Contains(cause, Bottleneck.Between(Reports(idle, idle, idle), Reports(later, busy, null), ("web", 0.1)).Cause);
+
+        static NodeReport[] Reports(params NodeFigures?[] nodes) => [.. nodes.Select((each, i) => new NodeReport($"n{i + 1}", null, each))];
     }
 
     /// <summary>Registers with as many unanswered calls as may run.</summary>
     private RegisterAdmission Full(bool isDefault)
     {
-        var registers = new RegisterAdmission(_gate, TimeSpan.FromSeconds(10), isDefault, SendAsync, isKnown: _ => false);
+        var registers = new RegisterAdmission(_gate, new(TimeSpan.FromSeconds(10), isDefault), SendAsync, isKnown: _ => false);
         for (var i = 0; i < AdmissionQueue.RunningMax; i++)
             _ = registers.CallAsync(Key, null, default);
         return registers;
@@ -147,5 +195,13 @@ public sealed class OverloadTests
         var answer = new TaskCompletionSource<Outcome>();
         _sent.Enqueue((timeout, answer));
         return answer.Task;
+    }
+
+    private sealed class NoNodes : IClusterFigures
+    {
+        public IReadOnlyList<string> Guests => [];
+
+        public Task<IReadOnlyList<NodeReport>> AskAsync(CancellationToken cancellationToken) =>
+            Task.FromResult<IReadOnlyList<NodeReport>>([]);
     }
 }
