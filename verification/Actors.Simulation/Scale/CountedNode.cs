@@ -49,9 +49,8 @@ internal sealed class CountedNode : ILogRegisters
     private readonly SeededRandom _random;
     private readonly CountedStore _store = new();
     private readonly AcceptorEngine _acceptors;
-    private readonly ProposerEngine _proposer;
+    private readonly TimedProposer _proposer;
     private readonly Dictionary<Cost, long> _counts = [];
-    private TimeSpan? _timer;
 
     /// <param name="name">Its name.</param>
     /// <param name="layout">The cluster.</param>
@@ -61,7 +60,8 @@ internal sealed class CountedNode : ILogRegisters
     {
         (_name, _layout, _events, _nodes, _random) = (name, layout, events, nodes, new SeededRandom(1, name));
         _acceptors = new AcceptorEngine(_store, new StoreMark(1, 0), layout.Epoch);
-        _proposer = new ProposerEngine(layout, new ProposerIds(name, 1, _random), new ProposerOptions(), _random);
+        var engine = new ProposerEngine(layout, new ProposerIds(name, 1, _random), new ProposerOptions(), _random);
+        _proposer = new(engine, events, batch => events.After(Latency, () => Deliver(batch)));
     }
 
     public long this[Cost cost] =>
@@ -78,19 +78,19 @@ internal sealed class CountedNode : ILogRegisters
     Random ILogRegisters.Random => _random;
 
     public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
-        CallAsync(caller => _proposer.Propose(caller, key.Key, proposal, Timeout, _events.Now, key));
+        CallAsync((engine, caller) => engine.Propose(caller, key.Key, proposal, Timeout, _events.Now, key));
 
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
-        CallAsync(caller => _proposer.Read(caller, key, Timeout, _events.Now));
+        CallAsync((engine, caller) => engine.Read(caller, key, Timeout, _events.Now));
 
     Task<Outcome> ILogRegisters.ReadLastAsync(SlotKey log, CancellationToken cancellationToken) =>
-        CallAsync(caller => _proposer.ReadLast(caller, log, Timeout, _events.Now));
+        CallAsync((engine, caller) => engine.ReadLast(caller, log, Timeout, _events.Now));
 
     public long FloorOf(SlotKey log) => TrimmedSlot.FloorOf(_store.Read(log.FloorKey));
 
-    public void TrimSoon(SlotKey below) => Run(() => _proposer.Trim(below, _events.Now));
+    public void TrimSoon(SlotKey below) => _proposer.Run(engine => engine.Trim(below, _events.Now));
 
-    void ILogRegisters.TrimRecent(SlotKey below, int slots) => Run(() => _proposer.TrimRecent(below, slots, _events.Now));
+    void ILogRegisters.TrimRecent(SlotKey below, int slots) => _proposer.Run(engine => engine.TrimRecent(below, slots, _events.Now));
 
     public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
@@ -99,40 +99,18 @@ internal sealed class CountedNode : ILogRegisters
 
     public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
-    private Task<Outcome> CallAsync(Action<Caller> begin)
+    private Task<Outcome> CallAsync(Action<ProposerEngine, Caller> begin)
     {
         var answer = new TaskCompletionSource<Outcome>();
-        Run(() => begin(new Asked(outcome => _events.After(TimeSpan.Zero, () => answer.SetResult(outcome)))));
+        _proposer.Run(engine => begin(engine, new Asked(outcome => _events.After(TimeSpan.Zero, () => answer.SetResult(outcome)))));
         return answer.Task;
-    }
-
-    private void Run(Action call)
-    {
-        call();
-        while (_proposer.TakeEffects() is { } effects)
-        {
-            foreach (var (caller, outcome) in effects.Completions)
-                caller.Complete(outcome);
-            foreach (var batch in effects.Batches)
-                _events.After(Latency, () => Deliver(batch));
-        }
-        if (_proposer.NextTimer is not { } due || due >= _timer)
-            return;
-        _timer = due;
-        _events.At(due, () =>
-        {
-            if (_timer != due)
-                return;
-            _timer = null;
-            Run(() => _proposer.OnTimer(_events.Now));
-        });
     }
 
     private void Deliver(Batch batch)
     {
         var request = new AcceptorRequest(_name, batch.Seen, batch.Heard, batch.Messages) { Epoch = batch.Epoch };
         var result = _nodes[batch.NodeIndex].Answer(request);
-        _events.After(Latency, () => Run(() => _proposer.OnReplies(batch, result.Replies, result.Mark, _events.Now)));
+        _events.After(Latency, () => _proposer.Run(engine => engine.OnReplies(batch, result.Replies, result.Mark, _events.Now)));
     }
 
     private AcceptorResult Answer(AcceptorRequest request)

@@ -1,0 +1,51 @@
+using Actors.Protocol.Node.Identity;
+using Actors.Simulation.Worlds;
+
+namespace Actors.Simulation.Overload;
+
+/// <summary>A rule of admission control that is taken out.</summary>
+internal enum OverloadSabotage
+{
+    None,
+
+    /// <summary>Every call runs at once.</summary>
+    NoAdmission,
+
+    /// <summary>Acceptors take requests in the order of their arrival.</summary>
+    NoFairness,
+}
+
+/// <summary>Nodes with slow disks, and guests whose callers do not wait for answers.</summary>
+internal sealed class OverloadWorld
+{
+    /// <param name="disks">The bytes a second of each node. Three of the nodes keep each register.</param>
+    public OverloadWorld(int seed, double[] disks, OverloadSabotage sabotage = default)
+    {
+        (Random, Sabotage) = (new(seed, "overload"), sabotage);
+        Layout = new(disks.Select((_, index) => $"n{index + 1}"), 3, epoch: 1, FormatRange.Present.Max);
+        Nodes = [.. disks.Select(speed => new SlowNode(Layout, Events, speed))];
+    }
+
+    public EventQueue Events { get; } = new();
+
+    public SeededRandom Random { get; }
+
+    public OverloadSabotage Sabotage { get; }
+
+    public ClusterLayout Layout { get; }
+
+    public IReadOnlyList<SlowNode> Nodes { get; }
+
+    /// <summary>Makes calls at random moments from now on: a Poisson process.</summary>
+    public void Offer(double perSecond, int seconds, Action call)
+    {
+        for (var at = 0.0; at < seconds; at -= Math.Log(1 - Random.NextDouble()) / perSecond)
+            Events.After(TimeSpan.FromSeconds(at), call);
+    }
+
+    public void Run(int seconds)
+    {
+        var end = Events.Now + TimeSpan.FromSeconds(seconds);
+        while (Events.Step(end)) { }
+    }
+}
