@@ -4,6 +4,7 @@ using Actors.Bench.Backups;
 using Actors.Bench.Feeds;
 using Actors.Bench.Growth;
 using Actors.Bench.Inheritance;
+using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Results;
@@ -158,6 +159,14 @@ internal sealed class App(TextWriter output, TextWriter error)
             return await ReportAsync(
                 new FeedRun(fed, settings, progress).RunAsync,
                 result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
+                json,
+                cancellationToken
+            );
+        if (_options.Instead.Overload(parsed) is var (parts, systems))
+            return await ReportAsync(
+                new OverloadRun(parts, systems, settings, progress).RunAsync,
+                result =>
+                    Tables.Write(Tables.Create([.. OverloadResult.Columns, "reached"], result.Rows.Select(row => row.Cells())), output),
                 json,
                 cancellationToken
             );

@@ -7,6 +7,7 @@ using Actors.Bench.Cold;
 using Actors.Bench.Grains;
 using Actors.Bench.Heavy;
 using Actors.Bench.Maps;
+using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Reminders;
 using Actors.Bench.Starts;
@@ -89,6 +90,16 @@ internal sealed class InsteadOptions
         "no",
         GrowMax
     );
+
+    private readonly Option<string[]> _overload = OptionKinds.Names(
+        "--overload",
+        "P",
+        "Instead: offer more calls than the cluster can take, and compare the goodput with the capacity.",
+        NamesOf<OverloadPart>(),
+        ArgumentArity.ZeroOrMore
+    );
+
+    private readonly Option<string[]> _on = OptionKinds.Names("--on", "S", "The systems that --overload measures.", OverloadResult.Systems);
 
     private readonly Option<bool> _grains = new("--grains")
     {
@@ -191,6 +202,8 @@ internal sealed class InsteadOptions
             _soak,
             _scale,
             _feed,
+            _overload,
+            _on,
             _grains,
             _tls,
             _storage,
@@ -236,6 +249,12 @@ internal sealed class InsteadOptions
 
     /// <summary>How many states a feed lists; null to compare systems.</summary>
     public int? Feed(ParseResult parsed) => parsed.GetValue(_feed);
+
+    /// <summary>What to overload; null to compare systems.</summary>
+    public (OverloadPart[] Parts, string[] Systems)? Overload(ParseResult parsed) =>
+        parsed.GetResult(_overload) is { Implicit: false }
+            ? (Chosen<OverloadPart>(parsed.GetValue(_overload)), parsed.GetValue(_on) is [_, ..] some ? some : OverloadResult.Systems)
+            : null;
 
     /// <summary>The run that compares something else than systems; null if none was asked for.</summary>
     /// <param name="parsed">The command line.</param>

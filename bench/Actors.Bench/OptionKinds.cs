@@ -8,13 +8,19 @@ namespace Actors.Bench;
 internal static class OptionKinds
 {
     /// <summary>An option that takes some of several names, all by default.</summary>
-    public static Option<string[]> Names(string name, string help, string description, IReadOnlyList<string> names)
+    public static Option<string[]> Names(
+        string name,
+        string help,
+        string description,
+        IReadOnlyList<string> names,
+        ArgumentArity? arity = null
+    )
     {
         var option = new Option<string[]>(name)
         {
             Description = $"{description} [default: all]",
             HelpName = string.Join('|', names),
-            Arity = ArgumentArity.OneOrMore,
+            Arity = arity ?? ArgumentArity.OneOrMore,
         };
         option.AcceptOnlyFromAmong([.. names]);
         return option;

@@ -35,6 +35,11 @@ internal sealed class BenchmarkPage(string docs)
                 files[$"{plot.Name}.svg"] = picture;
                 parts.Add($"![{plot.Title}: latency and throughput of each system]({Folder}/{plot.Name}.svg)");
             }
+            if (section.Picture?.Invoke(lines) is var (title, svg))
+            {
+                files[$"{section.Name}.svg"] = svg;
+                parts.Add($"![{title}]({Folder}/{section.Name}.svg)");
+            }
             page = Replace(page, section.Name, string.Join("\n\n", [.. parts, section.Figures(lines), origin]));
         }
         var folder = Directory.CreateDirectory(Path.Combine(docs, Folder));

@@ -9,6 +9,7 @@ using Actors.Bench.Growth;
 using Actors.Bench.Heavy;
 using Actors.Bench.Inheritance;
 using Actors.Bench.Maps;
+using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Recovery;
 using Actors.Bench.Reminders;
@@ -60,7 +61,17 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Sized<SoakResult>("soak", 1_000_000, result => Table(result.Figures(), result.Rows())),
         Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
         Sized<FeedResult>("feed", 1_000_000, result => Table(result.Figures(), result.Rows())),
+        Overload("bursts"),
+        Overload("features"),
+        Overload("processor") with
+        {
+            Picture = lines => (GoodputPlot.Title, $"{GoodputPlot.Draw(OverloadOf(lines))}"),
+        },
+        Overload("disk"),
     ];
+
+    /// <summary>Draws a section without rounds from its lines of JSON; null if the section has no picture.</summary>
+    public Func<string[], (string Title, string Svg)>? Picture { get; init; }
 
     public string FileName => $"{Name}.jsonl";
 
@@ -74,6 +85,13 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
 
     private static Section Sized<T>(string name, int size, Func<T, string> figures) =>
         new(name, [$"--{name}", $"{size}"], lines => figures(JsonSerializer.Deserialize<T>(lines.Single())!));
+
+    private static Section Overload(string part) =>
+        new($"overload-{part}", ["--overload", part], lines =>
+            Table(OverloadResult.Columns, OverloadOf(lines).Rows.Select(row => row.Cells()))
+        );
+
+    private static OverloadResult OverloadOf(string[] lines) => JsonSerializer.Deserialize<OverloadResult>(lines.Single())!;
 
     private static Section States(int count) =>
         Sized<StatesResult>("states", count, result => Table(StatesTable.Figures(result), StatesTable.Rows(result)));

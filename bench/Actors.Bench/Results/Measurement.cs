@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Actors.Bench.Load;
+using Actors.Bench.Overload;
 
 namespace Actors.Bench.Results;
 
@@ -35,6 +36,11 @@ internal sealed record Measurement(
 {
     /// <summary>The answer to an order that measures nothing.</summary>
     public static readonly Measurement None = new(0, "", "", 0);
+
+    public OpenLoopResult? OpenLoop { get; init; }
+
+    /// <inheritdoc cref="OverloadRow.Lost"/>
+    public string? Lost { get; init; }
 
     /// <summary>What every load gives.</summary>
     /// <param name="round">Which round, from 0.</param>

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Actors.Bench.Load;
+using Actors.Bench.Overload;
 using Actors.Bench.Results;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -51,6 +52,8 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.Begin begin => Open.BeginAsync(begin, cancellationToken),
             SiloOrder.End => Open.EndAsync(),
             SiloOrder.Work work => Work.RunAsync(work, cancellationToken),
+            SiloOrder.Saturate closed => services.GetRequiredService<SiloOverload>().RunAsync(closed, cancellationToken),
+            SiloOrder.Offer open => services.GetRequiredService<SiloOverload>().RunAsync(open, cancellationToken),
             _ => throw new UnreachableException(),
         };
 

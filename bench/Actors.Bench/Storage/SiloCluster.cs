@@ -45,6 +45,12 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <summary>The disk of <see cref="Faulty"/>; null for an ordinary one.</summary>
     public SlowDisk? Disk { get; init; }
 
+    /// <summary>Limits the bandwidth of all disks; null for ordinary ones.</summary>
+    public SlowDisk? NarrowDisks { get; init; }
+
+    /// <inheritdoc cref="SiloSettings.Overloaded"/>
+    public string? Overloaded { get; init; }
+
     /// <summary>The places of the silos; null for loopback.</summary>
     public DelayedNetwork? Network { get; init; }
 
@@ -57,7 +63,12 @@ internal sealed record SiloCluster(string Program) : IServers
     public int First => Layout == Layout.Guests ? SiloSettings.Count : 0;
 
     public IReadOnlyList<ServerSpec> Servers(string directory) =>
-        [.. Enumerable.Range(0, Count).Select(silo => silo < First ? Server(directory, silo) : Application(directory, silo))];
+        [
+            .. Enumerable
+                .Range(0, Count)
+                .Select(silo => silo < First ? Server(directory, silo) : Application(directory, silo))
+                .Select(server => NarrowDisks?.Under(server, isNarrow: true) ?? server),
+        ];
 
     /// <summary>Starts the silos, and waits until each knows the others.</summary>
     public async Task<RunningSystem> StartAsync(string directory, CancellationToken cancellationToken)
@@ -160,9 +171,13 @@ internal sealed record SiloCluster(string Program) : IServers
             HasTransactions = HasTransactions,
             HasWork = HasWork,
             Joins = joins,
+            Overloaded = Overloaded,
         };
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);
+        // A heap of 1.5 GiB, as in a container of 2 GiB.
+        if (Overloaded is not null)
+            server = server with { Program = "env", Arguments = ["DOTNET_GCHeapHardLimit=0x60000000", server.Program, .. arguments] };
         if (node == Faulty && Disk is not null)
             server = Disk.Under(server);
         server = Limit?.Around(server) ?? server;

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Actors.Bench.Load;
+using Actors.Bench.Overload;
 
 namespace Actors.Bench.Storage;
 
@@ -18,6 +19,8 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(Begin), nameof(Begin))]
 [JsonDerivedType(typeof(End), nameof(End))]
 [JsonDerivedType(typeof(Work), nameof(Work))]
+[JsonDerivedType(typeof(Saturate), nameof(Saturate))]
+[JsonDerivedType(typeof(Offer), nameof(Offer))]
 internal abstract record SiloOrder
 {
     /// <summary>The processes whose CPU time counts, that of the callers included; null to measure none.</summary>
@@ -61,6 +64,12 @@ internal abstract record SiloOrder
 
     /// <summary>Ends those writes, and measures them.</summary>
     public sealed record End : SiloOrder;
+
+    /// <summary>Makes calls in a closed loop.</summary>
+    public sealed record Saturate(CallKind Kind, int Bytes, int Callers, LoadTimes Times) : SiloOrder;
+
+    /// <summary>Makes calls in an <see cref="OpenLoop"/>.</summary>
+    public sealed record Offer(CallKind Kind, int Bytes, int Calls, TimeSpan Time) : SiloOrder;
 
     /// <summary>Carries out some work, or a step that prepares it.</summary>
     /// <param name="Step">Which.</param>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
+using Actors.Bench.Overload;
 using Actors.Bench.Results;
 using Actors.Bench.Systems.Actors;
 using Actors.Server.Hosting;
@@ -51,6 +52,8 @@ internal static class SiloProcess
                     PostgresServers.AddStorage(silo, storage);
                 if (settings.HasTransactions)
                     silo.UseTransactions();
+                if (settings.Overloaded is not null)
+                    SiloOverload.Add(silo, settings);
                 if (!settings.Sweeps)
                     silo.Configure<WriteOnceOptions>(options => options.SweepInterval = TimeSpan.FromDays(1));
             }

@@ -27,6 +27,9 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
     /// <summary>Whether it is a fourth node, which waits to be added.</summary>
     public bool Joins { get; init; }
 
+    /// <summary>The storage that <c>--overload</c> measures; null in other runs.</summary>
+    public string? Overloaded { get; init; }
+
     public bool IsGuest => Node >= Count && !Joins;
 
     public static int PortOf(int node) => BasePort + (node * PortsPerSilo);

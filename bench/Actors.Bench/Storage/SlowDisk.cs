@@ -2,7 +2,7 @@ using Actors.Bench.Systems;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Makes the syncs of a running server 20 ms slower, by <c>slow-disk.c</c>. The syncs still take place.</summary>
+/// <summary>Makes the syncs of a running server slower, by <c>slow-disk.c</c>. The syncs still take place.</summary>
 internal sealed class SlowDisk
 {
     private readonly string _library,
@@ -21,11 +21,19 @@ internal sealed class SlowDisk
     }
 
     /// <summary>The same server on this disk.</summary>
-    public ServerSpec Under(ServerSpec server) =>
+    /// <param name="isNarrow">Whether the write-ahead log takes 1 MB a second. Otherwise each sync takes 20 ms longer.</param>
+    public ServerSpec Under(ServerSpec server, bool isNarrow = false) =>
         server with
         {
             Program = "env",
-            Arguments = [$"LD_PRELOAD={_library}", $"SLOW_WHILE={_switch}", server.Program, .. server.Arguments],
+            Arguments =
+            [
+                $"LD_PRELOAD={_library}",
+                $"SLOW_WHILE={_switch}",
+                $"SLOW_BY={(isNarrow ? "bytes" : "syncs")}",
+                server.Program,
+                .. server.Arguments,
+            ],
         };
 
     /// <summary>Is slow while something is measured.</summary>

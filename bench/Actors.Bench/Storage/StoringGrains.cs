@@ -13,6 +13,8 @@ internal static class StoringGrains
     /// <summary>Large states are cut from it, because drawing each would take longer than storing it.</summary>
     private static readonly Lazy<string> s_random = new(() => LargeStates.NewValue(Random.Shared, 1 << 22));
 
+    public static string RandomText(int length) => s_random.Value.Substring(Random.Shared.Next(s_random.Value.Length - length), length);
+
     public static TGrain Get<TGrain>(this IGrainFactory grains, string way, long key)
         where TGrain : IGrainWithIntegerKey =>
         grains.GetGrain<TGrain>(GrainId.Create(GrainType.Create(way), GrainIdKeyExtensions.CreateIntegerKey(key)));
@@ -35,7 +37,7 @@ internal static class StoringGrains
 
         public Task StoreRandomAsync(int length, bool deactivates)
         {
-            var value = s_random.Value.Substring(Random.Shared.Next(s_random.Value.Length - length), length);
+            var value = RandomText(length);
             return deactivates ? FillAsync([value]) : StoreAsync(value);
         }
 
