@@ -40,6 +40,9 @@ internal sealed partial class FeedDelivery(string name, AsideStates aside, TimeP
     /// <summary>For how long the handler has failed for every state, although it takes empty batches; null if it has not.</summary>
     public TimeSpan? Failing => _unexplained >= UnexplainedMax ? time.GetElapsedTime(_failingSince) : null;
 
+    /// <summary>The version of the last batch with states that the target has taken.</summary>
+    public long Taken { get; private set; }
+
     /// <summary>Afterwards each state is in the target or set aside. Throws if the target is down.</summary>
     public async Task DeliverAsync(FeedTarget target, List<FoundState> states, Offer offer, CancellationToken cancellationToken)
     {
@@ -63,7 +66,7 @@ internal sealed partial class FeedDelivery(string name, AsideStates aside, TimeP
             {
                 await target.SendAsync([.. some.Select(state => state.Change!)]);
                 Array.ForEach(some, state => aside.Remove(state.Head.Log));
-                _unexplained = 0;
+                (_unexplained, Taken) = (0, target.Delivered);
             }
             catch (Exception refusal) when (!cancellationToken.IsCancellationRequested && !IsOutage(refusal))
             {

@@ -108,8 +108,8 @@ internal sealed partial class FeedLeader(
         // A handler upgrades only a target that it has written, and may then need a list.
         if (calls.Mark?.Upgrade is not null && !await target.IsIntactAsync())
             return;
-        var end = new ListEnd(target, _delivery!.Aside, () => CompareAsync(lost));
-        var run = _run = new(_feed.Name, query, _log, target, _delivery, end, nodes, reader, time);
+        var end = new ListEnd(target, _delivery!, () => CompareAsync(lost));
+        var run = _run = new(_feed.Name, query, _log, target, _delivery!, end, nodes, reader, time);
         try
         {
             OnList(run);

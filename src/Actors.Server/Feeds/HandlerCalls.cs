@@ -39,6 +39,7 @@ internal sealed class HandlerCalls(IStateFeedHandler handler, FeedLog log, TimeS
             throw reason;
         }
         await call;
+        lost.ThrowIfCancellationRequested();
     }
 
     public void Dispose() => _end.Dispose();

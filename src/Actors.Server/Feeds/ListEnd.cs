@@ -2,7 +2,7 @@ namespace Actors.Server.Feeds;
 
 /// <summary>Removes the rows that a list has not written. A failure here delays no change.</summary>
 /// <param name="compare">Reads the selections of the running silos.</param>
-internal sealed class ListEnd(FeedTarget target, AsideStates aside, Func<Task<SelectionView>> compare)
+internal sealed class ListEnd(FeedTarget target, FeedDelivery delivery, Func<Task<SelectionView>> compare)
 {
     private RowRemoval? _removal;
 
@@ -12,6 +12,8 @@ internal sealed class ListEnd(FeedTarget target, AsideStates aside, Func<Task<Se
     /// <summary>Whether the next step waits for the feed's next retry.</summary>
     public bool IsWaiting { get; set; }
 
+    private AsideStates Aside => delivery.Aside;
+
     /// <returns>Whether the list is over.</returns>
     public async Task<bool> StepAsync(long since, CancellationToken cancellationToken)
     {
@@ -19,8 +21,9 @@ internal sealed class ListEnd(FeedTarget target, AsideStates aside, Func<Task<Se
         if (view.Silent is { } silo)
             return Wait($"Silo '{silo}' may select other states, and does not answer.");
         if (_removal?.Version != since)
-            _removal = new(since, aside.Existing());
-        _removal.IsPostponed = view.IsDisputed || aside.HasForgotten;
+            _removal = new(since, Aside.Existing());
+        // A broken handler has renewed no row, so the removal would empty its target.
+        _removal.IsPostponed = view.IsDisputed || Aside.HasForgotten || (delivery.Failing is not null && delivery.Taken < since);
         try
         {
             if (!_removal.IsPostponed && !await target.RemoveStepAsync(_removal))
@@ -31,15 +34,15 @@ internal sealed class ListEnd(FeedTarget target, AsideStates aside, Func<Task<Se
             await target.RequireUpAsync();
             return Wait(failure.Message);
         }
-        (aside.OwesRemoval, _removal, Failure) = (_removal.IsPostponed, null, null);
+        (Aside.OwesRemoval, _removal, Failure) = (_removal.IsPostponed, null, null);
         return true;
     }
 
     /// <summary>Whether another list can now do what the last one has left out.</summary>
     public async Task<bool> IsListDueAsync() =>
-        aside.HasForgotten
-            ? aside.Count <= AsideStates.RememberedMax / 2
-            : aside is { OwesRemoval: true, Count: <= AsideStates.NamedMax } && !(await compare()).IsDisputed;
+        Aside.HasForgotten
+            ? Aside.Count <= AsideStates.RememberedMax / 2
+            : delivery is { Failing: null, Aside: { OwesRemoval: true, Count: <= AsideStates.NamedMax } } && !(await compare()).IsDisputed;
 
     private bool Wait(string reason)
     {

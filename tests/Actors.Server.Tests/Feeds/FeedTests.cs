@@ -106,6 +106,32 @@ public sealed class FeedTests(FeedTests.Silos silos) : IClassFixture<FeedTests.S
         await mirror.HasAsync(Silo, "a=2");
     }
 
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task A_list_removes_no_row_while_the_handler_throws_for_every_state()
+    {
+        var (mirror, keys) = (await BeginAsync("broken"), Enumerable.Range(10, 20));
+        var rows = string.Join(' ', keys.Select(key => $"{key}=1"));
+        await Task.WhenAll(keys.Select(key => mirror.SetAsync(Silo, $"{key}", 1)));
+        await mirror.HasAsync(Silo, rows);
+        mirror.Plant("stray");
+        mirror.Before = batch => batch.States is [] ? Task.CompletedTask : throw new IOException();
+        await Feeds.RebuildAsync(mirror.Name, End);
+        await Feeds.WaitAsync(mirror.Name, mirror.IdOf("none").Grain, End);
+        Assert.Equal($"{rows} stray=0", mirror.Rows);
+        mirror.Before = _ => Task.CompletedTask;
+        await Eventually.IsAsync("the next list removes the stray row", () => Task.FromResult(mirror.Rows == rows));
+    }
+
+    [Fact]
+    public async Task A_call_that_returns_after_the_end_of_the_term_confirms_nothing()
+    {
+        using var term = new CancellationTokenSource();
+        var log = new FeedLog(Silo.GetRequiredService<GrainLogs>(), "ended");
+        await log.ReadAsync();
+        using var calls = new HandlerCalls(new Mirror("ended"), log, timeout: null, TimeProvider.System, term.Token);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => calls.CallAsync((_, _) => term.CancelAsync()));
+    }
+
     [Fact]
     public async Task A_former_leader_has_its_late_batch_sent_again()
     {
@@ -242,6 +268,7 @@ public sealed class FeedTests(FeedTests.Silos silos) : IClassFixture<FeedTests.S
             new("hung"),
             new("timed"),
             new("full"),
+            new("broken"),
         ];
 
         internal InProcessTestCluster Cluster { get; private set; } = null!;
