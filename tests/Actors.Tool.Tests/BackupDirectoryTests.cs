@@ -62,6 +62,24 @@ public sealed class BackupDirectoryTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_newest_intact_backup_that_names_no_cluster_stays()
+    {
+        await WriteAsync("backup-1", "backup-2", "backup-3");
+        await File.WriteAllBytesAsync(PathOf("backup-3"), (await File.ReadAllBytesAsync(PathOf("backup-3"), Token))[..^1], Token);
+
+        var (_, pruned) = await new BackupDirectory(_directory.Path).AddAsync(DateTimeOffset.UtcNow, 1, BackUpAsync, Token);
+
+        Assert.Equal(["backup-1"], pruned.Deleted);
+        Assert.Contains(pruned.Warnings, warning => warning.StartsWith("backup-2 stays", StringComparison.Ordinal));
+
+        async Task<string> BackUpAsync(string path)
+        {
+            File.Move((await new FakeChains(TimeSpan.FromDays(1)).WriteAsync(_directory.Path, 0)).PathOf(0), path);
+            return path;
+        }
+    }
+
+    [Fact]
     public async Task Other_files_stay()
     {
         await WriteAsync("before-upgrade", "backup-monday", "backup-1.gz", "shop-backup-1");

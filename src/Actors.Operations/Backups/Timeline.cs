@@ -32,7 +32,16 @@ internal sealed record Timeline(string Cluster, IReadOnlyList<long> Restores, Gu
 
     /// <summary>When the timeline began, by the clock of the restoring node; null for the first timeline.</summary>
     [JsonIgnore]
-    public DateTimeOffset? RestoredAt => Restores is [.., var last] ? Epoch.AddSeconds(Math.Min(last, 1L << 56) / NumbersPerSecond) : null;
+    public DateTimeOffset? RestoredAt => Parent is { } parent ? LeftAt(parent) : null;
+
+    /// <summary>The time of the restore that left an ancestor; null for any other timeline.</summary>
+    public DateTimeOffset? LeftAt(string? ancestor)
+    {
+        for (var at = 0; at < Ancestors.Count; at++)
+            if (Ancestors[at] == ancestor)
+                return Epoch.AddSeconds(Math.Min(Restores[at], 1L << 56) / NumbersPerSecond);
+        return null;
+    }
 
     /// <summary>The least number of a restore at a time: see <see cref="RestoreHistory.Next"/>.</summary>
     public static long NumberAt(DateTimeOffset time) => (long)((time - Epoch).TotalSeconds * NumbersPerSecond);

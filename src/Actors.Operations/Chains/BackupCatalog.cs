@@ -58,8 +58,7 @@ internal sealed partial class BackupCatalog
             .. Ends.Where(end =>
                 !Ends.Any(later =>
                     later.Timeline is { IsDrill: false } heir
-                    && heir.Ancestors.Contains(end.Timeline!.Id)
-                    && end.TakenAt <= heir.RestoredAt
+                    && end.TakenAt <= heir.LeftAt(end.Timeline!.Id)
                     && end.TakenAt <= later.TakenAt
                 )
             ),

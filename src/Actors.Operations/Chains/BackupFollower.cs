@@ -38,6 +38,7 @@ internal sealed class BackupFollower(
     private bool _isBroken,
         _isFull;
     private (long At, TimeSpan Took) _pruned;
+    private DateTimeOffset? _cutAt;
     private string? _needsBase;
     private (BackupChain Chain, Task<(BackupFile File, ChainPosition Position)> Base)? _next;
     private (long At, TimeSpan Pause) _baseFailure;
@@ -175,7 +176,7 @@ internal sealed class BackupFollower(
             Report = _warnings.Report(_held, options),
         };
         var (sent, cut, received) = (time.GetUtcNow(), await node.BeginCutAsync(request, token), time.GetUtcNow());
-        _cluster = cut.Cluster;
+        (_cluster, _cutAt) = (cut.Cluster, cut.Header?.TakenAt ?? _cutAt);
         if (cut is not { Header: { } header, Clocks: { } nodes })
             return cut;
         var clocks = nodes.ToDictionary();
@@ -184,6 +185,7 @@ internal sealed class BackupFollower(
             sent
         );
         (var takenAt, _warnings.Clock) = ClockVote.Of(clocks, _current?.Last?.TakenAt);
+        _cutAt = takenAt;
         return cut with { Header = header with { TakenAt = takenAt } };
     }
 
@@ -232,8 +234,12 @@ internal sealed class BackupFollower(
     {
         if (_current is null || (!_isFull && time.GetElapsedTime(_pruned.At) < 10 * _pruned.Took))
             return;
-        (var began, var needsRoom, _isFull) = (time.GetTimestamp(), _isFull, false);
-        _held.Prune(_current, options.Keep, time.GetUtcNow(), needsRoom, folder =>
+        (var began, var needsRoom, _isFull) = (time.GetTimestamp(), _isFull && _cutAt is not null, false);
+        var now = time.GetUtcNow();
+        // On a full volume only the time decides, so the nodes' clocks must confirm it.
+        if (needsRoom && _cutAt < now)
+            now = _cutAt.Value;
+        _held.Prune(_current, options.Keep, now, needsRoom, folder =>
         {
             _baseFailure = default;
             events?.Report(new(BackupEventKind.Deleted, $"Deleted {folder.Path}: it is older than backups are kept."));

@@ -11,14 +11,23 @@ internal sealed class BackupLine
     /// <summary>Single backups do not tell their interval. A cluster expects one a day, and a quarter more.</summary>
     private static readonly TimeSpan SingleGap = TimeSpan.FromHours(30);
 
+    /// <summary>A command counts as a rerun if its words meant the unfinished moment at most so long ago.</summary>
+    private static readonly TimeSpan RerunMax = TimeSpan.FromMinutes(2);
+
     private readonly BackupCatalog _catalog;
 
     /// <param name="timeline">The end of the line; null if no backup names one. Backups that name none belong to every line.</param>
     public BackupLine(BackupCatalog catalog, Timeline? timeline)
     {
         (_catalog, Timeline) = (catalog, timeline);
-        Chains = [.. catalog.Chains.Where(chain => Has(chain.Timeline))];
-        Moments = MomentOrder.Merge(catalog.Runs.Where(run => Has(run[0].Timeline)));
+        var all = MomentOrder.Merge(catalog.Runs.Where(run => Has(run[0].Timeline)));
+        var branch = timeline?.Branch is { } backup ? RestoreRecord.MomentOf(backup) : null;
+        // An ancestor may have lived on after the restore. A late stamp before an earlier one, or up to the branch, is a wrong clock's.
+        var competing = all.GroupBy(moment => moment.Timeline?.Id)
+            .SelectMany(own => own.Reverse().TakeWhile(moment => moment.TakenAt > timeline?.LeftAt(own.Key) && moment.Id != branch))
+            .ToHashSet();
+        Chains = [.. catalog.Chains.Where(chain => Has(chain.Timeline) && !(chain.Moments is [var full, ..] && competing.Contains(full)))];
+        Moments = [.. all.Where(moment => !competing.Contains(moment))];
         Times = Date(Moments, catalog.Now);
 
         bool Has(Timeline? other) => other is null || timeline?.Continues(other.Id) == true;
@@ -76,8 +85,8 @@ internal sealed class BackupLine
             );
     }
 
-    /// <summary>Uses the chosen moment. "The latest" and "5s ago" move on while a restore is interrupted: if the cluster has a part of an
-    /// earlier moment of this line, such a choice finishes that restore.</summary>
+    /// <summary>Uses the chosen moment. "The latest" and "5s ago" move on while a restore is interrupted: if the cluster has a part of
+    /// the moment that such a choice has just meant, the choice finishes that restore.</summary>
     /// <param name="use">Gets the moment, and why it may not be the one that was meant, or null.</param>
     /// <inheritdoc cref="At" path="/exception"/>
     public async Task<T> UseAsync<T>(MomentChoice choice, Func<BackupMoment, string?, Task<T>> use)
@@ -85,12 +94,13 @@ internal sealed class BackupLine
         var chosen = At(choice);
         try
         {
-            return await use(chosen, WarningOf(chosen, choice.Time is null ? null : ClockWarning));
+            return await use(chosen, WarningOf(chosen, null));
         }
         catch (BackupException refusal)
             when (choice is { IsRelative: true } or { Time: null, Id: null }
                 && Moments
                     .TakeWhile(moment => moment != chosen)
+                    .Where((_, at) => ((choice.Time ?? _catalog.Now) - Times[at + 1]).Duration() <= RerunMax)
                     .FirstOrDefault(moment => refusal.Message.Contains(RestoreRecord.Unfinished(moment.Id), StringComparison.Ordinal))
                     is { } begun
             )
@@ -99,8 +109,14 @@ internal sealed class BackupLine
         }
 
         string? WarningOf(BackupMoment moment, string? other) =>
-            StalenessOf(moment, choice) is { } stale ? $"{other} {stale}".TrimStart() : other;
+            string.Join(' ', DoubtsAbout(choice).Append(other).Append(StalenessOf(moment, choice)).OfType<string>()) is [_, ..] all
+                ? all
+                : null;
     }
+
+    /// <summary>Why a time may select another moment than the caller means.</summary>
+    public IEnumerable<string> DoubtsAbout(MomentChoice choice) =>
+        choice.Time is null ? [] : new[] { choice.Ambiguity, ClockWarning }.OfType<string>();
 
     /// <summary>Says how far a moment lies before the requested time; null if the interval of the backups explains that.</summary>
     public string? StalenessOf(BackupMoment moment, MomentChoice choice)

@@ -14,6 +14,9 @@ internal readonly partial record struct MomentChoice(
     bool IsRelative = false
 )
 {
+    /// <summary>Says how an ambiguous text was understood; null for any other.</summary>
+    public string? Ambiguity { get; private init; }
+
     public static implicit operator MomentChoice(DateTimeOffset? time) => new(time);
 
     /// <summary>Reads the id of a moment, or a time: see <see cref="Moments.Parse"/>. Null if the text is neither.</summary>
@@ -21,7 +24,12 @@ internal readonly partial record struct MomentChoice(
         IdIn().Match(text.Trim()) is { Success: true } id ? new(Id: id.Groups["id"].Value.ToLowerInvariant())
         : Moments.Parse(text, time) is not { } at ? default(MomentChoice?)
         : Moments.ParseAgo(text) is var ago && ago == TimeSpan.Zero ? new MomentChoice()
-        : new MomentChoice(at, IsRelative: ago is not null);
+        : new MomentChoice(at, IsRelative: ago is not null)
+        {
+            Ambiguity = Moments.IsAmbiguous(text)
+                ? $"'{text}' is read as {Moments.Show(at)}: M means minutes. For a month, write 30d."
+                : null,
+        };
 
     [GeneratedRegex(@"(^|\bmoment\s)(?<id>[0-9a-f]{12})\)?$", RegexOptions.IgnoreCase)]
     private static partial Regex IdIn();

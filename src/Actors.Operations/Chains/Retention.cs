@@ -42,7 +42,10 @@ internal sealed record Retention(
 
     /// <summary>The ids of the timelines whose chains expire before the <see cref="Anchor"/>.</summary>
     public static IEnumerable<string> Expiring(BackupCatalog catalog, Timeline own) =>
-        (own.IsDrill ? [] : own.Ancestors).Except(catalog.Heads.Select(head => head.Timeline!.Id)).Append(own.Id);
+        (own.IsDrill ? [] : own.Ancestors)
+            .Except(from head in catalog.Heads select head.Timeline!.Id)
+            .Except(from end in catalog.Ends where end.TakenAt > own.LeftAt(end.Timeline!.Id) select end.Timeline!.Id)
+            .Append(own.Id);
 
     /// <summary>The last moment after which the backups cover a span; -1 if there is none. A gap counts as one interval, because
     /// an outage looks the same as a clock that has jumped ahead.</summary>

@@ -64,7 +64,7 @@ internal static class RetentionFile
         foreach (var timeline in Retention.Expiring(catalog, own))
         {
             // Only the copy may show that an ancestor has lived on after the restore.
-            var before = timeline != own.Id && own.RestoredAt < anchor.BeganAt ? own.RestoredAt.Value : anchor.BeganAt;
+            var before = own.LeftAt(timeline) is { } left && left < anchor.BeganAt ? left : anchor.BeganAt;
             yield return $"expired {timeline} {ChainFolder.NameAt(before)}";
         }
     }

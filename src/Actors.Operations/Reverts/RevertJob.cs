@@ -10,6 +10,9 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
     /// <summary>Gets each plan, also one that is then refused. One that is resumed has its <see cref="RevertSummary.UndoFile"/>.</summary>
     public Action<RevertSummary>? Show { get; init; }
 
+    /// <summary>Gets the warnings that need no <see cref="RevertOptions.Force"/>, before the plan.</summary>
+    public Action<string>? Warn { get; init; }
+
     public async Task<RevertSummary> RevertAsync(StateRevert revert, string undoFile)
     {
         if (revert.States.Prefix.Length == 0)
@@ -34,6 +37,8 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
         (BackupMoment Moment, string? Staleness) Choose(MomentChoice choice)
         {
             var line = catalog.LineOf(choice, cluster.Timeline);
+            foreach (var doubt in line.DoubtsAbout(choice))
+                Warn?.Invoke(doubt);
             var moment = line.At(choice);
             return (moment, line.StalenessOf(moment, choice));
         }

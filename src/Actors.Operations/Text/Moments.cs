@@ -38,8 +38,9 @@ internal static partial class Moments
             ? TimeSpan.Zero
             : ParseSpan(Ago().Match(text.Trim()).Groups["span"].Value);
 
-    /// <summary>Whether a span has the unit <c>M</c>, which is a minute here, and a month in rclone and systemd.</summary>
-    public static bool IsAmbiguous(string span) => Span().Match(span.Trim()).Groups["unit"].Captures.Any(unit => unit.Value is "M");
+    /// <summary>Whether a span or a time has the unit <c>M</c>, which is a minute here, and a month in rclone and systemd.</summary>
+    public static bool IsAmbiguous(string text) =>
+        Span().Match(Ago().Replace(text.Trim(), "${span}").Trim()).Groups["unit"].Captures.Any(unit => unit.Value is "M");
 
     /// <summary>Reads <c>90s</c>, <c>1h30m</c> or <c>7 days</c>; null if the text is no such span.</summary>
     public static TimeSpan? ParseSpan(string text)

@@ -1,16 +1,19 @@
+using System.Diagnostics;
 using Actors.Operations;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Timelines;
 
 /// <summary>Holds back the application's background work while the cluster is a restore drill, or while that is unknown.</summary>
 /// <remarks>Ask only for work that is stored, or that is about to write. Such a cluster takes no backup any more, so the gate stays open
-/// once it has opened.</remarks>
+/// once it has opened. That also holds for a client that outlives its cluster and then reaches a drill.</remarks>
 /// <param name="services">Those of a silo or a client. The registers need the silo, so they are looked up later.</param>
-internal sealed class DrillGate(IServiceProvider services) : IDisposable
+internal sealed partial class DrillGate(IServiceProvider services) : IDisposable
 {
     private static readonly TimeSpan DrillPause = TimeSpan.FromSeconds(1),
-        FailurePause = TimeSpan.FromMilliseconds(100);
+        FailurePause = TimeSpan.FromMilliseconds(100),
+        WarningPause = TimeSpan.FromSeconds(30);
 
     private readonly CancellationTokenSource _disposed = new();
     private readonly Lock _lock = new();
@@ -44,15 +47,35 @@ internal sealed class DrillGate(IServiceProvider services) : IDisposable
 
     public void Dispose() => _disposed.Cancel();
 
-    /// <summary>A failed read is repeated: the status lists a missing quorum.</summary>
+    /// <summary>A failed read is repeated. Only lasting failures are logged, because a cluster starts without a quorum.</summary>
     private async Task WatchAsync()
     {
+        var quietSince = Stopwatch.GetTimestamp();
         while (true)
         {
-            await ((Task)IsDrillAsync()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            try
+            {
+                await IsDrillAsync();
+                quietSince = Stopwatch.GetTimestamp();
+            }
+            catch (Exception exception)
+            {
+                _disposed.Token.ThrowIfCancellationRequested();
+                if (Stopwatch.GetElapsedTime(quietSince) >= WarningPause && services.GetService<ILogger<DrillGate>>() is { } logger)
+                {
+                    LogUnknown(logger, exception);
+                    quietSince = Stopwatch.GetTimestamp();
+                }
+            }
             if (_isOpen)
                 return;
             await Task.Delay(_wasDrill ? DrillPause : FailurePause, _disposed.Token);
         }
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Background work waits, because this process cannot read whether the cluster is a restore drill. Check 'actors status'."
+    )]
+    private static partial void LogUnknown(ILogger logger, Exception exception);
 }

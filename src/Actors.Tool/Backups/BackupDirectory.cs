@@ -61,16 +61,23 @@ internal sealed class BackupDirectory(string path)
             );
         var catalog = new BackupCatalog(path, [], [.. others, own], own.TakenAt);
         var expiring = own.Timeline is null ? [] : Retention.Expiring(catalog, own.Timeline);
+        // A backup without a timeline may be the last one of a lost cluster.
+        var keepsUnknown = false;
         foreach (var other in catalog.Moments.Except([own]).Reverse())
         {
             var name = Path.GetFileName(other.Path);
+            var isUnknown = own.Timeline is not null && other.Timeline is null && other.Stores?.Intersect(own.Stores ?? []).Any() != true;
             if (other.Timeline is { } timeline && !expiring.Contains(timeline.Id))
                 pruned.Warnings.Add($"{name} stays, because it belongs to the {timeline}. To delete it: rm \"{other.Path}\"");
-            else if (pruned.Kept.Count < count)
+            else if (pruned.Kept.Count < count || (isUnknown && !keepsUnknown))
                 await TryAsync($"{name} does not count", async () =>
                 {
                     await BackupFiles.VerifyAsync(PathOf(name), progress: null, cancellationToken);
-                    pruned.Kept.Add(name);
+                    keepsUnknown |= isUnknown;
+                    if (pruned.Kept.Count < count)
+                        pruned.Kept.Add(name);
+                    else
+                        pruned.Warnings.Add($"{name} stays as the newest backup that names no cluster. To delete it: rm \"{other.Path}\"");
                 });
             else
                 await TryAsync($"{name} cannot be deleted", () =>

@@ -13,6 +13,8 @@ internal sealed record RevertCall(string Subject, string File, Func<RevertJob, T
 /// <summary>Shows the plan of a revert or an undo, asks, and tells the result.</summary>
 internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall call)
 {
+    private readonly HashSet<string> _warnings = [];
+
     private string UndoCommand => CommandFor("undo");
 
     /// <summary>Gives a command the options of a run, and its body.</summary>
@@ -39,7 +41,11 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
                 Progress = new Told<string>(ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed))),
             };
             var cluster = await access.GetStatusAsync(parsed, cancellationToken);
-            var job = new RevertJob(data, cluster, options, cancellationToken) { Show = runner.AsJson(parsed) ? null : dialog.Show };
+            var job = new RevertJob(data, cluster, options, cancellationToken)
+            {
+                Show = runner.AsJson(parsed) ? null : dialog.Show,
+                Warn = dialog.Warn,
+            };
             return dialog.AnswerOf(await call.Run(job), options);
         });
 
@@ -49,6 +55,12 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             command.Add(option);
             return option;
         }
+    }
+
+    private void Warn(string warning)
+    {
+        if (_warnings.Add(warning) && !runner.AsJson(parsed))
+            runner.Terminal.Error.WriteLine(VisibleText.InLine($"warning: {warning}"));
     }
 
     private void Show(RevertSummary plan)
@@ -146,7 +158,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             Examples = Named(summary.Examples.Where(each => each.Value.Count > 0)),
             summary.Unchecked,
             summary.Nameless,
-            summary.Warning,
+            Warning = _warnings.Count == 0 ? summary.Warning : string.Join(' ', _warnings.Append(summary.Warning)).TrimEnd(),
             summary.UndoFile,
             UndoCommand = summary.UndoFile is null ? null : UndoCommand,
         };

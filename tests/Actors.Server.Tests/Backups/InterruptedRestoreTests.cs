@@ -89,6 +89,19 @@ public sealed class InterruptedRestoreTests : IDisposable
         Assert.All(_cluster!.Nodes.Values, node => Assert.Null(node.NotVotingReason));
     }
 
+    [Fact]
+    public async Task An_interrupted_drill_is_only_finished_as_a_drill()
+    {
+        await StartInAsync(Layout.Format);
+        Assert.NotNull(await RestoreAsync(Layout.Nodes.Count + 1, isDrill: true));
+        await _cluster!.StartAsync();
+
+        Assert.Contains($"--at {RestoreRecord.MomentOf(Backup)} --drill", await RestoreAsync(int.MaxValue, other: Guid.NewGuid()));
+        Assert.Contains("with --drill", await RestoreAsync(int.MaxValue));
+        Assert.Null(await RestoreAsync(int.MaxValue, isDrill: true));
+        AssertWhole();
+    }
+
     public void Dispose() => _cluster?.Dispose();
 
     private static KeyValuePair<RegisterKey, AcceptorState> Decided(RegisterKey key, RegisterValue value) =>
@@ -113,14 +126,14 @@ public sealed class InterruptedRestoreTests : IDisposable
     /// <param name="requests">How many requests reach a node.</param>
     /// <param name="format">That of the backup.</param>
     /// <returns>Why it did not complete; null if it did.</returns>
-    private async Task<string?> RestoreAsync(int requests, int format = FormatRange.First)
+    private async Task<string?> RestoreAsync(int requests, int format = FormatRange.First, bool isDrill = false, Guid? other = null)
     {
         _requests = 0;
         var asked = new NodeRequests("", AskAsync, _cluster!.Parts["n1"], _time);
         var restores = new ClusterRestores(asked, _cluster!.Parts["n1"], () => ["n3"], () => null, _time);
         try
         {
-            var attempt = await restores.BeginAsync(Backup, format, isDrill: false, Token);
+            var attempt = await restores.BeginAsync(other ?? Backup, format, isDrill, Token);
             if (attempt.Logs is not null)
                 foreach (var page in Pages)
                     await restores.RestoreAsync(attempt.Id, page, Token);

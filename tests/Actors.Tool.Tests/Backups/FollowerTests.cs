@@ -85,13 +85,18 @@ public sealed class FollowerTests : IDisposable
     }
 
     [Fact]
-    public async Task On_a_full_volume_the_oldest_expired_chain_makes_room()
+    public async Task On_a_full_volume_the_oldest_chain_makes_room_once_the_nodes_agree_that_it_has_expired()
     {
         var (oldest, next) = (await _node.WriteAsync(_directory.Path, 1), await _node.WriteAsync(_directory.Path, 1));
         await _node.WriteAsync(_directory.Path, 1);
         var full = new IOException("No space left on device", OperatingSystem.IsWindows() ? unchecked((int)0x80070070) : 28);
         _node.Failure = () => Directory.Exists(oldest.Path) ? full : null;
 
+        // The follower's clock is months ahead of the node's.
+        await _node.FollowAsync(_directory.Path, Failed, 3, keep: TimeSpan.FromDays(7));
+        Assert.Equal([0, 1], oldest.Numbers);
+
+        _node.Pass(TimeSpan.FromDays(8));
         await _node.FollowAsync(_directory.Path, Increment, 2, keep: TimeSpan.FromDays(7));
 
         Assert.Equal([0, 1], next.Numbers);

@@ -87,16 +87,68 @@ public sealed class MomentChoiceTests : IDisposable
     }
 
     [Fact]
-    public async Task Only_a_choice_that_moves_finishes_an_interrupted_restore_of_an_earlier_moment()
+    public async Task A_child_lacks_what_its_parent_backed_up_after_the_restore()
+    {
+        var (parent, before) = (_node.Timeline, await WriteAsync());
+        _node.Restore(parent);
+        var (child, own) = (_node.Timeline.Id, await WriteAsync());
+        _node.Timeline = parent;
+        await WriteAsync();
+
+        Assert.Equal(
+            [before, own],
+            [await ChooseAsync(new(First.AddMinutes(1), Timeline: child)), await ChooseAsync(new(First.AddMinutes(5), Timeline: child))]
+        );
+        Assert.Null((await ReadAsync()).LineOf(new(Timeline: child)).ClockWarning);
+    }
+
+    [Fact]
+    public async Task A_second_restore_does_not_hide_a_competing_ancestor()
+    {
+        var parent = _node.Timeline;
+        _node.Restore(parent);
+        (var child, _node.Timeline) = (_node.Timeline, parent);
+        var last = await WriteAsync();
+        _node.Restore(child);
+        await WriteAsync();
+
+        await RefusedAsync("competing timelines");
+        Assert.DoesNotContain(parent.Id, Retention.Expiring(await ReadAsync(), _node.Timeline));
+
+        // Now only an off-site copy has the ancestor.
+        Directory.Delete(Path.GetDirectoryName(last)!, recursive: true);
+        var catalog = await ReadAsync();
+        RetentionFile.Write(catalog, _node.Timeline, new(catalog.Moments[0], [], []));
+        Assert.Contains(
+            $"expired {parent.Id} {ChainFolder.NameAt(child.RestoredAt!.Value)}",
+            File.ReadAllLines(Path.Combine(_directory.Path, "retention"))
+        );
+    }
+
+    [Theory]
+    [InlineData("1M ago", true)]
+    [InlineData("-1M", true)]
+    [InlineData("1m ago", false)]
+    public async Task A_capital_M_is_explained(string text, bool warns)
+    {
+        await WriteAsync();
+        var tool = new ToolLine();
+        Assert.Equal(0, await tool.RunAsync("usage", "--backup", _directory.Path, $"--at={text}"));
+        Assert.Equal(warns, tool.Error.Contains("M means minutes", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Only_a_plausible_rerun_finishes_an_interrupted_restore_of_an_earlier_moment()
     {
         await WriteAsync();
         var line = (await ReadAsync()).LineOf(default);
 
-        Assert.Contains(
-            "lies 1 h before the requested time",
-            await line.UseAsync(new(First.AddSeconds(3601), IsRelative: true), RestoreAsync)
-        );
-        await Assert.ThrowsAsync<BackupException>(() => line.UseAsync(new(First.AddHours(1)), RestoreAsync));
+        Assert.Contains("finishes that restore", await line.UseAsync(new(First.AddSeconds(90), IsRelative: true), RestoreAsync));
+        foreach (var other in new MomentChoice[] { new(First.AddSeconds(90)), new(First.AddDays(3), IsRelative: true), default })
+            Assert.Contains(
+                line.Moments[0].Id,
+                (await Assert.ThrowsAsync<BackupException>(() => line.UseAsync(other, RestoreAsync))).Message
+            );
 
         Task<string?> RestoreAsync(BackupMoment moment, string? warning) =>
             moment.Number == 0

@@ -30,7 +30,8 @@ internal sealed class StoreRestore
                 ? record
                 : throw new InvalidOperationException(
                     record.Stage is not RestoreStage.Open && RestoreRecord.MomentOf(record.Backup) is var moment
-                        ? $"{RestoreRecord.Unfinished(moment)} Finish it with --at {moment}, or start a new cluster for another backup."
+                        ? $"{RestoreRecord.Unfinished(moment)} Finish it with --at {moment}{(record.IsDrill ? " --drill" : "")}, "
+                            + "or start a new cluster for another backup."
                         : "The node has another backup. Start a new cluster for this one."
                 );
         return RestoreRecord.FirstUse(_memory.Store) is { } used
@@ -46,8 +47,13 @@ internal sealed class StoreRestore
     /// <exception cref="InvalidOperationException">Something was decided or restored here before, and nothing has changed.</exception>
     public void Begin(Guid backup, Guid attempt, bool isDrill = false)
     {
-        if (Find(backup) is { Stage: RestoreStage.Open })
+        var found = Find(backup);
+        if (found is { Stage: RestoreStage.Open })
             throw new InvalidOperationException("This backup was restored here before.");
+        if (found is { IsDrill: true } && !isDrill)
+            throw new InvalidOperationException(
+                "The unfinished restore is a drill. Finish it with --drill. After that, 'actors promote' starts the background work."
+            );
         Note(new RestoreRecord(backup, attempt, RestoreStage.Begun, isDrill));
         Silence(true);
         _attempt = (attempt, _memory.Reopened);
