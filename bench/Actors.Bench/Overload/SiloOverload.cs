@@ -7,7 +7,6 @@ using Actors.Log;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Server.Overload;
-using Actors.Server.Singletons;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Streams;
 

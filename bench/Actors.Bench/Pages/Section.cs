@@ -61,13 +61,10 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Sized<SoakResult>("soak", 1_000_000, result => Table(result.Figures(), result.Rows())),
         Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
         Sized<FeedResult>("feed", 1_000_000, result => Table(result.Figures(), result.Rows())),
-        Overload("bursts"),
-        Overload("features"),
         Overload("processor") with
         {
             Picture = lines => (GoodputPlot.Title, $"{GoodputPlot.Draw(OverloadOf(lines))}"),
         },
-        Overload("disk"),
     ];
 
     /// <summary>Draws a section without rounds from its lines of JSON; null if the section has no picture.</summary>
