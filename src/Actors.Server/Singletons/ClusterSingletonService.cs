@@ -25,7 +25,6 @@ internal sealed partial class ClusterSingletonService<TJob>(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await drill.PassAsync(stoppingToken);
         var (value, time) = (options.Get(name), services.OwnClock());
         var failed = new LogThrottle(time);
         while (!stoppingToken.IsCancellationRequested)
@@ -33,6 +32,8 @@ internal sealed partial class ClusterSingletonService<TJob>(
             var pause = value.Pause;
             try
             {
+                if (await drill.IsDrillAsync().WaitAsync(stoppingToken))
+                    await drill.PassAsync(stoppingToken);
                 await using var held = await election.LocksOf(name).AcquireAsync(name, cancellationToken: stoppingToken);
                 await LeadAsync(new Leadership(name, held.Token), held.Lost, stoppingToken);
             }

@@ -131,12 +131,13 @@ public sealed class FailingLoopTests : IAsyncDisposable
         var waiting = _nodes.Services("web").GetRequiredService<IRegisters>().WaitAsync(new RegisterKey("answer"));
         await _log.WaitAsync("The background loop for relayed decisions failed");
         await _clock.RecoverAsync();
+        var relay = _nodes.Services("n1").GetRequiredService<RegisterHost>().Relay!;
+        await Eventually.IsAsync("the relay's loop runs", () => Task.FromResult(relay.Counts.Keys > 0));
         _clock.Fail("DecisionRelay");
+        await _log.WaitAsync("The background loop for the relay of decisions failed");
         await _clock.RecoverAsync();
         await Registers.WriteOnce<int>("answer").TryInitializeAsync(42);
         Assert.Equal("42"u8.ToArray(), (await waiting).Value.Bytes.ToArray());
-        await _log.WaitAsync("The background loop for relayed decisions failed");
-        await _log.WaitAsync("The background loop for the relay of decisions failed");
     }
 
     [Fact(Timeout = Hang.AfterMs)]

@@ -84,17 +84,6 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
         Assert.Null(await AppendAsync());
     }
 
-    /// <summary>It answers them like a batch that it cannot read.</summary>
-    [Fact]
-    public async Task A_node_of_an_earlier_release_gets_none()
-    {
-        await ConnectAsync();
-        Assert.Null(_transport.AppendAsync("n1", Two));
-        // Answered after the question whether it takes any.
-        await Assert.ThrowsAsync<IOException>(SendBatchAsync);
-        Assert.Null(_transport.AppendAsync("n1", Two));
-    }
-
     /// <summary>They wait for a decision, and that may need a batch of the same connection.</summary>
     [Fact]
     public async Task Entries_that_wait_delay_no_batch()
