@@ -33,17 +33,16 @@ tests:
       - { alertname: WriteOnceNoBackup, eval_time: 3h10m, exp_alerts: *missing }
       - { alertname: WriteOnceNoBackup, eval_time: 4h10m, exp_alerts: [] }
 
-  - name: one silo sheds calls, and another only queues them
+  - name: an overload of one minute, and a lasting one
     interval: 1m
     input_series:
-      - { series: 'write_once_admission_wait_seconds_count{write_once_node="n1",write_once_outcome="shed"}', values: 0+100x10 }
-      - { series: 'write_once_admission_wait_seconds_count{write_once_node="n2",write_once_outcome="admitted"}', values: 0+100x10 }
+      - { series: 'write_once_problems{write_once_problem="overloaded",write_once_severity="warning"}', values: 0 1 0 1x10 }
     alert_rule_test:
-      - { alertname: WriteOnceOverloaded, eval_time: 2m, exp_alerts: [] }
+      - { alertname: WriteOnceOverloaded, eval_time: 3m, exp_alerts: [] }
       - alertname: WriteOnceOverloaded
         eval_time: 6m
         exp_alerts:
-          - exp_labels: { severity: warning, write_once_node: n1 }
+          - exp_labels: { severity: warning }
             exp_annotations:
-              summary: Silo n1 keeps shedding calls. 'actors status' names the bottleneck.
+              summary: A silo keeps shedding or delaying calls. 'actors status' names the bottleneck.
               runbook: docs/recovery.md#alerts

@@ -32,11 +32,11 @@ groups:
           summary: The cluster has problems of the kind {{ $labels.write_once_problem }}. 'actors status' says what to do.
           runbook: docs/recovery.md#problems
       - alert: WriteOnceOverloaded
-        expr: sum by (write_once_node) (rate(write_once_admission_wait_seconds_count{write_once_outcome="shed"}[2m])) > 0
-        for: 3m
+        expr: max(write_once_problems{write_once_problem="overloaded"}) > 0
+        for: 2m
         labels: { severity: warning }
         annotations:
-          summary: Silo {{ $labels.write_once_node }} keeps shedding calls. 'actors status' names the bottleneck.
+          summary: A silo keeps shedding or delaying calls. 'actors status' names the bottleneck.
           runbook: docs/recovery.md#alerts
       - alert: WriteOnceSlowDisk
         expr: histogram_quantile(0.99, sum by (le, write_once_node) (rate(write_once_store_write_duration_seconds_bucket[5m]))) > 0.1
