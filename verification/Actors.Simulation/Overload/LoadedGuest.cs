@@ -48,7 +48,7 @@ internal sealed class LoadedGuest
     public void Write()
     {
         var call = new AdmissionCall(_flow, _value.Bytes.Length, Time.WaitMax);
-        if (_world.Sabotage == OverloadSabotage.NoAdmission)
+        if (_world.AdmitsAll)
             Propose(new($"{_name}/{_keys++}"), _value, Now, Time.Timeout, Writes.Add);
         else if (_queue.TryAdmit(call, Now))
             Run(call);
@@ -77,8 +77,8 @@ internal sealed class LoadedGuest
 
     private void Send(Batch batch)
     {
-        var (sender, isOver) = (_world.Sabotage == OverloadSabotage.NoFairness ? "all" : _name, false);
-        var request = new AcceptorRequest(sender, batch.Seen, batch.Heard, batch.Messages) { Epoch = batch.Epoch };
+        var isOver = false;
+        var request = new AcceptorRequest(_name, batch.Seen, batch.Heard, batch.Messages) { Epoch = batch.Epoch };
         _world.Events.After(Latency, () =>
             _world.Nodes[batch.NodeIndex].Receive(request, result => _world.Events.After(Latency, () => End(result)))
         );

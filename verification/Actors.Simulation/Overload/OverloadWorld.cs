@@ -3,25 +3,13 @@ using Actors.Simulation.Worlds;
 
 namespace Actors.Simulation.Overload;
 
-/// <summary>A rule of admission control that is taken out.</summary>
-internal enum OverloadSabotage
-{
-    None,
-
-    /// <summary>Every call runs at once.</summary>
-    NoAdmission,
-
-    /// <summary>Acceptors take requests in the order of their arrival.</summary>
-    NoFairness,
-}
-
 /// <summary>Nodes with slow disks, and guests whose callers do not wait for answers.</summary>
 internal sealed class OverloadWorld
 {
     /// <param name="disks">The bytes a second of each node. Three of the nodes keep each register.</param>
-    public OverloadWorld(int seed, double[] disks, OverloadSabotage sabotage = default)
+    public OverloadWorld(int seed, double[] disks)
     {
-        (Random, Sabotage) = (new(seed, "overload"), sabotage);
+        Random = new(seed, "overload");
         Layout = new(disks.Select((_, index) => $"n{index + 1}"), 3, epoch: 1, FormatRange.Present.Max);
         Nodes = [.. disks.Select(speed => new SlowNode(Layout, Events, speed))];
     }
@@ -30,7 +18,8 @@ internal sealed class OverloadWorld
 
     public SeededRandom Random { get; }
 
-    public OverloadSabotage Sabotage { get; }
+    /// <summary>Sabotage: every call runs at once.</summary>
+    public bool AdmitsAll { get; init; }
 
     public ClusterLayout Layout { get; }
 
