@@ -17,7 +17,7 @@ internal sealed class BatchLimits(ProposerOptions options)
     private int _countMax = options.BatchSizeMax;
 
     /// <summary>Whether a batch with so many messages and bytes has room for one more message. An empty batch always has.</summary>
-    public bool Admit(int count, long bytes, int more) => count == 0 || (count < _countMax && bytes + more <= _bytesMax);
+    public bool Admit(int count, int bytes, int more) => count == 0 || (count < _countMax && bytes + more <= _bytesMax);
 
     /// <summary>Whether so much is worth another batch beside the one under way.</summary>
     public bool AreWorthAnother(int count, long bytes) => count >= Math.Min(WorthAnother, _countMax) || bytes >= _bytesMax;

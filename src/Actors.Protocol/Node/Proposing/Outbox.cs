@@ -8,6 +8,9 @@ internal sealed class Outbox(BatchLimits limits)
     /// <summary>The memory at which hints are dropped.</summary>
     public const int SizeMax = 32 * 1024 * 1024;
 
+    /// <summary>A shorter queue leaves soon, and keeps its order.</summary>
+    private const int BacklogSize = 256 * 1024;
+
     /// <summary>About the memory of a message beside its bytes.</summary>
     private const int Overhead = 512;
 
@@ -34,7 +37,7 @@ internal sealed class Outbox(BatchLimits limits)
         // Only before a hint, so that one remains to take the marks of the stores along.
         if (envelope.Operation is null && Size > SizeMax + _prunedSize)
             Prune();
-        var overtakes = !limits.Admit(Count, Bytes, envelope.Bytes) && _express.Count < ExpressMax && MayBeLease(envelope);
+        var overtakes = Size > BacklogSize && _express.Count < ExpressMax && MayBeLease(envelope);
         Put(envelope, overtakes ? _express : _queue);
         envelope.Operation?.OnQueued(envelope.Acceptor);
     }
