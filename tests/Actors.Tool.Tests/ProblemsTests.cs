@@ -94,7 +94,7 @@ public sealed class ProblemsTests : IAsyncLifetime
         _node.Status = With();
         _node.Answers["POST cluster/backups/expect"] = context =>
         {
-            asked = $"{context.Request.QueryString}";
+            asked = Uri.UnescapeDataString($"{context.Request.QueryString}");
             return ClusterNodesTests.Accepted(context);
         };
         Assert.Equal((exitCode, query), (await _tool.RunAsync("backup", "expect", interval), asked));

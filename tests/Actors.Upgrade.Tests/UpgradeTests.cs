@@ -85,6 +85,7 @@ public sealed class UpgradeTests
 
         await nodes.StartAsync("n3", Build.Present);
         using var client = await ConnectAsync(nodes.Addresses);
+        await Eventually.IsAsync("the nodes greet the client", async () => await Record.ExceptionAsync(() => DecideAsync(client)) is null);
         await WorksAsync(nodes, client, "n3");
     }
 
