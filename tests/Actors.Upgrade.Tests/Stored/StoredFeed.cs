@@ -18,8 +18,14 @@ internal static class StoredFeed
         await feeds.PauseAsync(Name);
     }
 
-    private static async Task<string?> FindAsync(IServiceProvider services) =>
-        $"{(await services.GetRequiredService<IStateFeeds>().ListAsync()).Single(feed => feed.Name == Name).Phase}";
+    private static async Task<string?> FindAsync(IServiceProvider services)
+    {
+        var (feeds, phase) = (services.GetRequiredService<IStateFeeds>(), "");
+        await Eventually.IsAsync("a silo leads the feed", async () =>
+            (phase = $"{(await feeds.ListAsync()).Single(feed => feed.Name == Name).Phase}") != "Waiting"
+        );
+        return phase;
+    }
 
     private sealed class Target : IStateFeedHandler
     {
