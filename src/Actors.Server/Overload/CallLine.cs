@@ -51,9 +51,7 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
         // Orleans does not repeat the tick of a reminder, and counts failed deliveries against a subscriber.
         var isOfRuntime = context.SourceContext?.GrainId.IsSystemTarget() == true;
         var call = new Call(_flow, isOfRuntime ? Day : WaitMax, isOfRuntime) { Outages = Outages };
-        return TryAdd(call) ? WaitAsync(call, context)
-            : Refusal(call, Turn.Overloaded) is { } refusal ? Task.FromException(refusal)
-            : RunAsync(context);
+        return TryHold(call, context) ?? SendOrRefuseAsync(call, Turn.Overloaded, context);
     }
 
     void IThreadPoolWorkItem.Execute()
@@ -67,16 +65,18 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
-    private bool TryAdd(Call call)
+    /// <summary>Null if the call cannot wait.</summary>
+    private Task? TryHold(Call call, IOutgoingGrainCallContext context)
     {
         lock (_lock)
         {
             _timer ??= time.CreateTimer(_ => OnProgress(), null, Tick, Tick);
             if (!_flow.TryAdd(call, _flow.Waiting.Calls >= AdmissionQueue.WaitingMax, call.ArrivedAt = Now))
-                return false;
+                return null;
             _unsent++;
             Schedule();
-            return true;
+            // Inside the lock: a turn that came while the call was beginning to await it would resume the call out of order.
+            return WaitAsync(call, context);
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
             var turn = await call
                 .Source.Task.WaitAsync(context.Request.GetCancellationToken())
                 .ConfigureAwait(context.SourceContext is not null);
-            sent = Refusal(call, turn) is { } refusal ? Task.FromException(refusal) : RunAsync(context);
+            sent = SendOrRefuseAsync(call, turn, context);
         }
         finally
         {
@@ -112,13 +112,12 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
     }
 
     /// <summary>Counts a call's wait. A shed call fails as Orleans reports the failure of a grain's storage.</summary>
-    /// <returns>Null if the call is to be sent.</returns>
-    private OrleansException? Refusal(Call call, Turn turn)
+    private Task SendOrRefuseAsync(Call call, Turn turn, IOutgoingGrainCallContext context)
     {
         var cause = turn == Turn.Send || call.FinishesWork ? null : States?.Refusal(turn == Turn.Overloaded);
         if (cause is not NoQuorumException)
             counts.OnWaited(Now - call.ArrivedAt, isShed: cause is not null);
-        return cause is null ? null : new(cause.Message, cause);
+        return cause is null ? RunAsync(context) : Task.FromException(new OrleansException(cause.Message, cause));
     }
 
     private async Task RunAsync(IOutgoingGrainCallContext context)
