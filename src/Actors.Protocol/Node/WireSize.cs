@@ -10,6 +10,9 @@ internal static class WireSize
     /// <summary>The most bytes in an answer besides its first reply: 1 MiB. Messages without a reply are sent again.</summary>
     public const int AnswerMax = 1024 * 1024;
 
+    /// <summary>Up to this size, a batch overtakes a backlog at the acceptors.</summary>
+    public const int SmallBatchMax = 4096;
+
     /// <summary>Ballots, ids, lengths.</summary>
     private const int Overhead = 128;
 

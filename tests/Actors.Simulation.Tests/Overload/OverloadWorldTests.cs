@@ -24,10 +24,13 @@ public sealed class OverloadWorldTests
         RequireNone(Flood(world, guests, times));
     }
 
-    /// <summary>Their first windows take seconds together, and the rounds that follow write each vote again. So renewals are
-    /// late here, and may time out.</summary>
     [Fact]
-    public void Twelve_flooding_guests_keep_the_goodput() => Assert.DoesNotContain("goodput", Flood(new(1, [Disk, Disk, Disk]), 12, 10));
+    public void Twelve_flooding_guests_keep_their_leases() => RequireNone(Flood(new(1, [Disk, Disk, Disk]), 12, 10));
+
+    /// <summary>One call of each guest already takes the disks longer than a proposer's usual patience.</summary>
+    [Fact(Explicit = true)]
+    public void Two_dozen_guests_do_not_fill_the_disks_with_repeated_rounds() =>
+        Assert.DoesNotContain("goodput", Flood(new(1, [Disk, Disk, Disk]), 24, 10));
 
     [Fact(Explicit = true)]
     public void The_same_holds_with_more_nodes_than_acceptors() => RequireNone(Flood(new(1, [Disk, Disk, Disk, Disk, Disk]), 3, 10));
@@ -60,7 +63,8 @@ public sealed class OverloadWorldTests
             ("calls open after the load", guests.Sum(guest => guest.OpenWrites), 0),
             ("longest call", writes.Max(call => call.Seconds), 25.01),
             ("longest renewal", guests.SelectMany(guest => guest.Renewals).Max(TimeToDecide), 5),
-            ("longest call of the quiet guest", quiet.Writes.Max(TimeToDecide), 2),
+            // The first window of each guest takes the disks a quarter of a second.
+            ("longest call of the quiet guest", quiet.Writes.Max(TimeToDecide), Math.Max(2, count / 4.0)),
         ];
         return string.Join(
             "; ",

@@ -12,7 +12,6 @@ internal sealed class AcceptorQueue<TRequest>
     private const int Overhead = 256;
 
     private const int MessagesMax = 4096,
-        SmallBytes = 4096,
         WriteBytesMin = 128 * 1024,
         WriteBytesMax = 4 * 1024 * 1024;
 
@@ -34,7 +33,7 @@ internal sealed class AcceptorQueue<TRequest>
     public bool TryAdd(TRequest request, string from, int messages, int bytes)
     {
         // In a backlog, small requests overtake large ones, also their sender's: they renew leases, and show that the node is alive.
-        var sender = new Sender(from, IsSmall: bytes <= SmallBytes && _bytes > _writeBytes);
+        var sender = new Sender(from, IsSmall: bytes <= WireSize.SmallBatchMax && _bytes > _writeBytes);
         var (lastTurn, waiting) = _senders.GetValueOrDefault(sender);
         if (
             _bytes >= (sender.IsSmall ? 3 : 2) * WaitingBytesMax

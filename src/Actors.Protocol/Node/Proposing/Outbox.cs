@@ -32,12 +32,13 @@ internal sealed class Outbox(BatchLimits limits)
 
     private long Size => Bytes + ((long)Count * Overhead);
 
-    public void Add(Envelope envelope)
+    /// <param name="isCongested">Whether large batches to the node are slow.</param>
+    public void Add(Envelope envelope, bool isCongested = false)
     {
         // Only before a hint, so that one remains to take the marks of the stores along.
         if (envelope.Operation is null && Size > SizeMax + _prunedSize)
             Prune();
-        var overtakes = Size > BacklogSize && _express.Count < ExpressMax && MayBeLease(envelope);
+        var overtakes = (isCongested || Size > BacklogSize) && _express.Count < ExpressMax && MayBeLease(envelope);
         Put(envelope, overtakes ? _express : _queue);
         envelope.Operation?.OnQueued(envelope.Acceptor);
     }
@@ -56,10 +57,14 @@ internal sealed class Outbox(BatchLimits limits)
     }
 
     /// <summary>Takes the messages of the next batch.</summary>
-    public Envelope[] Take()
+    /// <param name="expressOnly">Whether to take only the messages that overtake.</param>
+    public Envelope[] Take(bool expressOnly = false)
     {
         var bytes = 0;
-        while ((_express.Count > 0 ? _express : _queue) is { Count: > 0 } line && limits.Admit(_taken.Count, bytes, line.Peek().Bytes))
+        while (
+            (expressOnly || _express.Count > 0 ? _express : _queue) is { Count: > 0 } line
+            && limits.Admit(_taken.Count, bytes, line.Peek().Bytes)
+        )
         {
             var envelope = line.Dequeue();
             Bytes -= envelope.Bytes;

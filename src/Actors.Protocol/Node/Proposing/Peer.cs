@@ -6,10 +6,14 @@ namespace Actors.Protocol.Node.Proposing;
 /// means only that a node is skipped. It never counts as an answer.</summary>
 internal sealed class Peer(string node, int index, ProposerOptions options)
 {
+    private static readonly TimeSpan CongestedFor = TimeSpan.FromSeconds(5);
+
     private readonly List<Batch> _underWay = [];
     private readonly BatchLimits _limits = new(options);
     private TimeSpan _nextProbe;
-    private TimeSpan? _answeredAt;
+    private TimeSpan? _answeredAt,
+        _congestedAt;
+    private Batch? _express;
     private bool _isUrgent,
         _isPressing;
 
@@ -69,7 +73,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>Queues a message for the next batch. A hint, which belongs to no operation, does not cause a batch.</summary>
     public void Enqueue(Envelope envelope)
     {
-        Outbox.Add(envelope);
+        Outbox.Add(envelope, IsCongested(envelope.PostedAt));
         _isUrgent |= envelope.Operation is not null;
         _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsPrepared: false } };
     }
@@ -80,6 +84,9 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>The next batch to send; null if none is due or if enough are under way. What queues meanwhile travels together.</summary>
     public Batch? TryTake(TimeSpan now)
     {
+        // In a large batch, or behind one, the renewal of a lease would wait at the acceptor for the batches of all other senders.
+        if (_express is null && IsCongested(now) && Outbox.Take(expressOnly: true) is [_, ..] express)
+            return _express = Send(express, now);
         if (!_isUrgent || _underWay.Count >= (Suspected ? 1 : options.BatchesUnderWayMax))
             return null;
         if (_underWay.Count > 0 && !_isPressing && !_limits.AreWorthAnother(Outbox.Count, Outbox.Bytes))
@@ -87,11 +94,14 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         var envelopes = Outbox.Take();
         _isUrgent = Outbox.Count > 0;
         _isPressing &= _isUrgent;
-        if (envelopes.Length == 0)
-            return null;
+        return envelopes.Length == 0 ? null : Send(envelopes, now);
+    }
+
+    private Batch Send(Envelope[] envelopes, TimeSpan now)
+    {
         var batch = new Batch(this, envelopes, now);
         // A message to a node that is late gives its operation no more time.
-        var lateAt = IsLate(now) ? now : now + RoundTrips.Patience + batch.Travel;
+        var lateAt = IsLate(now) ? now : now + PatienceFor(batch, now);
         foreach (var envelope in envelopes)
             envelope.Operation?.OnSent(envelope.Acceptor, lateAt);
         _underWay.Add(batch);
@@ -99,7 +109,14 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     }
 
     /// <summary>Ends a batch. False if it was given up before.</summary>
-    public bool Finish(Batch batch) => _underWay.Remove(batch);
+    public bool Finish(Batch batch, TimeSpan now)
+    {
+        if (batch == _express)
+            _express = null;
+        if (IsLargeAndSlow(batch, now))
+            _congestedAt = now;
+        return _underWay.Remove(batch);
+    }
 
     /// <summary>It has answered another proposer of this node, so it is no longer skipped.</summary>
     public void Trust(TimeSpan now) => (Suspected, _answeredAt) = (false, now);
@@ -141,8 +158,18 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         return dropped;
     }
 
+    private bool IsCongested(TimeSpan now) =>
+        now - _congestedAt < CongestedFor || (_underWay is [var oldest, ..] && IsLargeAndSlow(oldest, now));
+
+    private bool IsLargeAndSlow(Batch batch, TimeSpan now) =>
+        batch.Bytes > WireSize.SmallBatchMax && now - batch.SentAt > options.PatienceMax;
+
     /// <summary>Whether it should have answered by now.</summary>
-    private bool IsLate(TimeSpan now) => _underWay.Count > 0 && Silence(now) > RoundTrips.Patience + _underWay[0].Travel;
+    private bool IsLate(TimeSpan now) => _underWay.Count > 0 && Silence(now) > PatienceFor(_underWay[0], now);
+
+    /// <summary>Another round makes the acceptors write each vote again, so a congested node gets more time.</summary>
+    private TimeSpan PatienceFor(Batch batch, TimeSpan now) =>
+        RoundTrips.Patience + batch.Travel + (now - _congestedAt < CongestedFor ? 2 * options.PatienceMax : default);
 
     /// <summary>For how long it has owed an answer and given none. A batch may be lost while the node answers others.</summary>
     private TimeSpan Silence(TimeSpan now) => now - (_answeredAt > _underWay[0].SentAt ? _answeredAt.Value : _underWay[0].SentAt);

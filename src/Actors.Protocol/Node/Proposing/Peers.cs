@@ -73,7 +73,7 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
     /// <summary>A node has answered the first messages of a batch. The others are sent again.</summary>
     public void OnAnswer(Batch batch, int replies, TimeSpan now)
     {
-        if (!batch.Peer.Finish(batch))
+        if (!batch.Peer.Finish(batch, now))
             return;
         if (batch.Peer.Suspected)
             _suspicions.Add(new Suspicion(batch.Node, false));

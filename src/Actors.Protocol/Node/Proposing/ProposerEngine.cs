@@ -179,7 +179,7 @@ internal sealed class ProposerEngine
     public void OnFailure(Batch batch, TimeSpan now)
     {
         _now = now;
-        if (!_peers.AreOfEpoch(batch) || !batch.Peer.Finish(batch))
+        if (!_peers.AreOfEpoch(batch) || !batch.Peer.Finish(batch, now))
             return;
         _rounds.OnFailure(batch, now);
         foreach (var envelope in batch.Envelopes)

@@ -41,7 +41,7 @@ public sealed class ProposerOptions
 
     /// <summary>The most batches under way to one acceptor, 1 to 16. Default: 2.</summary>
     /// <remarks>So one travels while the other is stored. An additional one is sent if it has 64 proposals, is full, or is for a classic
-    /// round.</remarks>
+    /// round. To a congested acceptor, lease renewals travel in one further batch.</remarks>
     public int BatchesUnderWayMax { get; set; } = 2;
 
     /// <summary>What is wrong with these options for calls with a given timeout; null if nothing is.</summary>
