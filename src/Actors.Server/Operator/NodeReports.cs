@@ -64,9 +64,10 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
     /// <summary>The status without the problems that silos report.</summary>
     public async Task<ClusterStatus> AskNodesAsync(CancellationToken cancellationToken)
     {
-        var (asked, views) = (node.Reporter.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
-        var guests = Silo?.GetService<IClusterFigures>()?.Guests ?? [];
-        var status = StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, guests);
+        var status = await SurveyAsync(cancellationToken);
+        // Under overload, one pause of a process outlasts a message's timeout. Such a cluster is busy, and has not lost its quorum.
+        if (!status.Decides && problems.IsMember && status.Nodes.Any(node => node.State == NodeState.Refusing))
+            status = await SurveyAsync(cancellationToken);
         var order = status.Decides ? await ReadOrderAsync(status.Format, cancellationToken) : node.Hold.Known;
         var timeline = status.Decides ? await node.OwnBackups.Timeline.GlanceAsync() : node.OwnBackups.Timeline.Last;
         return status with
@@ -78,6 +79,13 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
             IsDrill = timeline is { IsDrill: true },
             Problems = [.. status.Problems, .. BackupProblems.OfDrill(timeline)],
         };
+    }
+
+    private async Task<ClusterStatus> SurveyAsync(CancellationToken cancellationToken)
+    {
+        var (asked, views) = (node.Reporter.StatusAsync(cancellationToken), ViewsAsync(cancellationToken));
+        var guests = Silo?.GetService<IClusterFigures>()?.Guests ?? [];
+        return StatusView.Of(node.Identity.ClusterId, Layout, await views, await asked, guests);
     }
 
     /// <summary>A status answers also without a quorum, and then has the last order that this node has read.</summary>
