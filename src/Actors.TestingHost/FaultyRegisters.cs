@@ -16,6 +16,8 @@ internal sealed class FaultyRegisters(ILogRegisters real, FaultyCalls calls) : I
     /// <summary>Entries that another node appends for this one would pass the fault.</summary>
     ILogPeers? ILogRegisters.Peers => calls.HasFault ? null : real.Peers;
 
+    AdmissionGate? ILogRegisters.Gate => real.Gate;
+
     RunningMachines? ILogRegisters.Machines => real.Machines;
 
     ILogger ILogRegisters.Logger => real.Logger;

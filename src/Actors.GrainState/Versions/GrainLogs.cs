@@ -5,14 +5,13 @@ namespace Actors.GrainState.Versions;
 /// <summary>The logs that belong to grains: see <see cref="GrainLogNames"/>.</summary>
 /// <param name="registers">Returns the registers of this silo. Called when they are needed.</param>
 /// <param name="timeout">How long a call asks before its outcome is unknown.</param>
-/// <param name="time">The clock.</param>
-internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, TimeProvider time)
+internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, TimeProvider time, StateAdmission? admission = null)
 {
     /// <inheritdoc cref="Infrastructure.ClusterRoom.RequireAsync"/>
     public ValueTask RequireRoomAsync() => Infrastructure.ClusterRoom.RequireAsync(registers());
 
     /// <summary>By default, each call is admitted at once.</summary>
-    public StateAdmission Admission { get; init; } = new(static () => null, default);
+    public StateAdmission Admission { get; } = admission ?? new(static () => null, default);
 
     /// <summary>The log of a grain's state.</summary>
     /// <exception cref="ArgumentException">A name is not well-formed Unicode.</exception>

@@ -17,11 +17,9 @@ internal static class GrainLogServices
         services.TryAddSingleton(static services => new GrainLogs(
             services.GetRequiredService<IRegisters>,
             services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout,
-            services.OwnClock()
-        )
-        {
-            Admission = services.GetService<StateAdmission>() ?? new(static () => null, default),
-        });
+            services.OwnClock(),
+            services.GetService<StateAdmission>()
+        ));
         services.TryAddSingleton<StateProblems>();
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IProblemSource, StateProblems>(static services => services.GetRequiredService<StateProblems>())

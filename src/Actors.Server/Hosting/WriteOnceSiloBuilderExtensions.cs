@@ -139,10 +139,8 @@ public static class WriteOnceSiloBuilderExtensions
     private static SiloRegisters NodeRegisters(IServiceProvider services)
     {
         var host = services.GetRequiredService<RegisterHost>();
-        return new SiloRegisters(host, services.GetRequiredService<NodeInspector>(), host)
-        {
-            Gate = services.GetRequiredService<AdmissionCounts>().Watch(host.Gate),
-        };
+        host.Gate.Waited = services.GetRequiredService<AdmissionCounts>().OnWaited;
+        return new SiloRegisters(host, services.GetRequiredService<NodeInspector>(), host);
     }
 
     /// <summary>A guest proposes as a client does.</summary>
@@ -150,6 +148,7 @@ public static class WriteOnceSiloBuilderExtensions
     {
         var options = services.GetRequiredService<IOptions<WriteOnceOptions>>().Value;
         var registers = new ClientRegisters(services.GetRequiredService<IClusterClient>(), options.CallTime, services.OwnClock());
-        return new SiloRegisters(registers, registers) { Gate = services.GetRequiredService<AdmissionCounts>().Watch(registers.Gate) };
+        registers.Gate.Waited = services.GetRequiredService<AdmissionCounts>().OnWaited;
+        return new SiloRegisters(registers, registers);
     }
 }

@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Runtime.Metrics;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -30,12 +29,6 @@ internal sealed class AdmissionCounts(IOptions<SiloOptions> silo, [OwnClock] Tim
 
     public bool WasOverloadedWithin(TimeSpan span) =>
         Volatile.Read(ref _overloadedAt) is not long.MinValue and var at && time.GetElapsedTime(at) <= span;
-
-    public AdmissionGate Watch(AdmissionGate gate)
-    {
-        gate.Waited = OnWaited;
-        return gate;
-    }
 
     public void OnWaited(TimeSpan wait, bool isShed)
     {

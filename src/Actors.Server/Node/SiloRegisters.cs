@@ -11,9 +11,6 @@ namespace Actors.Server.Node;
 /// <param name="Host">The host of the registers; null in a guest.</param>
 internal sealed record SiloRegisters(ILogRegisters Registers, IClusterInspector Inspector, RegisterHost? Host = null)
 {
-    /// <summary>Admits the calls of the application; null if nothing limits them.</summary>
-    public AdmissionGate? Gate { get; init; }
-
     /// <summary>All pages of the keys with a prefix.</summary>
     public async IAsyncEnumerable<StorePage> PagesAsync(RangeKind kind, string prefix, [EnumeratorCancellation] CancellationToken token)
     {

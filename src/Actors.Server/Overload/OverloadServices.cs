@@ -14,7 +14,7 @@ internal static class OverloadServices
     {
         services.AddSingleton<AdmissionCounts>();
         services.AddSingleton(static services => new StateAdmission(
-            () => services.GetRequiredService<SiloRegisters>().Gate,
+            () => services.GetRequiredService<SiloRegisters>().Registers.Gate,
             services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.CallTime
         ));
         // First: a filter around it would rethrow for each shed call, and could retry a call that has timed out but still runs.

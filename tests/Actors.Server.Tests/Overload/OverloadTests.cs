@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Actors.Infrastructure;
 using Actors.Log;
 using Actors.Log.KeyValues;
@@ -8,6 +9,7 @@ using Actors.Protocol.Register;
 using Actors.Server.Diagnostics;
 using Actors.Server.Http;
 using Actors.Server.Node;
+using Actors.Server.Operator;
 using Actors.Server.Overload;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -34,7 +36,7 @@ public sealed class OverloadTests
     {
         var counts = new AdmissionCounts(Options.Create(new SiloOptions { SiloName = "n1" }), _time);
         var watch = new OverloadWatch(counts, () => new NoNodes(), _time);
-        counts.Watch(_gate);
+        _gate.Waited = counts.OnWaited;
         var waiting = Full(isDefault: true).CallAsync(Key, null, default);
         Assert.Empty(await watch.FindProblemsAsync(default));
 
@@ -121,7 +123,7 @@ public sealed class OverloadTests
         if (silo == "web")
             await nodes.StartGuestAsync(silo);
         var (services, flood, waits) = (nodes.Services(silo), new AdmissionFlow(), 0);
-        var gate = services.GetRequiredService<SiloRegisters>().Gate!;
+        var gate = services.GetRequiredService<SiloRegisters>().Registers.Gate!;
         while (gate.TryEnter(new(gate, flood, 0, default))) { }
         gate.Waited = (_, _) => Interlocked.Increment(ref waits);
 
@@ -167,6 +169,21 @@ public sealed class OverloadTests
         }
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task One_late_answer_of_the_nodes_is_no_lost_quorum_in_the_status()
+    {
+        await using var nodes = new NodeSet(3);
+        await nodes.StartAsync(
+            (builder, node) =>
+                builder.UseWriteOnce(options => nodes.Fill(options, node)).Services.AddSingleton<IClusterInspector, BusyNodes>()
+        );
+        var reports = nodes.Services("n1").GetRequiredService<NodeReports>();
+        BusyNodes.LateRounds.Value = new(1);
+        Assert.True((await reports.AskNodesAsync(default)).Decides);
+        BusyNodes.LateRounds.Value = new(int.MaxValue);
+        Assert.False((await reports.AskNodesAsync(default)).Decides);
+    }
+
     [Theory]
     [InlineData(9, 1, "the disk. Time spent in synced writes: n2 90 %.")]
     [InlineData(1, 8, "the processor: the disks keep up, and n2 uses 80 %")]
@@ -195,6 +212,23 @@ public sealed class OverloadTests
         var answer = new TaskCompletionSource<Outcome>();
         _sent.Enqueue((timeout, answer));
         return answer.Task;
+    }
+
+    /// <summary>In a late round, only n1 answers.</summary>
+    private sealed class BusyNodes : IClusterInspector
+    {
+        public static readonly AsyncLocal<StrongBox<int>> LateRounds = new();
+
+        public Task<IReadOnlyList<NodeView>> GetNodesAsync(CancellationToken cancellationToken)
+        {
+            var inTime = LateRounds.Value is not { } left || left.Value-- <= 0;
+            return Task.FromResult<IReadOnlyList<NodeView>>([View("n1", true), View("n2", inTime), View("n3", inTime)]);
+
+            static NodeView View(string node, bool answers) => new(node, answers, answers ? null : "Timeout.", null, null);
+        }
+
+        public Task<IReadOnlyList<AcceptorView>> GetAcceptorsAsync(RegisterKey key, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
     }
 
     private sealed class NoNodes : IClusterFigures
