@@ -54,7 +54,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         var operations = OperatorCommands(runner, program).ToList();
         operations.Single(command => command.Name == "backup").Add(BackupExpectCommand.Create(runner, program));
         operations.Insert(operations.FindIndex(command => command.Name == "restore") + 1, PromoteCommand.Create(runner, program));
-        return new ToolCommand(
+        var root = new ToolCommand(
             Name,
             "Operates the cluster of any application with UseWriteOnce.",
             "status --node 10.0.0.1:7100",
@@ -93,6 +93,8 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
             new VersionOption(),
             Invocation.Help(),
         };
+        root.Groups = CommandOverview.Groups;
+        return root;
     }
 
     private static ToolCommand StateCommand(DataAccess data) =>

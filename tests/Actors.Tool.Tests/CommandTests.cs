@@ -32,6 +32,20 @@ public sealed class CommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_help_has_one_short_line_for_each_command()
+    {
+        Assert.Equal(0, await _tool.RunAsync("--help"));
+        var commands = _tool.App.Root(new ToolOptions(_ => null)).Subcommands.Select(command => command.Name).ToList();
+        Assert.Equal(commands.Order(), CommandOverview.Groups.SelectMany(group => group.Commands).Select(each => each.Name).Order());
+        Assert.All(commands, name => Assert.Matches($@"\n  {name} +\S.{{5,64}}\n", _tool.Output));
+        Assert.Matches("(?s)Usage:.*Back up and restore:.*Options:.*--node.*Examples:", _tool.Output);
+        Assert.DoesNotContain("Exit code", _tool.Output, StringComparison.Ordinal);
+
+        Assert.Equal(0, await _tool.RunAsync("restore", "--help"));
+        Assert.Contains("Exit codes:", _tool.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Status_names_the_node_that_is_down_and_shows_the_others()
     {
         _node.Status = ClusterNodesTests.StatusOf(_node) with

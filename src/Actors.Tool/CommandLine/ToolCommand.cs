@@ -2,6 +2,9 @@ using System.CommandLine;
 
 namespace Actors.Tool;
 
+/// <summary>Commands that the help lists under one title, each with one short line.</summary>
+internal sealed record CommandGroup(string Title, params (string Name, string Summary)[] Commands);
+
 /// <summary>A command whose help shows how to use it.</summary>
 internal sealed class ToolCommand(string name, string description, params string[] examples) : Command(name, description)
 {
@@ -19,6 +22,9 @@ internal sealed class ToolCommand(string name, string description, params string
 
     /// <summary>What to type after the name of the program.</summary>
     public IReadOnlyList<string> Examples { get; } = examples;
+
+    /// <summary>How the help lists the subcommands; empty for one list.</summary>
+    public IReadOnlyList<CommandGroup> Groups { get; set; } = [];
 
     /// <summary>The option that names a file for the output.</summary>
     public static Option<string> NewOutput() =>
