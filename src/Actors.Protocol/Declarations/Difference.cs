@@ -6,6 +6,9 @@ namespace Actors.Protocol.Declarations;
 /// <param name="MayLast">Whether silos may differ in it permanently, as those of two applications do.</param>
 internal sealed record Difference(string Subject, IReadOnlyList<(string Value, IReadOnlyList<SiloId> Silos)> Sides, bool MayLast)
 {
+    private const string Present = "present",
+        Missing = "missing";
+
     /// <summary>For people, as in "30.00:00:00 on n1, n2; 00:00:02 on n3".</summary>
     public override string ToString() =>
         string.Join("; ", Sides.Select(side => $"{side.Value} on {Names.Of(side.Silos.Select(silo => silo.Name))}"));
@@ -31,7 +34,32 @@ internal sealed record Difference(string Subject, IReadOnlyList<(string Value, I
             .. Classes(silos),
             .. features.SelectMany(same => Of([.. same], silos)),
         ];
-        return [.. all.OfType<Difference>()];
+        var found = all.OfType<Difference>().ToList();
+        return found.FindAll(each => each.MayLast) is [_, _, ..] lasting ? [.. found.Except(lasting), Kinds(lasting)] : found;
+    }
+
+    /// <summary>Joins the differences that are normal between applications. Each side is a kind of silo, with what sets it apart.</summary>
+    private static Difference Kinds(List<Difference> differences)
+    {
+        var traits =
+            from difference in differences
+            from side in difference.Sides
+            from silo in side.Silos
+            group TraitOf(difference.Subject, side.Value) by silo;
+        var kinds =
+            from silo in traits
+            let own = silo.OfType<string>().Order(StringComparer.Ordinal).DefaultIfEmpty("nothing extra")
+            group silo.Key by string.Join(" + ", own) into kind
+            select (kind.Key, (IReadOnlyList<SiloId>)[.. kind]);
+        return new("kinds of silo", [.. kinds.OrderBy(kind => kind.Key, StringComparer.Ordinal)], MayLast: true);
+
+        static string? TraitOf(string subject, string value) =>
+            value switch
+            {
+                Missing => null,
+                Present => subject,
+                _ => $"{subject} {value}",
+            };
     }
 
     /// <summary>A silo for which the value is null has no part in it.</summary>
@@ -54,7 +82,7 @@ internal sealed record Difference(string Subject, IReadOnlyList<(string Value, I
     private static IEnumerable<Difference?> Of(List<Feature> same, IReadOnlyList<(SiloId Id, SiloDeclaration Declaration)> silos)
     {
         var feature = same[0];
-        yield return Of($"{feature}", silos, silo => In(silo) is null ? "missing" : "present", mayLast: !IsMissed());
+        yield return Of($"{feature}", silos, silo => In(silo) is null ? Missing : Present, mayLast: !IsMissed());
         foreach (var setting in same.SelectMany(each => each.Settings.Keys).Distinct())
             yield return Of($"{feature}: {setting}", silos, silo => In(silo)?.Settings.GetValueOrDefault(setting), mayLast: false);
 
@@ -86,7 +114,7 @@ internal sealed record Difference(string Subject, IReadOnlyList<(string Value, I
             yield return Of(
                 $"grain classes {Names.Of(same)}",
                 silos,
-                silo => silo.HasClass(same.First()) ? "present" : "missing",
+                silo => silo.HasClass(same.First()) ? Present : Missing,
                 mayLast: true
             );
         foreach (var type in types)

@@ -161,6 +161,12 @@ public sealed class RosterTests
     [InlineData("n1 Default=none; g1 cart Default=30 reminders @shop #0.7", "")]
     [InlineData("n1; n2 #0.7; g1 cart", "servers: release = 0.6 on n1; 0.7 on n2!")]
     [InlineData("n1 cart; n2 cart:strong", "grain class cart: directory = default on n1; strong on n2!")]
+    [InlineData(
+        "n1 cart; n2 cart; g1 mail reminders",
+        "kinds of silo = grain classes cart on n1, n2; grain classes mail + reminders on g1"
+    )]
+    [InlineData("n1 ~events; g1 ~events mail reminders", "kinds of silo = grain classes mail + reminders on g1; nothing extra on n1")]
+    [InlineData("n1 a; g1 b #0.7", "release = 0.6 on n1; 0.7 on g1!|kinds of silo = grain classes a on n1; grain classes b on g1")]
     public void Differences_are_named_and_some_must_not_last(string history, string expected)
     {
         var differences = Difference.Among([.. history.Split("; ").Select(Silos.Parse).Select(silo => (silo.Id, silo.Declaration))]);
