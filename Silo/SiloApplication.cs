@@ -31,9 +31,11 @@ internal static class SiloApplication
             Console.Error.WriteLine($"Warning: {mistake}");
         var settings = SiloSettings.From(builder.Configuration);
         OpenAddresses.RefusePorts(settings);
-        builder.Services.AddNodes(settings);
-        builder.AddApi(settings);
-        var application = builder.Build();
+        var application = ServerProcess.Build(builder, () =>
+        {
+            builder.Services.AddNodes(settings);
+            builder.AddApi(settings);
+        });
         application.UseApi(settings);
         return application;
     }

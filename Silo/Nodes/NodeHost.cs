@@ -1,3 +1,4 @@
+using Actors.Node.Lifetime;
 using Actors.Pages.Tracing;
 using Actors.Rungs;
 using Actors.Silo.Configuration;

@@ -20,10 +20,12 @@ internal static class NodeApplication
             var settings = NodeSettings.From(builder.Configuration, arguments);
             foreach (var key in NodeSettings.UnknownKeys(builder.Configuration))
                 await Console.Error.WriteLineAsync($"Warning: the setting {key} is unknown, and has no effect. --help lists the settings.");
-            builder.AddNodeHttp(settings);
-            HttpServer.TakeFromHost(builder);
-            NodeSilo.AddTo(builder);
-            await using var application = builder.Build();
+            await using var application = ServerProcess.Build(builder, () =>
+            {
+                builder.AddNodeHttp(settings);
+                HttpServer.TakeFromHost(builder);
+                NodeSilo.AddTo(builder);
+            });
             await RunAsync(application, settings, stop);
         });
 

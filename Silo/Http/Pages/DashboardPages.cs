@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using Actors.Node.Http;
+using Actors.Node.Lifetime;
 using Actors.Server.Http;
 using Actors.Silo.Configuration;
 using Actors.Silo.Http.Callers;

@@ -8,7 +8,7 @@ internal static class SettingChecks
     {
         foreach (var (key, level) in configuration.GetSection("Logging").AsEnumerable())
             if (
-                key.Contains(":LogLevel:", StringComparison.Ordinal)
+                key.Contains(":LogLevel:", StringComparison.OrdinalIgnoreCase)
                 && level is { Length: > 0 }
                 && !Enum.TryParse<LogLevel>(level, true, out _)
             )

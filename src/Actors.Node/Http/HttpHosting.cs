@@ -39,7 +39,8 @@ internal static class HttpHosting
                     + "Kestrel__Certificates__Default__Password, or serve http:// addresses only."
             );
         }
-        catch (FormatException exception)
+        catch (Exception exception)
+            when (exception is FormatException or InvalidOperationException { Source: "Microsoft.AspNetCore.Server.Kestrel.Core" })
         {
             throw new SettingsException($"The section Kestrel:Endpoints is wrong: {exception.Message}");
         }

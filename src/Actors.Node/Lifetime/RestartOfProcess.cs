@@ -17,7 +17,7 @@ internal sealed class RestartOfProcess(IHostApplicationLifetime lifetime) : IFat
         if (lifetime.ApplicationStopping.IsCancellationRequested || Interlocked.Exchange(ref _hasFailed, 1) == 1)
             return;
         // Not to the log, whose thread would not get to write it.
-        Console.Error.WriteLine($"The silo cannot go on: {context} {exception?.Message}".TrimEnd());
+        Console.Error.WriteLine($"The silo has had a fatal error: {context} {exception?.Message}".TrimEnd());
         // A start that fails may fail each time, so it is left to the service manager and its pauses.
         if (lifetime.ApplicationStarted.IsCancellationRequested && !OperatingSystem.IsWindows())
         {

@@ -48,8 +48,26 @@ internal static class ServerProcess
         }
         catch (OperationCanceledException) when (stop.Told.IsCancellationRequested)
         {
-            // The process was stopped while it was starting.
+            await Console.Error.WriteLineAsync("Stopped by a signal before the start was complete.");
             return 0;
+        }
+    }
+
+    /// <summary>Builds the host. The libraries read their settings meanwhile, and each refuses a wrong one in its own way.</summary>
+    /// <exception cref="SettingsException">A setting is invalid.</exception>
+    public static WebApplication Build(WebApplicationBuilder builder, Action addServices)
+    {
+        try
+        {
+            addServices();
+            // The host's own handler of signals would cancel the start before StopSignal knows of the signal.
+            builder.Services.AddSingleton<IHostLifetime, NodeLifetime>();
+            return builder.Build();
+        }
+        catch (Exception exception) when (exception is InvalidOperationException or ArgumentException or FormatException)
+        {
+            var setting = exception.TargetSite?.Name.Split('_') is ["set", var name] ? $"The setting {name}" : "A setting";
+            throw new SettingsException($"{setting} is invalid: {exception.Message}");
         }
     }
 

@@ -81,8 +81,8 @@ public sealed class NodeServerTests : IDisposable
         Task CallAsync() => grains.GetGrain<ITally>(1).AddAsync();
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
-    public async Task It_answers_probes_and_stops_while_it_waits_for_its_peers()
+    [Theory(Timeout = Hang.AfterMs), InlineData(false), InlineData(true)]
+    public async Task It_answers_probes_and_stops_while_it_waits_for_its_peers(bool byCtrlC)
     {
         await using var node = await SiloProcess.StartBuildLiveAsync(SiloProcess.Server, _data.Path, FreePorts.Cluster(3), "--node", "n1");
         await Eventually.IsAsync("it names those that it waits for", async () =>
@@ -90,7 +90,7 @@ public sealed class NodeServerTests : IDisposable
             using var answer = await node.Client.GetAsync("/health/ready");
             return (await answer.RequireProblemAsync(HttpStatusCode.ServiceUnavailable, "starting")).ToString().Contains("n3");
         });
-        await node.StopAsync();
+        await (byCtrlC ? node.InterruptAsync() : node.StopAsync());
     }
 
     [Fact(Timeout = Hang.AfterMs, Explicit = true)]
@@ -132,6 +132,10 @@ public sealed class NodeServerTests : IDisposable
     [InlineData("--Orleans:Messaging:ResponseTimeout=x", "Orleans:Messaging:ResponseTimeout")]
     [InlineData("--node=n7", "does not have this node, 'n7'")]
     [InlineData("--tls-ca=missing.pem", "Tls")]
+    [InlineData("--Orleans:Reminders:Table=x", "Reminders provider")]
+    [InlineData("--Logging:Console:MaxQueueLength=-1", "is invalid")]
+    [InlineData("--Logging:loglevel:Orleans.Runtime=x", "Orleans.Runtime must be one of")]
+    [InlineData("--Kestrel:Endpoints:A:Uri=x", "Kestrel:Endpoints")]
     public async Task Wrong_settings_end_it_without_a_stack(string setting, string message)
     {
         var (code, _, errors) = await SiloProcess.RunBuildAsync(

@@ -1,4 +1,4 @@
-namespace Actors.Silo.Nodes;
+namespace Actors.Node.Lifetime;
 
 /// <summary>The lifetime of a host that starts and stops only on request.</summary>
 internal sealed class NodeLifetime : IHostLifetime
