@@ -8,6 +8,9 @@ using Orleans.Providers;
 
 [assembly: RegisterProvider(WriteOnceServices.Name, "Clustering", "Silo", typeof(Actors.Server.Hosting.WriteOnceClusteringProvider))]
 [assembly: RegisterProvider(WriteOnceServices.Name, "Clustering", "Client", typeof(Actors.Server.Hosting.WriteOnceClusteringProvider))]
+// Orleans looks for this name if the section has no ProviderType.
+[assembly: RegisterProvider("Default", "Clustering", "Silo", typeof(Actors.Server.Hosting.WriteOnceClusteringProvider))]
+[assembly: RegisterProvider("Default", "Clustering", "Client", typeof(Actors.Server.Hosting.WriteOnceClusteringProvider))]
 
 namespace Actors.Server.Hosting;
 
@@ -40,6 +43,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
 
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection section)
     {
+        RequireOwn(section);
         WarnOfUnknownKeys<WriteOnceNodeOptions>(builder.Services, section);
         builder
             .Services.AddOptions<WriteOnceNodeOptions>()
@@ -75,6 +79,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
 
     public void Configure(IClientBuilder builder, string? name, IConfigurationSection section)
     {
+        RequireOwn(section);
         WarnOfUnknownKeys<WriteOnceClientOptions>(builder.Services, section);
         builder.UseWriteOnce(
             (WriteOnceClientOptions options) =>
@@ -84,6 +89,19 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Tls = Tls(section) ?? options.Tls;
             }
         );
+    }
+
+    /// <summary>A section without a ProviderType may be meant for another provider, so all its keys must be known.</summary>
+    private static void RequireOwn(IConfigurationSection section)
+    {
+        if (section["ProviderType"] is not null)
+            return;
+        var known = Keys.Select(key => key.Split(':')[0]).Append("ProviderType");
+        if (section.GetChildren().ExceptBy(known, child => child.Key, StringComparer.OrdinalIgnoreCase).FirstOrDefault() is { } other)
+            throw new OrleansConfigurationException(
+                $"{section.Path} has no ProviderType, and {other.Path} is not a setting of {WriteOnceServices.Name}. "
+                    + $"Correct that key, or name the clustering provider in {section.Path}:ProviderType."
+            );
     }
 
     /// <summary>Before the options are checked: a misspelled key may be why one is missing.</summary>
