@@ -89,7 +89,7 @@ internal sealed class SiloCommand : SettingsCommand
             SiloSettings.TlsCertificateKey,
             "The certificate of this node, in PEM; 'client cluster certificates' makes one. With it, every port demands certificates."
         );
-        Add("--tls-key", "FILE", SiloSettings.TlsKeyKey, "Its private key, in PEM.");
+        Add("--tls-key", "FILE", SiloSettings.TlsKeyKey, "The certificate's private key, in PEM.");
         Add(
             "--auth",
             "none|certificates|jwt|keys",

@@ -69,7 +69,7 @@ public static class WriteOnceHttpExtensions
             throw new ProblemException(
                 StatusCodes.Status403Forbidden,
                 ProblemTypes.ForeignPage,
-                "This comes from a page of another server",
+                "Cross-origin request refused",
                 $"The browser says Origin '{request.Headers.Origin}', {BrowserRequest.FetchSite} "
                     + $"'{request.Headers[BrowserRequest.FetchSite]}', and the request is for '{request.Host}'. "
                     + "Only pages of this server may do that. A proxy in front of it must pass the header Host on."

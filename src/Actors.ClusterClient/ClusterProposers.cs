@@ -166,7 +166,10 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
             catch (Exception exception)
             {
                 // Whatever the cause, another node may answer.
-                (route, _whyUnreachable) = (_first.Leave(route), $"None has greeted this process. The last attempt: {exception.Message}");
+                (route, _whyUnreachable) = (
+                    _first.Leave(route),
+                    $"No node has answered the handshake of this process. The last attempt: {exception.Message}"
+                );
                 await Task.Delay(Pause, time).ConfigureAwait(false);
             }
             if (refusal is not null)

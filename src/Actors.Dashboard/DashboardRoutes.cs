@@ -117,7 +117,7 @@ internal sealed class DashboardRoutes(RouteGroupBuilder group, Sources sources, 
 
     private static string? WhyForeign(HttpRequest request) =>
         request.IsOfForeignPage()
-            ? $"Only this page may do this, and the browser says that another one asks '{request.Host}'. A proxy in front of the page must "
+            ? $"Cross-origin request refused: another site has sent this request to '{request.Host}'. A proxy in front of the page must "
                 + "pass the header Host on."
             : null;
 }

@@ -35,7 +35,7 @@ internal class LockAdapter(string name, Func<TimeSpan, CancellationToken, Task<H
     private static TimeSpan Valid(TimeSpan timeout) =>
         timeout == Timeout.InfiniteTimeSpan || (timeout >= TimeSpan.Zero && timeout.TotalMilliseconds <= int.MaxValue)
             ? timeout
-            : throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "A timeout is infinite, or between zero and 24 days.");
+            : throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "A timeout must be infinite, or between zero and 24 days.");
 }
 
 /// <summary>A lock with one holder: the lock of the same name in <see cref="LockService"/>.</summary>

@@ -201,7 +201,7 @@ internal sealed class LogDriver : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         lock (_lock)
-            Break(new ObjectDisposedException(nameof(LogDriver), $"The log '{_slots.Name}' is not used any more."));
+            Break(new ObjectDisposedException(nameof(LogDriver), $"The log '{_slots.Name}' has been disposed."));
         _ended.Unregister();
         _peer.Dispose();
         await _stopping.CancelAsync().ConfigureAwait(false);
@@ -343,7 +343,7 @@ internal sealed class LogDriver : IAsyncDisposable
         _appends.FailAll(
             new UnknownOutcomeException(
                 $"Log '{_slots.Name}': whether the entry was appended is unknown: {exception.Message}",
-                "Ask again under the same id.",
+                "Retry under the same id.",
                 exception
             )
         );
@@ -448,11 +448,11 @@ internal sealed class LogDriver : IAsyncDisposable
                 proposal.Batch,
                 new NoQuorumException(
                     $"Log '{_slots.Name}': too few nodes vote to decide slot {proposal.Slot}; {answered} of its acceptors answered.",
-                    "The entry may still be appended: ask again under the same id when more nodes are up."
+                    "The entry may still be appended: retry under the same id when more nodes are up."
                 )
             );
     }
 
     private UnknownOutcomeException Unknown(EntryId id, Exception cause) =>
-        new($"Log '{_slots.Name}': entry {id.Value} is not decided yet.", "It may still be appended: ask again under the same id.", cause);
+        new($"Log '{_slots.Name}': entry {id.Value} is not decided yet.", "It may still be appended: retry under the same id.", cause);
 }

@@ -45,9 +45,8 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
         return applied.Admission != Admission.Expired
             ? applied.FirstSlot
             : throw new UnknownOutcomeException(
-                $"Log '{name}': entry {id.Value} has been tried since slot {id.Since}, and "
-                    + $"now is slot {applied.FirstSlot}: this attempt does not count, and "
-                    + "whether an earlier one did is forgotten. Read the log from there on."
+                $"Log '{name}': entry {id.Value} has been tried since slot {id.Since}, and now is slot {applied.FirstSlot}: this attempt "
+                    + "had no effect, and the outcome of earlier attempts is no longer known. Read the log from there on."
             );
     }
 

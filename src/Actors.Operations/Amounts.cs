@@ -18,8 +18,8 @@ internal static class Amounts
         bytes switch
         {
             < 1000 => $"{bytes} B",
-            < 1_000_000 => $"{bytes / 1e3:N1} kB",
-            < 1_000_000_000 => $"{bytes / 1e6:N1} MB",
-            _ => $"{bytes / 1e9:N1} GB",
+            < 1_000_000 => FormattableString.Invariant($"{bytes / 1e3:N1} kB"),
+            < 1_000_000_000 => FormattableString.Invariant($"{bytes / 1e6:N1} MB"),
+            _ => FormattableString.Invariant($"{bytes / 1e9:N1} GB"),
         };
 }

@@ -127,7 +127,8 @@ public sealed record ClusterStatus
     public string WayBack =>
         BeganWithThisRelease || LatestFormat <= FormatRange.LastRelease.Format
             ? ""
-            : $"The way back to {FormatRange.LastRelease.Name} is {(CanGoBack ? "open" : $"closed: it does not read format {Format}")}.";
+            : $"Rollback to {FormatRange.LastRelease.Name} is "
+                + $"{(CanGoBack ? "still possible" : $"no longer possible: that release cannot read format {Format}")}.";
 
     /// <summary>The same as <see cref="Decides"/>, under its earlier name.</summary>
     public bool Ready => Decides;

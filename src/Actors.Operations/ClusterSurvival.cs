@@ -23,21 +23,21 @@ public sealed record ClusterSurvival
         get
         {
             var zones =
-                AnyZone ? "any one zone"
+                AnyZone ? "1 zone"
                 : Zones.Count > 0 ? $"zone {string.Join(" or ", Zones)}"
                 : null;
             var nodes = Nodes switch
             {
                 0 => null,
-                1 => "any one node",
-                _ => $"any {(Nodes == 2 ? "two" : Nodes)} nodes",
+                1 => "1 node",
+                _ => $"{Nodes} nodes",
             };
             return (zones, nodes) switch
             {
-                (null, null) => "The cluster survives no further loss.",
-                (_, null) => $"The cluster survives the loss of {zones}, but of no node elsewhere.",
-                (null, _) => $"The cluster survives the loss of {nodes}.",
-                _ => $"The cluster survives the loss of {zones}, or {nodes}.",
+                (null, null) => "Fault tolerance: 0 nodes.",
+                (_, null) => $"Fault tolerance: {zones}, but no node elsewhere.",
+                (null, _) => $"Fault tolerance: {nodes}.",
+                _ => $"Fault tolerance: {zones}, or {nodes}.",
             };
         }
     }

@@ -54,7 +54,7 @@ internal sealed record CompactionStatus(IReadOnlyList<NodeCompaction> Nodes, lon
 
     private string? FeedProblem() =>
         Feeds is [_, ..]
-            ? "The target of a feed may still have cleared state, and its stored position the ids. "
+            ? "The target of a feed may still have cleared state, and its checkpoint the ids. "
                 + string.Concat(Feeds.Select(feed => $"{feed.Hindrance} "))
                 + "See 'actors feed list', and compact again."
             : null;

@@ -42,7 +42,7 @@ public sealed record FeedStatus
 
     /// <summary>Why a caller still waits for it.</summary>
     internal string Hindrance =>
-        $"Feed '{Name}' is {Doing}{(SetAside is [] ? "" : $", with {Amounts.Of(SetAsideCount, "state")} set aside")}. {Detail}".TrimEnd();
+        $"Feed '{Name}' is {Doing}{(SetAside is [] ? "" : $", with {Amounts.Of(SetAsideCount, "dead letter")}")}. {Detail}".TrimEnd();
 }
 
 /// <summary>The phases of a feed.</summary>

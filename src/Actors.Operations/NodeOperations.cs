@@ -7,8 +7,8 @@ namespace Actors.Operations;
 internal static class NodeOperations
 {
     private const string Force =
-            "Go on while another node does not vote. If its disk is lost too, what only the lost stores held is lost permanently.",
-        NoHolds = "No node that answers runs 0.6 or later. Upgrade one node, and ask again: no format begins before all are upgraded.";
+            "Proceed although another node does not vote. If its disk is lost too, what only the lost stores held is lost permanently.",
+        NoHolds = "No node that answers runs 0.6 or later. Upgrade one node, and retry: no format begins before all are upgraded.";
 
     public static readonly Operation<Nothing, ClusterStatus> Status = new("GET cluster")
     {

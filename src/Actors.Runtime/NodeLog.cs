@@ -37,7 +37,7 @@ internal static partial class NodeLog
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Node {Node} gets no votes from {Suspect} and goes on without it. Check that {Suspect} runs, and read its log."
+        Message = "Node {Node} gets no votes from {Suspect} and continues without it. Check that {Suspect} runs, and read its log."
     )]
     public static partial void Suspected(this ILogger logger, string node, string suspect);
 

@@ -22,7 +22,7 @@ internal static partial class AttemptLog
     [LoggerMessage(LogLevel.Warning, Attempt + " has done its work, but the occurrence had a result by then.")]
     public static partial void TooLate(this ILogger logger, string schedule, DateTimeOffset planned, int number);
 
-    [LoggerMessage(LogLevel.Warning, Attempt + " could not dispose what it used. Its result counts all the same.")]
+    [LoggerMessage(LogLevel.Warning, Attempt + " could not dispose its services. Its result is still recorded.")]
     public static partial void NotDisposed(this ILogger logger, Exception exception, string schedule, DateTimeOffset planned, int number);
 
     [LoggerMessage(LogLevel.Information, Attempt + " is over for this node, which stops. Another attempt follows.")]

@@ -93,7 +93,7 @@ internal sealed class Attempts(string name, Func<ScheduleOptions> present, JobCa
         var work = calls.CallAsync(attempt, lost.Token);
         var isEarly = await Task.WhenAny(work, late, cancelled) == work;
         var why =
-            !isEarly && late.IsCompletedSuccessfully ? $"It took longer than its time limit of {Options.TimeLimit}."
+            !isEarly && late.IsCompletedSuccessfully ? $"The attempt took longer than its time limit of {Options.TimeLimit}."
             : turn.Lost.IsCancellationRequested ? "The node has lost its lock."
             : !isEarly ? "The occurrence has its result."
             : null;

@@ -63,14 +63,16 @@ public sealed class ScheduleOptions
         CronCalendar.ProblemOf(Expression, TimeZone)
         ?? (
             !Enum.IsDefined(Missed) ? $"{nameof(Missed)} has no value {(int)Missed}."
-            : Attempts is < 1 or > AttemptsMax ? $"{nameof(Attempts)} is between 1 and {AttemptsMax}; it is {Attempts}."
+            : Attempts is < 1 or > AttemptsMax ? $"{nameof(Attempts)} must be between 1 and {AttemptsMax}; it is {Attempts}."
             : RetryDelay < TimeSpan.Zero || RetryDelay > LockOptions.LeaseMax
-                ? $"{nameof(RetryDelay)} is between zero and {LockOptions.LeaseMax}; it is {RetryDelay}."
+                ? $"{nameof(RetryDelay)} must be between zero and {LockOptions.LeaseMax}; it is {RetryDelay}."
             : Lease < LockOptions.LeaseMin || Lease > LockOptions.LeaseMax
-                ? $"{nameof(Lease)} is between {LockOptions.LeaseMin} and {LockOptions.LeaseMax}; it is {Lease}."
+                ? $"{nameof(Lease)} must be between {LockOptions.LeaseMin} and {LockOptions.LeaseMax}; it is {Lease}."
             : ProblemOf(nameof(TimeLimit), TimeLimit) ?? ProblemOf(nameof(OverdueAfter), OverdueAfter)
         );
 
     private static string? ProblemOf(string option, TimeSpan? time) =>
-        time <= TimeSpan.Zero || time > TimeMax ? $"{option} is above zero and at most {TimeMax.Days} days, or null; it is {time}." : null;
+        time <= TimeSpan.Zero || time > TimeMax
+            ? $"{option} must be above zero and at most {TimeMax.Days} days, or null; it is {time}."
+            : null;
 }

@@ -57,7 +57,7 @@ internal sealed class ScheduleProblems(IEnumerable<AddedJob> jobs, ScheduleStore
             ),
             _ => (
                 $"is due by the clock of {store.Nodes.Own}, but too few nodes say so.",
-                "Give it the same expression and time zone everywhere, start the nodes that are down, and compare the clocks."
+                "Give the schedule the same expression and time zone everywhere, start the nodes that are down, and compare the clocks."
             ),
         };
         return new(ProblemNames.ScheduleOverdue, name, $"The occurrence of {time:u} {detail}", remedy, Times.ToOffset(overdue.Since));

@@ -148,7 +148,7 @@ internal sealed partial class ScheduleService(
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Schedule '{Schedule}' does not run by '{Calendar}': {Count} of {Nodes} silos have this one, and more than half must. "
-            + "Give it the same expression and time zone everywhere."
+            + "Give the schedule the same expression and time zone everywhere."
     )]
     private static partial void LogOutvoted(ILogger logger, string schedule, string calendar, int count, int nodes);
 

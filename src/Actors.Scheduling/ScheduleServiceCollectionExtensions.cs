@@ -43,7 +43,7 @@ public static class ScheduleServiceCollectionExtensions
         where TJob : class, IScheduledJob
     {
         if (name is not { Length: >= 1 and <= NameMax } || WellFormed.Problem("A name", name) is not null)
-            throw new ArgumentException($"The name of a schedule has 1 to {NameMax} characters.", nameof(name));
+            throw new ArgumentException($"The name of a schedule must have 1 to {NameMax} characters.", nameof(name));
         if (services.Any(service => !service.IsKeyedService && service.ImplementationInstance is AddedJob job && job.Name == name))
             throw new ArgumentException($"There is a schedule '{name}' already. Choose another name.", nameof(name));
         services

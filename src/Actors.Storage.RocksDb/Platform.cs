@@ -23,14 +23,14 @@ internal sealed partial record Platform(OSPlatform? System, Architecture Process
     /// <summary>Why RocksDB does not load, and what to do.</summary>
     public string Advice =>
         System == OSPlatform.Windows && Processor != Architecture.X64
-            ? "On Windows it has a library for x64 only, which Windows on Arm emulates. Install .NET for x64 and start the program with "
-                + "'dotnet run --arch x64', or publish it with '-r win-x64 --self-contained'."
+            ? "On Windows RocksDB has a library for x64 only, which Windows on Arm emulates. Install .NET for x64 and start the program "
+                + "with 'dotnet run --arch x64', or publish it with '-r win-x64 --self-contained'."
         : System is null || Processor is not (Architecture.X64 or Architecture.Arm64)
-            ? "It has libraries only for Linux and macOS on x64 and arm64, and for Windows on x64. Run the node on one of these."
+            ? "RocksDB has libraries only for Linux and macOS on x64 and arm64, and for Windows on x64. Run the node on one of these."
         : Glibc is not null && Glibc < GlibcLeast
-            ? $"It needs glibc {GlibcLeast}, and this system has {Glibc}. Run the node on a later system or in an image of one, "
-                + "such as Debian 12, Ubuntu 22.04, RHEL 9 or Alpine."
-        : "Its library is missing or for another system: publish the program for the system and the processor that run it, "
+            ? $"RocksDB needs glibc {GlibcLeast}, and this system has {Glibc}. Run the node on a later system or in an image of one, such "
+                + "as Debian 12, Ubuntu 22.04, RHEL 9 or Alpine."
+        : "RocksDB's native library is missing or for another system: publish the program for the system and the processor that run it, "
             + "and copy all of its files.";
 
     private static Version? FindGlibc()

@@ -49,6 +49,6 @@ public sealed record RocksDbStoreOptions
     private static void Check(string option, long value, long least, long most)
     {
         if (value < least || value > most)
-            throw new ArgumentOutOfRangeException(option, value, $"{option} is between {least} and {most}.");
+            throw new ArgumentOutOfRangeException(option, value, $"{option} must be between {least} and {most}.");
     }
 }

@@ -145,7 +145,7 @@ internal sealed partial class StoreCompaction(StoreDirectory directory, Register
         var (needed, free) = (RoomMin + Math.Min(bytes, RoomMax), new DriveInfo(directory.Path).AvailableFreeSpace);
         if (free < needed)
             throw new IOException(
-                FormattableString.Invariant($"It needs {needed / 1e6:N0} MB of its disk, and {free / 1e6:N0} MB are free.")
+                FormattableString.Invariant($"The compaction needs {needed / 1e6:N0} MB of disk space, and {free / 1e6:N0} MB are free.")
             );
     }
 

@@ -140,7 +140,7 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
             .TellAsync(
                 new QueueCacheMissException(
                     $"Stream {subscription.Stream.StreamId}: the silos could not reach this client, and have sent events without it. The "
-                        + "subscription has had no event behind which it could go on, so it goes on with the next one."
+                        + "subscription has no sequence token to resume from, so it continues with the next event."
                 )
             )
             .ConfigureAwait(false);
@@ -155,7 +155,7 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Stream {Provider}/{Stream}: the silos had removed subscription {Subscription}, as they do when they cannot reach a "
-            + "client. This one has subscribed again. It gets the events that are still kept; OnErrorAsync tells if some are not."
+            + "client. This client has subscribed again. It gets the events that are still kept; OnErrorAsync tells if some are not."
     )]
     private partial void LogSubscribedAgain(string provider, StreamId stream, Guid subscription);
 

@@ -57,11 +57,11 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
         var (cause, remedy) = delay switch
         {
             { State: HoldState.Impossible } => (
-                $"The class '{delay.Subscriber?.Type}' subscribes to it, but has no grain for its key.",
+                $"The class '{delay.Subscriber?.Type}' subscribes to the stream, but has no grain for its key.",
                 "Correct the key at the producer, or the class. The events go to the failures."
             ),
             { State: HoldState.Registering or HoldState.Expected } => (
-                $"Its subscriptions cannot be looked up{(delay.Exception is null ? "" : $": {delay.Exception}")}.",
+                $"The stream's subscriptions cannot be looked up{(delay.Exception is null ? "" : $": {delay.Exception}")}.",
                 "Bring the grain storage of the subscriptions back, usually PubSubStore. The log of this silo has the exception."
             ),
             { Exception: { } exception } => (
@@ -78,7 +78,9 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
         new(
             ProblemNames.StreamFailures,
             $"{provider.Name}/{failed.Stream}",
-            failed.Count == 1 ? "It has 1 failure: a subscriber did not take an event." : $"It has {failed.Count} failures.",
+            failed.Count == 1
+                ? "The stream has 1 failure: a subscriber did not process an event."
+                : $"The stream has {failed.Count} failures.",
             $"'actors stream failures' shows the causes. Correct them, then run 'actors stream resend {provider.Name} --stream "
                 + $"{failed.Stream}'; 'remove' in place of 'resend' drops the events.",
             failed.Since

@@ -13,8 +13,8 @@ public sealed class DataPagesTests(Application application)
     private readonly MadeUpData _data = application.Data;
 
     [Theory]
-    [InlineData(UsageBasis.Count, "A count of 1970-01-01", ">1,234<")]
-    [InlineData(UsageBasis.EarlierCount, "An earlier count, of 1970-01-01", ">1,234<")]
+    [InlineData(UsageBasis.Count, "Counted at 1970-01-01", ">1,234<")]
+    [InlineData(UsageBasis.EarlierCount, "Last counted at 1970-01-01", ">1,234<")]
     [InlineData(UsageBasis.Estimate, "An estimate", ">≈ 1,234<")]
     internal async Task Types_say_how_they_were_counted_and_lead_to_their_grains(UsageBasis basis, string said, string count)
     {

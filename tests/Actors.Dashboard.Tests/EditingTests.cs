@@ -43,8 +43,8 @@ public sealed class EditingTests(Application application)
     [Theory]
     [InlineData("/cluster", null, null, "Editing is off")]
     [InlineData("/named", "customer", null, "Only operators")]
-    [InlineData("/named", "ada", "https://foreign.example", "Only this page")]
-    [InlineData("/editable", null, "null", "Only this page")]
+    [InlineData("/named", "ada", "https://foreign.example", "Cross-origin request refused")]
+    [InlineData("/editable", null, "null", "Cross-origin request refused")]
     public async Task Only_an_operator_edits_only_on_this_page_and_only_if_it_is_switched_on(
         string root,
         string? user,
@@ -89,7 +89,9 @@ public sealed class EditingTests(Application application)
     {
         var shown = ETagIn(await application.Http.GetStringAsync(Address("/editable")));
         _data.Put($"{_id.Grain}", "\"later\"");
-        foreach (var (text, why) in new[] { ("{\n</textarea>", "no JSON: see line 2"), ($"\"{MadeUpData.Unreadable}\"", "cannot read") })
+        foreach (
+            var (text, why) in new[] { ("{\n</textarea>", "not valid JSON: see line 2"), ($"\"{MadeUpData.Unreadable}\"", "cannot read") }
+        )
         {
             var refused = (await SetAsync(text, shown)).Says(why);
             Assert.Equal((text, shown), (TextIn(refused), ETagIn(refused)));

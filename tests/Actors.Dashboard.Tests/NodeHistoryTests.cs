@@ -44,10 +44,10 @@ public sealed class NodeHistoryTests
 
     [Theory]
     [InlineData(0, "0 B")]
-    [InlineData(1023, "1023 B")]
-    [InlineData(1536, "1.5 KiB")]
-    [InlineData(50.0 * 1024 * 1024, "50 MiB")]
-    [InlineData(3e15, "2728 TiB")]
+    [InlineData(999, "999 B")]
+    [InlineData(1536, "1.5 kB")]
+    [InlineData(50.0 * 1024 * 1024, "52.4 MB")]
+    [InlineData(68.2e9, "68.2 GB")]
     public void Sizes_have_a_unit(double bytes, string text) => Assert.Equal(text, FigureText.Bytes(bytes));
 
     [Theory]

@@ -106,7 +106,7 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
         var id = new EntryId(Guid.NewGuid(), 0);
         Fill(0, EntryWindow.DefaultSlots + 1);
         var refusal = await Assert.ThrowsAsync<UnknownOutcomeException>(() => _log.AppendAsync("late", id, Token));
-        Assert.Contains("forgotten", refusal.Message);
+        Assert.Contains("no longer known", refusal.Message);
         Assert.DoesNotContain("late", await ReadAsync(_log, EntryWindow.DefaultSlots));
         Assert.Contains("new", await AppendAndReadAsync("new", EntryWindow.DefaultSlots));
     }

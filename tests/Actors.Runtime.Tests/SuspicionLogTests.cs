@@ -49,6 +49,6 @@ public sealed class SuspicionLogTests : IDisposable
             _time.Advance(SuspicionLog.Patience);
             await Task.Delay(1, TestContext.Current.CancellationToken);
         }
-        return [.. _lines.All.Select(line => $"{line.Level}: {line.Text.Split('.')[0].Split(" and goes")[0]}")];
+        return [.. _lines.All.Select(line => $"{line.Level}: {line.Text.Split('.')[0].Split(" and continues")[0]}")];
     }
 }

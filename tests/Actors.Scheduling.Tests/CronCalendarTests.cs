@@ -68,8 +68,8 @@ public sealed class CronCalendarTests
     public void A_time_that_no_timer_takes_is_refused(int days)
     {
         var time = TimeSpan.FromDays(days);
-        Assert.StartsWith("TimeLimit is above zero", new ScheduleOptions { Expression = "@daily", TimeLimit = time }.Problem());
-        Assert.StartsWith("OverdueAfter is above zero", new ScheduleOptions { Expression = "@daily", OverdueAfter = time }.Problem());
+        Assert.StartsWith("TimeLimit must be above zero", new ScheduleOptions { Expression = "@daily", TimeLimit = time }.Problem());
+        Assert.StartsWith("OverdueAfter must be above zero", new ScheduleOptions { Expression = "@daily", OverdueAfter = time }.Problem());
     }
 
     /// <summary>What the page says of the dialect. 1 January 2027 is a Friday.</summary>

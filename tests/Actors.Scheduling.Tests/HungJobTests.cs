@@ -50,7 +50,7 @@ public sealed class HungJobTests : IAsyncDisposable
         await HangAsync("obeys", o => (o.TimeLimit, o.Attempts) = (TimeSpan.FromMinutes(1), 1));
         _nodes.Move(60 * Second);
         var status = await _nodes.UntilAsync("it has failed", status => status.Occurrences is [{ State: OccurrenceState.Failed }]);
-        Assert.Equal("failed: It took longer than its time limit of 00:01:00.", status.Occurrences[0].Summary);
+        Assert.Equal("failed: The attempt took longer than its time limit of 00:01:00.", status.Occurrences[0].Summary);
         Assert.Empty(status.Abandoned!);
         var problem = Assert.Single(await _nodes.FindProblemsAsync());
         Assert.Equal((ProblemNames.ScheduleFailed, Name), (problem.Kind, problem.Subject));

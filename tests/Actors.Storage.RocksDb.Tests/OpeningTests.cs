@@ -164,7 +164,7 @@ public sealed class OpeningTests : IDisposable
 
     private void AssertRefused(string option, RocksDbStoreOptions options) =>
         Assert.Contains(
-            $"{option} is between",
+            $"{option} must be between",
             Assert.Throws<ArgumentOutOfRangeException>(option, () => _directory.Open(options: options)).Message
         );
 }

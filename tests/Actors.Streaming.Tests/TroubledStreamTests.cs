@@ -18,7 +18,7 @@ public sealed class TroubledStreamTests(StreamCluster cluster)
         await stream.OnNextAsync(0);
         await OthersGoOnAsync();
         await other.ExpectAsync(0);
-        await DelayedAsync(stream, "The class 'numbered' subscribes to it, but has no grain for its key.");
+        await DelayedAsync(stream, "The class 'numbered' subscribes to the stream, but has no grain for its key.");
         await Eventually.IsAsync("the gauge shows the lag", () => Task.FromResult(MeasureLag() > 0));
 
         await cluster.StopAgentAsync(Patient);

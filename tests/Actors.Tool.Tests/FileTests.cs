@@ -142,7 +142,7 @@ public sealed class FileTests : IAsyncLifetime
     {
         _tool.IsReaderGone = true;
         Assert.Equal(1, await _tool.RunAsync("backup", "-"));
-        Assert.Contains("reader has gone", _tool.Error, StringComparison.Ordinal);
+        Assert.Contains("pipe was closed", _tool.Error, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -66,7 +66,7 @@ public sealed class FormatTests : FakeNodeTests
     {
         Node.Status = Due with { Nodes = [Upgraded with { LatestFormat = 10 }] };
         Assert.Equal(1, await Tool.RunAsync("format", "hold"));
-        Assert.Contains("Upgrade one node, and ask again", Tool.Error, StringComparison.Ordinal);
+        Assert.Contains("Upgrade one node, and retry", Tool.Error, StringComparison.Ordinal);
     }
 
     private static Task Accept(HttpContext context)

@@ -47,7 +47,7 @@ public sealed class OccurrenceTests : IAsyncLifetime
         await SaysAsync("report has begun: attempt 1 runs on n2", "run");
 
         Shows(With(Added with { WaitsFor = Planned }, Running));
-        await SaysAsync("report has not begun: it waits for the occurrence of 2027-01-01 01:00:00Z. If that one hangs", "run");
+        await SaysAsync("report has not begun: it waits for the occurrence of 2027-01-01 01:00:00Z. If that occurrence hangs", "run");
         var (exitCode, json) = await _tool.RunJsonAsync("schedule", "run", "report");
         Assert.Equal((0, "report"), (exitCode, json.GetProperty("name").GetString()));
         Assert.Equal("Waiting", json.GetProperty("occurrence").GetProperty("state").GetString());

@@ -66,7 +66,7 @@ public sealed class ShellTests : IAsyncLifetime
     public async Task A_file_on_the_standard_input_is_checked_before_its_restore_begins()
     {
         Assert.Equal(
-            (1, "backup: The backup ends in the middle: the backup is not whole.\n"),
+            (1, "backup: The backup is truncated: the backup is incomplete.\n"),
             await RunAsync("actors backup - 2> /dev/null | head -c -1 > cut; actors restore - < cut")
         );
         Assert.DoesNotContain(_node.Asked, call => call.Contains("restores", StringComparison.Ordinal));

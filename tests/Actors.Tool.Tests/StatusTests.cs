@@ -22,7 +22,7 @@ public sealed class StatusTests : IAsyncLifetime
             Nodes = [Node("n1", "b", 0.5), Node("n2", "a", 1), Node("n3", "b", 0.5) with { State = NodeState.Silent }],
         };
         Assert.Equal(0, await _tool.RunAsync("status"));
-        const string Summary = "The cluster survives the loss of any one zone, or any two nodes.";
+        const string Summary = "Fault tolerance: 1 zone, or 2 nodes.";
         Assert.Contains($"\n{Summary}\n", _tool.Output, StringComparison.Ordinal);
         Assert.Contains(
             "\nzone a: n2, with 100 % of the data\nzone b: n1, n3 (silent), each with 50 % of the data\n",
@@ -39,7 +39,7 @@ public sealed class StatusTests : IAsyncLifetime
     {
         _node.Answers["GET cluster"] = context => context.Response.WriteAsync("""{"decides":true,"format":3,"nodes":[{"name":"n1"}]}""");
         Assert.Equal(0, await _tool.RunAsync("status"));
-        Assert.DoesNotMatch("survives|lose|zone|%", _tool.Output);
+        Assert.DoesNotMatch("tolerance|lose|zone|%", _tool.Output);
     }
 
     private static NodeStatus Node(string name, string zone, double share) =>

@@ -31,7 +31,7 @@ public sealed class ZonesTests : FakeNodeTests
     [Theory]
     [InlineData("n1", "is not of the form node=zone")]
     [InlineData("n1=", "is not of the form node=zone")]
-    [InlineData("n1=a/b", "'a/b' is no zone name")]
+    [InlineData("n1=a/b", "'a/b' is not a valid zone name")]
     [InlineData("n1=a,n1=b", "n1 is given two zones")]
     public async Task A_wrong_list_is_a_bad_argument(string typed, string error)
     {

@@ -13,7 +13,7 @@ internal sealed class Denials(SiloSettings settings, Audit audit) : IAuthorizati
 {
     /// <summary>The problem of a caller whose role or keys are too few.</summary>
     public static ProblemException Forbidden(string reason) =>
-        new(StatusCodes.Status403Forbidden, NodeProblems.Forbidden, "The caller may not do this", reason);
+        new(StatusCodes.Status403Forbidden, NodeProblems.Forbidden, "Permission denied", reason);
 
     public async Task HandleAsync(RequestDelegate next, HttpContext context, AuthorizationPolicy policy, PolicyAuthorizationResult result)
     {

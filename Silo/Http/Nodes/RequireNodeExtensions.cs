@@ -18,7 +18,7 @@ internal static class RequireNodeExtensions
                 StatusCodes.Status503ServiceUnavailable,
                 NodeProblems.Starting,
                 "The node is starting",
-                $"{reason} Ask again, or ask another node."
+                $"{reason} Retry, or ask another node."
             );
     }
 

@@ -39,7 +39,7 @@ internal sealed class ProblemWriter : IExceptionHandler, IProblemDetailsWriter
             ),
             StatusCodes.Status405MethodNotAllowed => (
                 DemoProblems.MethodNotAllowed,
-                $"{http.Request.Method} cannot be done here; the header Allow says what can."
+                $"{http.Request.Method} is not allowed here. The Allow header lists the allowed methods."
             ),
             StatusCodes.Status413PayloadTooLarge => (DemoProblems.TooLarge, $"A body has at most {RegisterValue.MaxBytes} bytes."),
             StatusCodes.Status415UnsupportedMediaType => (DemoProblems.UnsupportedMediaType, "Send the body as application/json."),

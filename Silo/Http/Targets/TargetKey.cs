@@ -78,7 +78,7 @@ internal sealed partial record TargetKey(string Value)
         var action = collection.Actions.FirstOrDefault(action => action.Equals(last, comparison));
         var key = Uri.UnescapeDataString(action is null ? rest : rest[..slash]);
         if (key.Length == 0)
-            throw Malformed($"It is empty: write /{name}/KEY.");
+            throw Malformed($"The key is empty: write /{name}/KEY.");
         context.Features.Set(new TargetKey(key));
         context.Request.Path = action is null ? $"/{name}/{Placeholder}" : $"/{name}/{Placeholder}/{action}";
     }

@@ -6,7 +6,7 @@ internal static class EndedCluster
     /// <summary>No <see cref="RegisterException"/>, because callers repeat those.</summary>
     public static InvalidOperationException Refusal() =>
         new(
-            "The cluster was restored or set up anew while this process ran. What the process knows of logs, maps and locks is of the old "
-                + "one, so it cannot use them any more. Start the process again."
+            "The cluster was restored or recreated while this process ran. The process's cached logs, maps and locks belong to the old "
+                + "cluster. Start the process again."
         );
 }

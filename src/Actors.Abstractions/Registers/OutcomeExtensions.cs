@@ -25,7 +25,7 @@ public static class OutcomeExtensions
             _ => throw new UnknownOutcomeException(
                 $"Register '{key}': no decision before the deadline, after {outcome.Rounds} classic rounds."
                     + (outcome.Missing is { } missing ? $" {missing}" : ""),
-                "The proposal may yet win: ask again with the same proposal id."
+                "The proposal may still win: retry with the same proposal id."
             ),
         };
 }

@@ -69,5 +69,5 @@ internal static class Paging
         && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(token)) is var position
         && position.StartsWith(first, StringComparison.Ordinal)
             ? position
-        : throw new ArgumentException($"'{token}' is no token of this list. Pass the one that the page before has given.");
+        : throw new ArgumentException($"'{token}' is not a continuation token of this list. Pass the token of the previous page.");
 }

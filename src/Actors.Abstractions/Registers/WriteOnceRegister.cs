@@ -35,7 +35,7 @@ internal sealed class WriteOnceRegister<T>(IRegisters registers, RegisterKey key
         {
             throw new UnknownOutcomeException(
                 $"Register '{key}': the call ended without an answer. {exception.Message}",
-                "The proposal may yet win: ask again with the same proposal id.",
+                "The proposal may still win: retry with the same proposal id.",
                 exception
             );
         }

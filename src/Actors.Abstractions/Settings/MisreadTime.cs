@@ -30,7 +30,7 @@ internal static class MisreadTime
         };
 
         string Sentence(string read, string unit, TimeSpan meant) =>
-            $"{setting} is '{text}', which counts as {read}. If you mean {unit}, write '{meant:c}'. Otherwise, write '{time:c}'.";
+            $"{setting} is '{text}', which is read as {read}. If you mean {unit}, write '{meant:c}'. Otherwise, write '{time:c}'.";
     }
 
     private static string Count(int number, string unit) => FormattableString.Invariant($"{number:N0} {unit}{(number == 1 ? "" : "s")}");

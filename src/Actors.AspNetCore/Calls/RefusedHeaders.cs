@@ -34,12 +34,12 @@ internal static class RefusedHeaders
             if (headers.ContainsKey(name) && !metadata.GetOrderedMetadata<HonouredHeader>().Contains(new HonouredHeader(name)))
                 throw ProblemException.UnsupportedHeader(
                     name,
-                    $"{method} cannot honour it here, and it would change what the request means. Leave it out."
+                    $"{method} cannot honour this header here, and ignoring it would change the request's meaning. Remove the header."
                 );
         if (headers.ContainsKey(HeaderNames.ContentRange))
             throw ProblemException.UnsupportedHeader(
                 HeaderNames.ContentRange,
-                "A value is written as a whole. Leave it out, and send all of the body."
+                "A value is written as a whole. Remove the header, and send the whole body."
             );
         if (!IsPlain(headers.ContentEncoding, "identity"))
             throw Encoded(context, HeaderNames.ContentEncoding);

@@ -60,12 +60,12 @@ internal sealed partial class Role(string option, string? policy, bool followsGr
     private ProblemException Refusal(HttpContext context)
     {
         if (policy is not null)
-            return ProblemException.Forbidden($"This call is for the callers of {option}.");
+            return ProblemException.Forbidden($"This call needs the authorization policy in {option}.");
         var advice =
             $"This call has no authorization, so it answers only at localhost, on the machine of the application. Set {option} in "
             + (followsGroup ? "MapWriteOnceApi, or add RequireAuthorization(...) or AllowAnonymous() to it." : "MapWriteOnceApi.");
         return context.IsLocal()
-            ? new(StatusCodes.Status403Forbidden, ProblemTypes.ForeignPage, "This comes from a page of another server", advice)
+            ? new(StatusCodes.Status403Forbidden, ProblemTypes.ForeignPage, "Cross-origin request refused", advice)
             : ProblemException.Forbidden(advice);
     }
 

@@ -13,7 +13,7 @@ namespace Microsoft.AspNetCore.Builder;
 /// <summary>Gives endpoints the errors of the HTTP API.</summary>
 public static class WriteOnceEndpointConventionBuilderExtensions
 {
-    private const string ReadAdvice = "Ask again: that changes nothing.";
+    private const string ReadAdvice = "Retrying is safe.";
 
     /// <summary>
     /// Has endpoints of the application fail like the calls of <c>MapWriteOnceApi</c>. They answer a <see cref="ProblemException"/> and the

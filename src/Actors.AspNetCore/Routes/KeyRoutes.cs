@@ -84,7 +84,7 @@ internal sealed class KeyRoutes
         return key.Length > 0 ? (key, action) : throw Empty();
     }
 
-    private ProblemException Empty() => RequestTarget.Malformed($"It is empty: write {_collection}/KEY.");
+    private ProblemException Empty() => RequestTarget.Malformed($"The key is empty: write {_collection}/KEY.");
 
     /// <summary>Answers a request that no route takes.</summary>
     private Task RefuseAsync(HttpContext context)
@@ -98,7 +98,7 @@ internal sealed class KeyRoutes
             StatusCodes.Status405MethodNotAllowed,
             ProblemTypes.MethodNotAllowed,
             "The method is not allowed",
-            $"{context.Request.Method} cannot be done here; the header Allow says what can."
+            $"{context.Request.Method} is not allowed here. The Allow header lists the allowed methods."
         );
     }
 

@@ -25,7 +25,7 @@ internal static class LockRoutes
         var locks = new KeyRoutes(group, "locks", "name", api.Reader);
         locks
             .Map("GET", "", api.Reader, (HttpContext context, string name) => LockHandlers.FindAsync(context, api.LocksOf(context), name))
-            .WithSummary("Tells who holds a lock")
+            .WithSummary("Shows the holder of a lock")
             .Produces<LockModel>()
             .ProducesProblem(StatusCodes.Status404NotFound);
         locks
@@ -55,7 +55,7 @@ internal static class LockRoutes
                 "The lease may or may not be longer now: renew again with the same token. Until "
                     + "that succeeds, count only on the earlier lease."
             )
-            .WithSummary("Holds a lock for longer, from now on")
+            .WithSummary("Renews the lease of a lock")
             .Produces<LockModel>()
             .ProducesProblem(StatusCodes.Status409Conflict);
         locks
@@ -67,7 +67,7 @@ internal static class LockRoutes
                 "The lock may still be released: release again with the same token. "
                     + "If the answer is lock-lost (409), the lock is no longer held under this token."
             )
-            .WithSummary("Gives a lock back")
+            .WithSummary("Releases a lock")
             .Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status409Conflict);
     }

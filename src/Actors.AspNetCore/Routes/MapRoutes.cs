@@ -12,7 +12,7 @@ namespace Actors.AspNetCore.Routes;
 internal static class MapRoutes
 {
     private const string Advice =
-        "The change may still take effect: ask again with the same Idempotency-Key. If you sent none, look with GET before you repeat it.";
+        "The change may still take effect: retry with the same Idempotency-Key. If you sent none, check with GET before you repeat it.";
     private const string Condition = "\"42\"";
     private const int LimitMax = 1000;
 
@@ -28,17 +28,17 @@ internal static class MapRoutes
         var items = new KeyRoutes(group, "kv", "key", api.Reader);
         items
             .MapAll("GET", api.Reader, context => MapHandlers.ListAsync(context, api.MapOf(context), LimitMax, api.Time, api.Stopping))
-            .WithSummary("Lists keys and their values, or tells each change of them")
+            .WithSummary("Lists keys and their values, or streams their changes")
             .WithDescription(
                 "Linearizable. All items of a page are of one version of the map, in ordinal order of their keys; next is the address of "
                     + "the next page. With 'Accept: text/event-stream' the answer does not end: it has an event for each item that is "
-                    + "present, and then one for each change. An event has an id where a watch can go on, that is, behind the last change "
-                    + "of a transaction. A comment with the present id follows every 15 s without an event."
+                    + "present, and then one for each change. An event has an id where a watch can resume, that is, after the last "
+                    + "change of a transaction. A comment with the present id follows every 15 s without an event."
             )
-            .WithParameter("prefix", JsonSchemaType.String, "What the keys begin with. Default: all keys.")
-            .WithParameter("after", JsonSchemaType.String, "For a list: the last key of the page before.")
-            .WithParameter("limit", JsonSchemaType.Integer, $"For a list: the most items, 1 to {LimitMax}. Default: 100.")
-            .WithHeader(MapReads.LastEventId, "For events: go on behind this one. If that is no longer possible: too-old (410).", "57")
+            .WithParameter("prefix", JsonSchemaType.String, "The key prefix. Default: all keys.")
+            .WithParameter("after", JsonSchemaType.String, "For a list: the last key of the previous page.")
+            .WithParameter("limit", JsonSchemaType.Integer, $"For a list: the page size, 1 to {LimitMax}. Default: 100.")
+            .WithHeader(MapReads.LastEventId, "For events: resume after this event. If that is no longer possible: too-old (410).", "57")
             .Produces<MapList>()
             .ProducesProblem(StatusCodes.Status410Gone);
         items
@@ -47,8 +47,8 @@ internal static class MapRoutes
             )
             .WithJsonBody<TransactionRequest>()
             .WithWriteOnceProblems(
-                "The changes may still be made: ask again with the same Idempotency-Key. If you sent none, look with GET before you "
-                    + "repeat them."
+                "The changes may still be made: retry with the same Idempotency-Key. If you sent none, check with GET before you repeat "
+                    + "them."
             )
             .WithSummary("Changes several keys together")
             .WithDescription(
@@ -77,8 +77,8 @@ internal static class MapRoutes
             .WithDescription("At most 40 KiB. Linearizable, and done once for an Idempotency-Key.")
             .WithWriteOnceProblems(Advice)
             .WithHeader("If-Match", "Only if the value has this ETag: one, and not *.", Condition)
-            .WithHeader("If-None-Match", "* sets it only if there is none.", "*")
-            .WithHeader(RequestParts.ExpiresAfter, "Removes it after so many seconds, unless it is set again. Default: never.", "30")
+            .WithHeader("If-None-Match", "* sets the value only if the key does not exist.", "*")
+            .WithHeader(RequestParts.ExpiresAfter, "Time to live in seconds, unless the key is set again. Default: no expiry.", "30")
             .WithIdempotencyKey("Names the change: a retry with it is the same change.")
             .WithAnyBody()
             .Produces(StatusCodes.Status201Created)

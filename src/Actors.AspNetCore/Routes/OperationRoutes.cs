@@ -52,8 +52,8 @@ internal static class OperationRoutes
             ? throw new ProblemException(
                 Status403Forbidden,
                 ProblemTypes.ForeignPage,
-                "This comes from a page",
-                "No page may change nodes or make backups. Use the command line."
+                "Browser request refused",
+                "A web page may not change nodes or make backups. Use the command line."
             )
             : next(call);
 

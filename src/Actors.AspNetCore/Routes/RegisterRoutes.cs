@@ -38,7 +38,7 @@ internal static class RegisterRoutes
             .WithHeader("If-Match", "Only if the register is decided, with one of these ETags, or * for any.", "*")
             .WithHeader("If-None-Match", "* proposes; a value that was there before is 412 instead of 200.", "*")
             .WithWriteOnceProblems(
-                "The proposal may still win: ask again with the same Idempotency-Key. If you sent none, GET shows what wins."
+                "The proposal may still win: retry with the same Idempotency-Key. If you sent none, GET shows what wins."
             )
             .WithAnyBody()
             .WithValue(StatusCodes.Status201Created, "This proposal won.")

@@ -41,7 +41,7 @@ internal static class RequestTarget
         var (bytes, length) = (new byte[encoded.Length], 0);
         for (var i = 0; i < encoded.Length; i++, length++)
             if (encoded[i] is <= ' ' or > '~')
-                throw Wrong($"Its character {i + 1} has to be percent-encoded.");
+                throw Wrong($"Character {i + 1} has to be percent-encoded.");
             else if (encoded[i] != '%')
                 bytes[length] = (byte)encoded[i];
             else if (
@@ -50,10 +50,10 @@ internal static class RequestTarget
             )
                 i += 2;
             else
-                throw Wrong($"'%' at its character {i + 1} is not followed by two hexadecimal digits.");
+                throw Wrong($"'%' at character {i + 1} is not followed by two hexadecimal digits.");
         return Utf8.IsValid(bytes.AsSpan(0, length))
             ? Encoding.UTF8.GetString(bytes, 0, length)
-            : throw Wrong("It is not well-formed UTF-8.");
+            : throw Wrong("The part is not well-formed UTF-8.");
 
         ProblemException Wrong(string detail) => Malformed($"The target has the part '{encoded}'. {detail}");
     }

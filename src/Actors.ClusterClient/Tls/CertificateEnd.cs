@@ -15,12 +15,14 @@ internal sealed record CertificateEnd(string Subject, DateTimeOffset Since, stri
 
     /// <summary>Those of a file of authorities.</summary>
     public static IEnumerable<CertificateEnd> OfAuthorities(IEnumerable<X509Certificate2> authorities, string file, DateTimeOffset now) =>
-        Of(authorities, "authority", file, "Change the authority on all machines, and remove this one from the file.", now);
+        Of(authorities, "authority", file, "Replace the CA on all machines, and remove the old CA from the file.", now);
 
     /// <summary>Those of the file of a process: its own certificate, and then those between it and an authority.</summary>
     public static IEnumerable<CertificateEnd> OfOwn(IReadOnlyList<X509Certificate2> shown, string file, DateTimeOffset now) =>
         Of(shown.Take(1), "certificate", file, "Copy a new certificate and key over the old ones.", now)
-            .Concat(Of(shown.Skip(1), "intermediate", file, "Get a certificate under a new one, and put both into the file.", now));
+            .Concat(
+                Of(shown.Skip(1), "intermediate", file, "Get a certificate from a new intermediate CA, and put both into the file.", now)
+            );
 
     /// <summary>Why a chain is not valid at this time; null if that is not what is wrong with it.</summary>
     /// <remarks>A connection that fails for this reason, and for no other, has an <c>InvalidCredentialException</c> as its cause.</remarks>
@@ -35,7 +37,7 @@ internal sealed record CertificateEnd(string Subject, DateTimeOffset Since, stri
             var early when early.NotBefore > DateTime.Now =>
                 $"The certificate '{early.Subject}' is not valid before {TextOf(early.NotBefore)}. Check the clocks.",
             var late when !late.Equals(chain.ChainElements[0].Certificate) =>
-                $"The authority '{late.Subject}' expired on {TextOf(late.NotAfter)}. All certificates under it need a new one.",
+                $"The authority '{late.Subject}' expired on {TextOf(late.NotAfter)}. Reissue its certificates from a new CA.",
             var late => $"The certificate '{late.Subject}' expired on {TextOf(late.NotAfter)}. Renew it.",
         };
 

@@ -39,7 +39,7 @@ internal sealed class CertificateFiles
         }
         catch (CryptographicException exception)
         {
-            throw new InvalidDataException($"'{options.CaFile}' is no PEM file of certificates: {exception.Message}", exception);
+            throw new InvalidDataException($"'{options.CaFile}' is not a PEM file of certificates: {exception.Message}", exception);
         }
         if (_authorities.Count == 0)
             throw new InvalidDataException($"'{options.CaFile}' holds no certificate in PEM.");
@@ -51,8 +51,8 @@ internal sealed class CertificateFiles
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {
             throw new InvalidDataException(
-                $"'{options.CertificateFile}' and '{options.KeyFile}' are no certificate and its private key in PEM, "
-                    + $"without a password: {exception.Message}",
+                $"'{options.CertificateFile}' and '{options.KeyFile}' are not a certificate and its private key in PEM, without a "
+                    + $"password: {exception.Message}",
                 exception
             );
         }

@@ -43,9 +43,9 @@ internal sealed record CertifiedName(ClusterRole Role, string Name)
     /// <summary>Why it may not do what a role may; null if it may. A node may do everything, and all may do what a client may.</summary>
     public string? ProblemAs(ClusterRole least) =>
         Role == least || Role == ClusterRole.Node || least == ClusterRole.Client ? null
-        : least == ClusterRole.Node ? $"this is for nodes, and it is of {this}."
-        : $"it is of {this}, and {(least == ClusterRole.Operator ? "operators" : "Orleans clients")} need the role {NameOf(least)}: "
-            + $"'actors certificates {NameOf(least)} {Name}' makes such a certificate.";
+        : least == ClusterRole.Node ? $"a node's certificate is required, and this certificate belongs to {this}."
+        : $"the certificate belongs to {this}, and {(least == ClusterRole.Operator ? "operators" : "Orleans clients")} need the role "
+            + $"{NameOf(least)}: 'actors certificates {NameOf(least)} {Name}' makes such a certificate.";
 
     /// <summary>Why it may do what none of some roles may; null if it may do what one of them may.</summary>
     public string? ProblemAs(IReadOnlyList<ClusterRole> any) => any.Any(role => ProblemAs(role) is null) ? null : ProblemAs(any[0]);

@@ -83,7 +83,7 @@ internal sealed partial class ClusterCertificates : IDisposable
     /// <param name="chain">The chain of the handshake, which has the other certificates that were shown; null after it.</param>
     public CertifiedName? Identify(X509Certificate? certificate, IReadOnlyList<ClusterRole> any, string where, X509Chain? chain = null)
     {
-        var problem = "it shows none.";
+        var problem = "the peer presented no certificate.";
         if (certificate is not null)
         {
             var shown = certificate as X509Certificate2 ?? X509CertificateLoader.LoadCertificate(certificate.GetRawCertData());
@@ -162,7 +162,7 @@ internal sealed partial class ClusterCertificates : IDisposable
             // Files that were right become wrong by time alone, and are no new ones then.
             var files = _files.HaveChanged() ? new CertificateFiles(_options, _cluster) : _files;
             if (files.Self != _files.Self)
-                throw new InvalidDataException($"The certificate is of {files.Self}, and this process is {_files.Self}.");
+                throw new InvalidDataException($"The certificate belongs to {files.Self}, and this process is {_files.Self}.");
             var shown = files == _files ? _shown : files.Show(_import);
             _problem = null;
             if (files == _files)
@@ -207,9 +207,15 @@ internal sealed partial class ClusterCertificates : IDisposable
     [LoggerMessage(Level = LogLevel.Warning, Message = "{End}")]
     private partial void LogEnd(CertificateEnd end);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The new certificates count. That of {Self} is valid until {NotAfter:u}.")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Reloaded the TLS certificates. The certificate of {Self} is valid until {NotAfter:u}."
+    )]
     private partial void LogChanged(CertifiedName self, DateTime notAfter);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The old certificates still count, because the new files cannot be used: {Problem}")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The previous TLS certificates stay in use, because the new files cannot be used: {Problem}"
+    )]
     private partial void LogKept(string problem);
 }

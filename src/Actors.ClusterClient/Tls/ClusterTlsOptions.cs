@@ -38,7 +38,7 @@ public sealed class ClusterTlsOptions
             if (self.ProblemAs(least) is { } problem)
                 return $"'{CertificateFile}' cannot be used here: {problem}";
             return name is not null && self.Name != name
-                ? $"'{CertificateFile}' is of {self}, and this is {new CertifiedName(least, name)}."
+                ? $"'{CertificateFile}' belongs to {self}, and this is {new CertifiedName(least, name)}."
                 : null;
         }
         catch (InvalidDataException exception)

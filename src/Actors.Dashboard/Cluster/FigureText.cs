@@ -1,12 +1,11 @@
 using System.Globalization;
+using Actors.Operations;
 
 namespace Actors.Dashboard.Cluster;
 
 /// <summary>Formats numbers with few digits.</summary>
 internal static class FigureText
 {
-    private static readonly string[] Units = ["B", "KiB", "MiB", "GiB", "TiB"];
-
     public static string Rate(double number) => number < 10 ? Number(number) : number.ToString("N0", CultureInfo.InvariantCulture);
 
     public static string Number(double number) => number.ToString("0.#", CultureInfo.InvariantCulture);
@@ -24,11 +23,5 @@ internal static class FigureText
             _ => $"{Number(seconds)} s",
         };
 
-    public static string Bytes(double bytes)
-    {
-        var unit = 0;
-        for (; bytes >= 1024 && unit < Units.Length - 1; unit++)
-            bytes /= 1024;
-        return $"{(bytes < 10 ? Number(bytes) : bytes.ToString("0", CultureInfo.InvariantCulture))} {Units[unit]}";
-    }
+    public static string Bytes(double bytes) => Amounts.OfBytes((long)bytes);
 }

@@ -16,8 +16,8 @@ public abstract class UsagePage : DashboardPage
         Usage!.Basis switch
         {
             UsageBasis.Estimate => "An estimate from samples.",
-            UsageBasis.EarlierCount => $"An earlier count, of {TimeOf(Usage.At)} UTC, {Amounts.OfTime(Age)} ago.",
-            _ => $"A count of {TimeOf(Usage.At)} UTC.",
+            UsageBasis.EarlierCount => $"Last counted at {TimeOf(Usage.At)} UTC, {Amounts.OfTime(Age)} ago.",
+            _ => $"Counted at {TimeOf(Usage.At)} UTC.",
         };
 
     private TimeSpan Age => Visit.Sources.Time.GetUtcNow() - Usage!.At is { Ticks: > 0 } age ? age : TimeSpan.Zero;

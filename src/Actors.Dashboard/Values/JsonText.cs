@@ -21,11 +21,11 @@ internal static class JsonText
         {
             var reader = new Utf8JsonReader(bytes, new JsonReaderOptions { MaxDepth = DepthMax });
             while (reader.Read()) { }
-            return Utf8.IsValid(bytes) ? null : "The text is no UTF-8.";
+            return Utf8.IsValid(bytes) ? null : "The text is not valid UTF-8.";
         }
         catch (JsonException exception)
         {
-            return $"The text is no JSON: see line {exception.LineNumber + 1}, byte {exception.BytePositionInLine + 1}.";
+            return $"The text is not valid JSON: see line {exception.LineNumber + 1}, byte {exception.BytePositionInLine + 1}.";
         }
     }
 

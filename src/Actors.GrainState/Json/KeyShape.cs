@@ -59,8 +59,8 @@ internal sealed class KeyShape
         return PrintedKeys.Find(name, Place.Type, depth)
             ?? key
             ?? throw new JsonSerializationException(
-                $"The stored key '{name}' does not tell a {Place.Type}. Give the type a TypeConverter or a static Parse that reads this "
-                    + "text."
+                $"The stored key '{name}' cannot be converted to {Place.Type}. Give the type a TypeConverter or a static Parse that reads "
+                    + "this text."
             );
     }
 

@@ -75,8 +75,8 @@ internal sealed class StatePath
     {
         if (Depth == DepthMax)
             throw new JsonSerializationException(
-                $"It is more than {DepthMax} levels deep. Keep a chain in a list, and mark a "
-                    + "property that makes new objects with [JsonIgnore]."
+                $"The state is more than {DepthMax} levels deep. Keep a chain in a list, and mark a property that makes new objects with "
+                    + "[JsonIgnore]."
             );
         _steps.Add((step, index));
     }

@@ -100,7 +100,7 @@ internal sealed partial class StateReader
             ?? (
                 _objects.NodeOf(id) is { } node ? Read(node, place)
                 : _objects.IsEarlier ? null
-                : throw new JsonSerializationException($"It refers to the object '{id}', which the state does not have.")
+                : throw new JsonSerializationException($"The value refers to the object '{id}', which the state does not have.")
             );
     }
 
@@ -121,7 +121,7 @@ internal sealed partial class StateReader
             var type = _names.Find(name);
             return declared.Type.IsAssignableFrom(type)
                 ? _shapes.Of(type)
-                : throw new JsonSerializationException($"The stored {type} is no {declared.Type}. Declare a type that can hold it.");
+                : throw new JsonSerializationException($"The stored {type} is not a {declared.Type}. Declare a type that can hold it.");
         }
         // Release 0.4 has confirmed "$type" as a key.
         catch (JsonSerializationException) when (!_namesAll && declared is IDictionaryShape map && map.Value.Type.IsInstanceOfType(name))
@@ -160,7 +160,7 @@ internal sealed partial class StateReader
 
     private static JsonSerializationException Mismatch(JsonElement node, Shape shape) =>
         new(
-            $"The stored {node.ValueKind.ToString().ToLowerInvariant()} is no {shape.Type}. Declare the type that it was written with, "
+            $"The stored {node.ValueKind.ToString().ToLowerInvariant()} is not a {shape.Type}. Declare the type that it was written with, "
                 + "or give the member a [JsonConverter] that reads both."
         );
 }

@@ -66,7 +66,7 @@ internal sealed partial class StateText : JsonTextWriter
     private void RequireRoom()
     {
         if (Top >= _topMax)
-            throw new JsonSerializationException("It has more levels than Json.NET reads. Keep a chain in a list.");
+            throw new JsonSerializationException("The state has more levels than Json.NET reads. Keep a chain in a list.");
     }
 
     [GeneratedRegex(@"[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]")]

@@ -58,7 +58,7 @@ internal sealed partial class StateTypeNames(string storage, ISerializationBinde
         }
     }
 
-    private static JsonSerializationException NoName() => new("The stored \"$type\" is no name of a class.");
+    private static JsonSerializationException NoName() => new("The stored \"$type\" is not a class name.");
 
     private JsonSerializationException Missing(string name) =>
         new(

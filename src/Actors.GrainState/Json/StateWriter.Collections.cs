@@ -78,7 +78,7 @@ internal sealed partial class StateWriter
         foreach (var item in items)
         {
             if (++_items > ItemsMax)
-                throw new JsonSerializationException($"It makes the state have more than {ItemsMax} items. Split the state.");
+                throw new JsonSerializationException($"The state would have more than {ItemsMax} items. Split the state.");
             Path.Enter(index++);
             Write(item, place);
             Path.Leave();

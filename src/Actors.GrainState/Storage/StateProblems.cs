@@ -100,8 +100,8 @@ internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSour
         {
             var (kind, detail, remedy) = Problem switch
             {
-                StateProblem.NearlyTooLarge => (ProblemNames.QuotaNearlyFull, $"It has {Fact}.", SizeRemedy),
-                StateProblem.TooLarge => (ProblemNames.StateRefused, $"A write was refused: it has {Fact}.", SizeRemedy),
+                StateProblem.NearlyTooLarge => (ProblemNames.QuotaNearlyFull, $"The state has {Fact}.", SizeRemedy),
+                StateProblem.TooLarge => (ProblemNames.StateRefused, $"A write was refused: the state has {Fact}.", SizeRemedy),
                 StateProblem.Refused => (
                     ProblemNames.StateRefused,
                     $"A write was refused, because this {Fact} would not read back.",
@@ -109,12 +109,12 @@ internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSour
                 ),
                 StateProblem.Damaged => (
                     ProblemNames.StateUnreadable,
-                    "Some of its parts are lost or were changed.",
-                    "Restore it from a backup."
+                    "Some of the state's parts are lost or were changed.",
+                    "Restore the state from a backup."
                 ),
                 _ => (
                     ProblemNames.StateUnreadable,
-                    $"It cannot be read as {Fact}. What is stored is unchanged.",
+                    $"The state cannot be read as {Fact}. What is stored is unchanged.",
                     "Deploy a class and a serializer that read it. The log of the silo names the member and the cause."
                 ),
             };

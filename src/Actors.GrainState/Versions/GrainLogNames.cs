@@ -81,7 +81,7 @@ internal static class GrainLogNames
     private static string Escape(GrainId grain) =>
         Utf8.IsValid(grain.Key.AsSpan())
             ? Escape(grain.ToString())
-            : throw new ArgumentException($"The key of grain {grain} is no well-formed UTF-8.", nameof(grain));
+            : throw new ArgumentException($"The key of grain {grain} is not well-formed UTF-8.", nameof(grain));
 
     private static string Shorten(string kind, string name) =>
         name.Length > LengthMax ? $"{kind}{Hashed}{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))}" : name;

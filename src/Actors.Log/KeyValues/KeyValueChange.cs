@@ -31,7 +31,7 @@ public enum KeyValueChangeKind
 [GenerateSerializer, Alias("actors.key-value-history-exception")]
 public sealed class KeyValueHistoryException(string message) : Exception(message)
 {
-    private const string WayOn = "Watch it again without a version: that begins with the items that are present.";
+    private const string WayOn = "Watch the map again without a version: the watch then begins with the items that are present.";
 
     internal static KeyValueHistoryException TooOld(string map, long version) =>
         new($"Map '{map}': the changes after version {version} are not kept any more. {WayOn}");

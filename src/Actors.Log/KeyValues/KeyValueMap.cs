@@ -321,7 +321,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     /// <summary>What is wrong with a key, null if nothing is: a key has 1 to <see cref="KeyMax"/> characters of well-formed text.</summary>
     public static string? ProblemOfKey(string? key) =>
         key is not { Length: >= 1 and <= KeyMax }
-            ? $"A key has 1 to {KeyMax} characters; this one has {key?.Length ?? 0}."
+            ? $"A key must have 1 to {KeyMax} characters; this one has {key?.Length ?? 0}."
             : WellFormed.Problem("A key", key);
 
     /// <summary>What is wrong with a time after which an item expires, null if nothing is.</summary>
@@ -338,7 +338,7 @@ public sealed class KeyValueMap : IAsyncDisposable
     /// <see cref="ObjectDisposedException"/>.</summary>
     public async ValueTask DisposeAsync()
     {
-        _history.End(new ObjectDisposedException(nameof(KeyValueMap), $"The map '{_name}' is not used any more."));
+        _history.End(new ObjectDisposedException(nameof(KeyValueMap), $"The map '{_name}' has been disposed."));
         await _keeper.DisposeAsync().ConfigureAwait(false);
         await _machine.DisposeAsync().ConfigureAwait(false);
     }

@@ -65,7 +65,7 @@ public sealed class LockLeases
     )
     {
         if (wait < TimeSpan.Zero || wait > LockOptions.LeaseMax)
-            throw new ArgumentOutOfRangeException(nameof(wait), wait, $"A wait is between zero and {LockOptions.LeaseMax}.");
+            throw new ArgumentOutOfRangeException(nameof(wait), wait, $"A wait must be between zero and {LockOptions.LeaseMax}.");
         var answer = await WaitAsync(lockName, owner, wait, () => AskAsync(lockName, owner, lease, cancellationToken), cancellationToken)
             .ConfigureAwait(false);
         return answer.Result;
@@ -308,7 +308,7 @@ public sealed class LockLeases
     {
         if (string.IsNullOrEmpty(text) || text.Length > LockService.NameMax)
             throw new ArgumentException(
-                $"The name of a lock or of its owner has 1 to {LockService.NameMax} characters; this one has {text?.Length ?? 0}.",
+                $"The name of a lock or of its owner must have 1 to {LockService.NameMax} characters; this one has {text?.Length ?? 0}.",
                 parameter
             );
         if (WellFormed.Problem("The name of a lock or of its owner", text) is { } problem)

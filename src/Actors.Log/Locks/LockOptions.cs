@@ -41,12 +41,12 @@ public sealed record LockOptions
     internal LockOptions Validated()
     {
         if (Owner is not { Length: >= 1 and <= OwnerMax })
-            throw new ArgumentException($"{nameof(Owner)} has 1 to {OwnerMax} characters; this one has {Owner?.Length ?? 0}.");
+            throw new ArgumentException($"{nameof(Owner)} must have 1 to {OwnerMax} characters; this one has {Owner?.Length ?? 0}.");
         if (WellFormed.Problem(nameof(Owner), Owner) is { } problem)
             throw new ArgumentException(problem);
         Require(Lease);
         if (Drift is not (>= DriftMin and <= DriftMax))
-            throw new ArgumentException($"{nameof(Drift)} is between {DriftMin} and {DriftMax}; this one is {Drift}.");
+            throw new ArgumentException($"{nameof(Drift)} must be between {DriftMin} and {DriftMax}; this one is {Drift}.");
         Quota.Validated();
         return this;
     }
@@ -55,5 +55,5 @@ public sealed record LockOptions
     internal static TimeSpan Require(TimeSpan lease) =>
         lease >= LeaseMin && lease <= LeaseMax
             ? lease
-            : throw new ArgumentOutOfRangeException(nameof(lease), lease, $"A lease is between {LeaseMin} and {LeaseMax}.");
+            : throw new ArgumentOutOfRangeException(nameof(lease), lease, $"A lease must be between {LeaseMin} and {LeaseMax}.");
 }

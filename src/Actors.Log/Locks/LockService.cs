@@ -73,7 +73,7 @@ public sealed class LockService : IAsyncDisposable
     internal async Task<HeldLock?> HoldAsync(string lockName, TimeSpan timeout, TimeSpan lease, CancellationToken cancellationToken)
     {
         if (timeout < TimeSpan.Zero && timeout != Timeout.InfiniteTimeSpan)
-            throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "A timeout is zero, positive or infinite.");
+            throw new ArgumentOutOfRangeException(nameof(timeout), timeout, "A timeout must be zero, positive or infinite.");
         // An owner that acquires again gets the same grant, so each holder is an owner of its own. While an attempt is open, the owner may
         // have the lock although no object here holds it.
         var (owner, started, isOpen) = ($"{_options.Owner}/{Guid.NewGuid():N}", _time.GetTimestamp(), false);

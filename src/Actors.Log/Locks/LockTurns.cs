@@ -63,7 +63,7 @@ internal sealed class LockTurns(string service, TimeSpan patienceMin)
         cancellationToken.ThrowIfCancellationRequested();
         throw new UnknownOutcomeException(
             $"Locks '{service}': the call has waited for {patience.TotalSeconds:0} s behind other calls of this process, and was not sent.",
-            "The cluster is overloaded, or does not answer. Ask again later, or with a longer timeout."
+            "The cluster is overloaded, or does not answer. Retry later, or with a longer timeout."
         );
     }
 

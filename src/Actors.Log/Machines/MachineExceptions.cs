@@ -18,7 +18,7 @@ public sealed class QuotaExceededException : Exception
     /// <param name="bytes">The bytes of its quota.</param>
     /// <param name="keys">The keys of its quota.</param>
     public QuotaExceededException(string machine, long bytes, int keys)
-        : this(machine, bytes, $"{keys} keys", "Remove something, then ask again under a new id.") { }
+        : this(machine, bytes, $"{keys} keys", "Delete some data, then retry under a new id.") { }
 
     internal QuotaExceededException(string machine, long bytes, string keys, string remedy)
         : base($"State machine '{machine}' is full: its quota is {bytes} bytes and {keys}. Nothing was changed. {remedy}") { }
@@ -29,9 +29,9 @@ public sealed class QuotaExceededException : Exception
 [GenerateSerializer, Alias("actors.state-diverged-exception")]
 public sealed class StateDivergedException(string machine, long slot, string own, string decided)
     : Exception(
-        $"State machine '{machine}' has stopped in this process, and goes on in the others: it is not deterministic. Before slot {slot}, "
-            + $"the state here has hash {own}, and the agreed state has {decided}. Apply must depend on nothing but the state and the "
-            + "command: no clock, no randomness, no order of a hash table. Correct it, then start this process again."
+        $"State machine '{machine}' has stopped in this process, and continues in the others: it is not deterministic. Before slot "
+            + $"{slot}, the state here has hash {own}, and the agreed state has {decided}. Apply must depend on nothing but the state "
+            + "and the command: no clock, no randomness, no order of a hash table. Correct it, then start this process again."
     );
 
 /// <summary>The call needs a later version of a machine's rules, and the machine does not follow it yet. Nothing was done.</summary>
@@ -41,7 +41,7 @@ public sealed class StateDivergedException(string machine, long slot, string own
 public sealed class VersionPendingException(string machine, int version)
     : Exception(
         $"State machine '{machine}' does not follow version {version} of its rules yet, which this call needs: a process of an earlier "
-            + "release uses it, or did so a moment ago. Nothing was done. Upgrade all processes that use it, and ask again a minute later."
+            + "release uses it, or did so a moment ago. Nothing was done. Upgrade all processes that use it, and retry a minute later."
     );
 
 /// <summary>A machine follows a later version of its rules than this process knows. It has stopped in this process only.</summary>
@@ -51,6 +51,6 @@ public sealed class VersionPendingException(string machine, int version)
 [GenerateSerializer, Alias("actors.version-unknown-exception")]
 public sealed class VersionUnknownException(string machine, int version, int known)
     : Exception(
-        $"State machine '{machine}' has stopped in this process, and goes on in the others: it follows version {version} of its rules, and "
-            + $"this process knows them up to version {known}. Install the later version of the application here."
+        $"State machine '{machine}' has stopped in this process, and continues in the others: it follows version {version} of its rules, "
+            + $"and this process knows them up to version {known}. Install the later version of the application here."
     );

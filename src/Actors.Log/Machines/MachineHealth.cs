@@ -75,9 +75,10 @@ internal sealed record MachineLimit<TState>(MachineQuota Quota, Func<TState, (lo
             ? new Finding(
                 ProblemNames.QuotaNearlyFull,
                 machine,
-                FormattableString.Invariant(
-                    $"It has {size.Keys:N0} of {Quota.Keys:N0} {Keys} and {size.Bytes:N0} of {Quota.Bytes:N0} bytes of its quota."
-                ),
+                "The state machine uses "
+                    + FormattableString.Invariant(
+                        $"{size.Keys:N0} of {Quota.Keys:N0} {Keys} and {size.Bytes:N0} of {Quota.Bytes:N0} bytes of its quota."
+                    ),
                 Remedy
             )
             : null;

@@ -26,8 +26,8 @@ public sealed record MachineQuota(long Bytes = MachineQuota.BytesDefault, int Ke
 
     /// <summary>What is wrong with the quota, null if nothing is.</summary>
     public string? Problem() =>
-        Bytes is < 1 or > BytesMax ? $"A quota has 1 to {BytesMax} bytes; this one has {Bytes}."
-        : Keys is < 1 or > KeysMax ? $"A quota has 1 to {KeysMax} keys; this one has {Keys}."
+        Bytes is < 1 or > BytesMax ? $"A quota must have 1 to {BytesMax} bytes; this one has {Bytes}."
+        : Keys is < 1 or > KeysMax ? $"A quota must have 1 to {KeysMax} keys; this one has {Keys}."
         : null;
 
     /// <summary>What a text counts.</summary>

@@ -168,15 +168,14 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         var (run, applied) = await AppendAsync(id, payload, cancellationToken).ConfigureAwait(false);
         if (applied.Admission == Admission.Expired || run.Find(id.Value) is not { } outcome)
             throw new UnknownOutcomeException(
-                $"State machine '{_name}': command {id.Value} has been tried since slot "
-                    + $"{id.Since}, and now is slot {applied.FirstSlot}: this attempt does not "
-                    + "count, and whether an earlier one did is forgotten. Look at the state."
+                $"State machine '{_name}': command {id.Value} has been tried since slot {id.Since}, and now is slot {applied.FirstSlot}: "
+                    + "this attempt had no effect, and the outcome of earlier attempts is no longer known. Look at the state."
             );
         // The other's result would tell the caller of something that it did not ask for, and that what it did ask for was done.
         if (!outcome.IsOf(payload))
             throw new IdReusedException(
-                $"State machine '{_name}': {id.Value} was used for another command. "
-                    + "That one counts; this one was not done. Draw a new id for each."
+                $"State machine '{_name}': {id.Value} was used for another command. The earlier command took effect; this command did "
+                    + "not. Use a new id for each command."
             );
         return outcome.Error is null ? outcome.Result! : throw new CommandFailedException(outcome.Error);
     }
@@ -273,7 +272,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
                 // It says that nothing was done, which is true of this attempt only.
                 throw new UnknownOutcomeException(
                     $"State machine '{_name}': whether command {id.Value} was done is unknown: {exception.Message}",
-                    "Ask again under the same id.",
+                    "Retry under the same id.",
                     exception
                 );
             }

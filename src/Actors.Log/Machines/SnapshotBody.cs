@@ -35,7 +35,7 @@ internal sealed record SnapshotBody<TState, TResult>(
             .ConfigureAwait(false);
         return snapshot?.Commands?.All(command => command is not null) == true && (snapshot.State is not null || isNullable)
             ? snapshot
-            : throw new InvalidDataException("It has no state, or no list of commands.");
+            : throw new InvalidDataException("The snapshot has no state, or no list of commands.");
     }
 }
 

@@ -71,7 +71,7 @@ internal sealed class SnapshotWatch(MachineHost host, CancellationToken stopping
             return new Finding(
                 ProblemNames.MachineWithoutSnapshots,
                 host.Name,
-                "Its log grows, and a process that starts needs ever longer. "
+                "The state machine's log keeps growing, so starts take longer. "
                     + (_failure is { } failure ? $"The last snapshot failed: {failure.Reason}" : "Several snapshots in a row are missing."),
                 "Correct the cause, which the process that writes a snapshot logs as 'no snapshot was taken'. Each attempt follows "
                     + "further commands, and the first that succeeds ends the problem.",

@@ -35,7 +35,7 @@ internal static class HttpAddress
             || uri.Scheme is not ("http" or "https")
             || uri.PathAndQuery + uri.Fragment + uri.UserInfo != "/"
         )
-            return $"'{url}' is no address to serve, as in {HttpSettings.DefaultUrls}; put ';' between several.";
+            return $"'{url}' is not a valid URL to listen on, such as {HttpSettings.DefaultUrls}; put ';' between several.";
         // To Uri, "loopback" is localhost too; Kestrel listens on all addresses for it.
         var isLocalhost = uri.Host == "localhost" && url.Contains("://localhost", StringComparison.OrdinalIgnoreCase);
         return read == url && (uri.HostNameType is UriHostNameType.IPv4 or UriHostNameType.IPv6 || isLocalhost)

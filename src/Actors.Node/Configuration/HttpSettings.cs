@@ -22,8 +22,8 @@ internal sealed record HttpSettings(IReadOnlyList<string> Urls, IReadOnlyList<st
             throw new SettingsException($"--urls: {wrong}");
         if (hosts.FirstOrDefault(host => !IsHost(host)) is { } foreign)
             throw new SettingsException(
-                $"--allowed-hosts: '{foreign}' is no host name, as in "
-                    + "actors.example.com or *.example.com; put ';' between several, and no port."
+                $"--allowed-hosts: '{foreign}' is not a host name, such as actors.example.com or *.example.com; put ';' between several, "
+                    + "and no port."
             );
         return new HttpSettings(urls, hosts);
     }

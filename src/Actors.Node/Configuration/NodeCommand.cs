@@ -32,7 +32,7 @@ internal sealed class NodeCommand : SettingsCommand
             Of("Tls:CertificateFile"),
             "The certificate of this node, in PEM; 'actors certificates' makes one. With it, all callers but probes need certificates."
         );
-        Add("--tls-key", "FILE", Of("Tls:KeyFile"), "Its private key, in PEM.");
+        Add("--tls-key", "FILE", Of("Tls:KeyFile"), "The certificate's private key, in PEM.");
         Add(
             "--insecure",
             null,

@@ -38,7 +38,7 @@ internal sealed class CertifiedRoles : IAuthorizationMiddlewareResultHandler
             ? new(
                 StatusCodes.Status403Forbidden,
                 NodeProblems.Forbidden,
-                "The caller may not do this",
+                "Permission denied",
                 $"'{name}' is a writer, and this is for operators: 'actors certificates operator NAME' makes their certificates."
             )
             : new(

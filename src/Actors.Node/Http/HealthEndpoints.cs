@@ -23,7 +23,7 @@ internal static class HealthEndpoints
                     WriteOnceHealthChecksBuilderExtensions.Node,
                     "ready",
                     NodeProblems.NotReady,
-                    "This node does not vote and serve",
+                    "This node is not ready",
                     status,
                     cancellationToken
                 )
@@ -46,7 +46,7 @@ internal static class HealthEndpoints
                 )
             )
             .RequireAuthorization(nameof(CallerRole.Reader))
-            .WithSummary("Says whether the cluster decides")
+            .WithSummary("Says whether the cluster has a quorum")
             .WithDescription("As this node sees it. Do not use it for readiness: taking this node away does not help.")
             .Produces<string>(contentType: "text/plain")
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);

@@ -26,15 +26,15 @@ internal sealed class RequestHosts(HttpSettings settings)
                 StatusCodes.Status400BadRequest,
                 NodeProblems.MalformedRequest,
                 "The header Host is malformed",
-                $"'{host.Value}' is no name or address, with or without a port."
+                $"'{host.Value}' is not a host name or address, with or without a port."
             );
         else if (!IsServed(read, host.Host))
             throw new ProblemException(
                 StatusCodes.Status421MisdirectedRequest,
                 NodeProblems.ForeignHost,
                 "Unknown host name",
-                $"'{host.Host}' is no name of this server. Use its IP address, or start "
-                    + $"it with --allowed-hosts {host.Host} if the name is its own."
+                $"'{host.Host}' is not a host name of this server. Use its IP address, or start it with --allowed-hosts {host.Host} if "
+                    + "the name is its own."
             );
         return next(context);
     }

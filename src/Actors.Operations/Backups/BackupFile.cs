@@ -177,7 +177,7 @@ internal sealed class BackupFile : IBackupPages
     private async Task<BackupFile> BeginAsync(CancellationToken cancellationToken)
     {
         if (await ReadAsync(Mark.Length + sizeof(int), cancellationToken) is not { } begin || !begin.AsSpan().StartsWith(Mark))
-            throw new BackupException($"{Name} is no backup of a cluster.");
+            throw new BackupException($"{Name} is not a backup of a cluster.");
         var format = BinaryPrimitives.ReadInt32BigEndian(begin.AsSpan(Mark.Length));
         if (format is not (Single or Chained))
             throw new BackupException($"{Name} has format {format}; this program reads formats 1 and 2. Use the version that wrote it.");
@@ -219,7 +219,7 @@ internal sealed class BackupFile : IBackupPages
         }
     }
 
-    private BackupException Cut() => new($"{Name} ends in the middle: the backup is not whole.");
+    private BackupException Cut() => new($"{Name} is truncated: the backup is incomplete.");
 
     private BackupException Damaged() => new($"{Name} is damaged after byte {Bytes}. Use another copy of it, or another backup.");
 

@@ -183,7 +183,7 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
                 Tell(written, null, exception.Message);
                 continue;
             }
-            return part ?? throw new BackupException("The cluster does not keep this backup any more. Begin again.");
+            return part ?? throw new BackupException("The cluster does not keep this backup any more. Start a new backup.");
         }
     }
 

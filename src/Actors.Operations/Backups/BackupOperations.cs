@@ -99,7 +99,7 @@ internal static class BackupOperations
         public CutRequest Body { get; } =
             Body is { Ended: not null, Every.Ticks: > 0, Parent: null or { Cursors: not null } }
                 ? Body
-                : throw new InvalidDataException("The body is no request for the next backup of a chain.");
+                : throw new InvalidDataException("The body is not a request for the next backup of a chain.");
     }
 
     public sealed record Begun(Guid Id);

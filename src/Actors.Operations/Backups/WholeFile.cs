@@ -54,7 +54,7 @@ internal sealed class WholeFile(string path)
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"'{path}' cannot be written: {exception.Message.TrimEnd('.')}. Fix that, and begin again.",
+                $"'{path}' cannot be written: {exception.Message.TrimEnd('.')}. Fix that, and run the command again.",
                 exception
             );
         }
@@ -94,7 +94,7 @@ internal sealed class WholeFile(string path)
 
     private string? Problem() =>
         path.Length == 0 ? "The name is empty"
-        : Directory.Exists(path) || Path.EndsInDirectorySeparator(path) ? "It names a directory, not a file in it"
+        : Directory.Exists(path) || Path.EndsInDirectorySeparator(path) ? "The path names a directory, not a file in it"
         : Path.Exists(path) ? "It exists"
         : Path.GetDirectoryName(Path.GetFullPath(path)) is var directory && !Directory.Exists(directory)
             ? $"There is no directory '{directory}'"

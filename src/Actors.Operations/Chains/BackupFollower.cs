@@ -100,7 +100,7 @@ internal sealed class BackupFollower(
 
     private void Choose(BackupChain? chain)
     {
-        (_current, _needsBase) = (chain, chain is null ? "It is the first one." : chain.Problem);
+        (_current, _needsBase) = (chain, chain is null ? "There is no earlier full backup." : chain.Problem);
         _isBroken = _needsBase is not null;
     }
 
@@ -190,9 +190,9 @@ internal sealed class BackupFollower(
     }
 
     private string? WhyRenew(BackupChain chain) =>
-        (chain.Last!.TakenAt - chain.BeganAt).Duration() is var age && age >= AgeMax ? "The last one is a day old."
-        : age >= options.Keep ? "The last one is as old as backups are kept."
-        : chain.Files.Count > IncrementsMax ? $"The last one has {IncrementsMax:N0} increments."
+        (chain.Last!.TakenAt - chain.BeganAt).Duration() is var age && age >= AgeMax ? "The last full backup is a day old."
+        : age >= options.Keep ? "The last full backup is as old as backups are kept."
+        : chain.Files.Count > IncrementsMax ? $"The last full backup has {IncrementsMax:N0} increments."
         : chain.Files.Skip(1).Sum(file => file.Bytes) > Math.Max(RenewedBytesMin, chain.Files[0].Bytes)
             ? "The increments have outgrown their full backup."
         : null;

@@ -64,7 +64,7 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw UnreachableException.At(http.BaseAddress, new TimeoutException("It says nothing", exception));
+            throw UnreachableException.At(http.BaseAddress, new TimeoutException("The node gave no reason", exception));
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
         }
         catch (JsonException exception)
         {
-            throw new RefusedException($"{http.BaseAddress} is no node of a cluster: its answer cannot be read. {exception.Message}");
+            throw new RefusedException($"{http.BaseAddress} is not a node of a cluster: its answer cannot be read. {exception.Message}");
         }
     }
 
@@ -185,8 +185,8 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
             _ when problem.Detail is { } detail => detail,
             // A node says in plain text why it refuses a certificate, or a caller that means another node.
             403 or 421 => $"{http.BaseAddress}: {await answer.Content.ReadAsStringAsync(token)}",
-            _ => $"{http.BaseAddress} answers {status}. It is no node of a cluster, or it runs an earlier version, which does not answer "
-                + "operators.",
+            _ => $"{http.BaseAddress} answers {status}. The server is not a node of a cluster, or it runs an earlier version, which does "
+                + "not answer operators.",
         };
         return new(reason, status, problem.Type ?? (status == 404 ? "not-found" : ""));
     }

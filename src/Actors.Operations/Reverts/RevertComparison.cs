@@ -46,7 +46,7 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
                 : null;
             if (!header.BringBack && made.After is null)
                 step = step with { ClearedLineage = made.Lineage };
-            await plan.AddAsync(step, left, made is { ETag: not null, Before: null } ? "It was damaged before the revert." : null);
+            await plan.AddAsync(step, left, made is { ETag: not null, Before: null } ? "The state was damaged before the revert." : null);
         }
     }
 
@@ -57,9 +57,9 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
             var (old, present) = (await then.TakeAsync(key), await now.TakeAsync(key));
             var step = RevertStep.Of((old ?? present)!.Id, present, old?.Bytes?.ToArray());
             var refusal =
-                old is { Bytes: null } ? "It is damaged in the backup. Choose an earlier moment."
+                old is { Bytes: null } ? "The state is damaged in the backup. Choose an earlier moment."
                 : old is null && then.Nameless > 0 && GrainLogNames.NameLogOf(key.AsSpan(..^1)) is not null
-                    ? "The backup may have it without its long name. Name its grain, state and storage exactly."
+                    ? "The backup may have the state without its long name. Name its grain, state and storage exactly."
                 : null;
             RevertOutcome? left =
                 refusal is null && step.Finds(step.After) ? RevertOutcome.Unchanged

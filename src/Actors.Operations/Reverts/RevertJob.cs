@@ -16,7 +16,7 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
     public async Task<RevertSummary> RevertAsync(StateRevert revert, string undoFile)
     {
         if (revert.States.Prefix.Length == 0)
-            throw new ArgumentException("Name a grain type, or what the ids of the grains begin with.", nameof(revert));
+            throw new ArgumentException("Name a grain type, or a prefix of grain ids.", nameof(revert));
         var catalog = await BackupCatalog.ReadAsync(revert.Backups, cancellationToken);
         var (first, end) = revert.Moments ?? (new(revert.To), revert.Until is null ? default(MomentChoice?) : new(revert.Until));
         var (to, stale) = Choose(first);
@@ -69,7 +69,7 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
                 : stores is null or [] || stores.Intersect(_stores).Any()
         )
             ? null
-            : $"'{path}' is of another cluster, or of this one before a restore.";
+            : $"'{path}' belongs to another cluster, or to this one before a restore.";
 
     private string? WarningOf(UndoFile file) => WarningOf(file.Path, file.Header.Timeline, file.Header.Stores);
 
@@ -116,8 +116,8 @@ internal sealed class RevertJob(ILiveData data, ClusterStatus cluster, RevertOpt
             throw new RefusedException(
                 file.IsFinished
                     ? $"'{file.Path}' is the undo file of another revert. Name a new file."
-                    : $"'{file.Path}' is that of an unfinished revert with other times or options. Finish that with 'actors state revert "
-                        + "--resume FILE', take it back with 'actors state undo FILE', or name a new undo file."
+                    : $"'{file.Path}' belongs to an unfinished revert with other times or options. Finish that with 'actors state revert "
+                        + "--resume FILE', undo it with 'actors state undo FILE', or name a new undo file."
             );
         if (file.IsFinished)
             throw new RefusedException($"'{file.Path}' belongs to a run that has ended. For a new one, move that file away.");

@@ -43,11 +43,12 @@ internal sealed record RevertStep(string Grain, string State, string Storage, st
 internal static class RevertRefusals
 {
     public const string Transactional =
-        "It is transactional: an earlier value would undo only one side of its transactions. Correct it by a new transaction, or restore "
-        + "the whole cluster.";
+        "The state is transactional: an earlier value would undo only one side of its transactions. Correct it by a new transaction, or "
+        + "restore the whole cluster.";
 
     private const string Subscriptions =
-        "It holds the subscriptions of a stream: consumers and agents would not learn of the change. Subscribe or unsubscribe instead.";
+        "The state holds the subscriptions of a stream: consumers and agents would not learn of the change. Subscribe or unsubscribe "
+        + "instead.";
 
     /// <summary>Why a step is refused; null if it is not. It needs no class. A silo that has the class checks too.</summary>
     public static string? Of(RevertStep step) =>

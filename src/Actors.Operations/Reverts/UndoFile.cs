@@ -25,7 +25,7 @@ internal sealed class UndoFile : IDisposable
     {
         _file = file;
         if (!Mark.SequenceEqual(Read(0, Mark.Length)))
-            throw new BackupException($"'{Path}' is no undo file of a revert, or is that of a later release.");
+            throw new BackupException($"'{Path}' is not the undo file of a revert, or was written by a later release.");
         long at = Mark.Length;
         Header = JsonSerializer.Deserialize(ReadPart(ref at), RevertJson.Default.RevertHeader)!;
         _batchesAt = at;

@@ -49,13 +49,13 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
         var others = roster.Silos().Where(silo => silo.Declaration.ServiceId == other && !Id.Replaces(silo.Id, IsNode));
         var owners = Names.Of(others.Select(silo => silo.Id.Name)) is { Length: > 0 } names ? $", the ServiceId of {names}" : "";
         return Names.Of(scopes.Where(each => HasData(each, roster, logs)).Select(each => each.Name)) is { Length: > 0 } data
-            ? $"Its ServiceId is '{own}', and the cluster's {scope.Name} are now stored under '{other}'{owners}. Both ids have been in "
-                + $"use, and no data moves between them. To keep the {data} under '{own}', keep the ServiceId, and start a silo with "
-                + $"FormerServiceId (Orleans:Clustering:FormerServiceId) = '{other}': that abandons the data under '{other}'. Change the "
-                + $"ServiceId to '{other}' only to abandon the data under '{own}' instead."
-            : $"Its ServiceId is '{own}', and the {scope.Name} of this cluster are stored under '{other}'{owners}. It would not find them. "
-                + $"Set ClusterOptions.ServiceId (Orleans:ServiceId) to '{other}'. To leave them behind on purpose, set FormerServiceId "
-                + $"(Orleans:Clustering:FormerServiceId) to '{other}'.";
+            ? $"The silo's ServiceId is '{own}', and the cluster's {scope.Name} are now stored under '{other}'{owners}. Both ids have "
+                + $"been in use, and no data moves between them. To keep the {data} under '{own}', keep the ServiceId, and start a silo "
+                + $"with FormerServiceId (Orleans:Clustering:FormerServiceId) = '{other}': that abandons the data under '{other}'. "
+                + $"Change the ServiceId to '{other}' only to abandon the data under '{own}' instead."
+            : $"The silo's ServiceId is '{own}', and the {scope.Name} of this cluster are stored under '{other}'{owners}. It would not "
+                + $"find them. Set ClusterOptions.ServiceId (Orleans:ServiceId) to '{other}'. To leave them behind on purpose, set "
+                + $"FormerServiceId (Orleans:Clustering:FormerServiceId) to '{other}'.";
     }
 
     /// <summary>Whether the silo finds the present data of a scope, or may leave that data behind.</summary>
@@ -97,9 +97,9 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
             move.Purged.Any(Declaration.HasClass) && Moves().Any(own => (own.Storage, own.From) == (move.Storage, move.From))
         )
             is { } ended
-            ? $"Its storage '{ended.Storage}' has MoveFrom = '{ended.From}', and the other silos have none. They have erased states of "
-                + $"{Names.Of(ended.Purged.Where(Declaration.HasClass))} since, which would move in again. Remove MoveFrom. To move again "
-                + $"on purpose, add the old storage under another name than '{ended.From}'."
+            ? $"The silo's storage '{ended.Storage}' has MoveFrom = '{ended.From}', and the other silos have none. They have erased "
+                + $"states of {Names.Of(ended.Purged.Where(Declaration.HasClass))} since, which would move in again. Remove MoveFrom. "
+                + $"To move again on purpose, add the old storage under another name than '{ended.From}'."
             : null;
 
     private string? DirectoryRefusal(Roster roster, IReadOnlyCollection<SiloId> running)
@@ -109,8 +109,8 @@ internal sealed record Applicant(SiloId Id, bool IsNode, SiloDeclaration Declara
             return null;
         var (own, other) = (Declaration.Classes[type], first.Classes[type]);
         var names = Names.Of(rivals.Where(silo => silo.Declaration.Classes.GetValueOrDefault(type) == other).Select(silo => silo.Id.Name));
-        return $"Its grain class '{type}' has the directory '{own}', and on {names} it has '{other}'. A grain could be active on both "
-            + "sides. Stop these silos first, or give the class a new type name.";
+        return $"The silo's grain class '{type}' has the directory '{own}', and on {names} it has '{other}'. A grain could be active on "
+            + "both sides. Stop these silos first, or give the class a new type name.";
     }
 
     private string? ClassElsewhere(SiloDeclaration other) =>

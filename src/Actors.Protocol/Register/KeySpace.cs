@@ -52,7 +52,7 @@ public sealed class KeySpace
         foreach (var prefix in _owned)
             if (prefix.Length < 2 || prefix[^1] != '/' || KindOfAny(new RegisterKey(prefix)) != KeyKind.Free)
                 throw new ArgumentException(
-                    $"'{prefix}' is no prefix that an application can own: it must end with '/' and not begin with one of {SystemText}.",
+                    $"'{prefix}' is not a prefix that an application can own: it must end with '/' and not begin with one of {SystemText}.",
                     nameof(owned)
                 );
     }

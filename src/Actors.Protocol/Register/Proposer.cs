@@ -82,8 +82,8 @@ internal sealed class Proposer
         // A round that overflowed would be below all promises, and no ballot at all.
         InvariantException.ThrowUnless(
             last < Ballot.RoundMax,
-            $"No round is left above {last}, which an acceptor has promised: rounds end "
-                + $"at {Ballot.RoundMax}, and only a sender that means harm goes there."
+            $"No round is left above {last}, which an acceptor has promised: rounds end at {Ballot.RoundMax}, and only a malicious sender "
+                + $"goes there."
         );
         Ballot = new Ballot(last + 1, _id);
         return Enter(ProposerPhase.Preparing, new Prepare(Ballot));

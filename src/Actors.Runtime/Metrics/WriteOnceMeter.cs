@@ -84,13 +84,13 @@ public static class WriteOnceMeter
             "write_once.suspicions",
             () => All(node => node.ObserveSuspicions()),
             "{suspicion}",
-            "How often a node began to skip another one."
+            "How often a node began to suspect another node."
         );
         Shared.CreateObservableGauge(
             "write_once.peer.suspected",
             () => All(node => node.ObserveSuspected()),
             "1",
-            "1 while a node skips another one, else 0."
+            "1 while a node suspects another node, else 0."
         );
         Shared.CreateObservableGauge(
             "write_once.store.size",

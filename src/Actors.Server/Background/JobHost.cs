@@ -66,7 +66,7 @@ internal sealed partial class JobHost(IOptions<HostOptions> options, ILoggerFact
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "{Job} still runs after {Seconds} s, which is half of HostOptions.ShutdownTimeout, and the host stops without it. "
-            + "Another process goes on when its lease is over. Have it end when its token is cancelled."
+            + "Another process takes over when the lease expires. Make the job return when its token is cancelled."
     )]
     private static partial void LogLeftBehind(ILogger logger, string job, double seconds);
 }

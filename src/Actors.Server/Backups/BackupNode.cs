@@ -97,7 +97,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
         if (hold.Epoch != asked.Epoch)
         {
             hold.Dispose();
-            throw Refused($"It is in epoch {hold.Epoch}.");
+            throw Refused($"The node is in epoch {hold.Epoch}.");
         }
         _frozen.Add(asked.Backup, asked.Lane, hold);
         return Encode(new(hold.Cursor, hold.View.Generation.Number, store.StoreId, hold.Sequence, now));
@@ -108,7 +108,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
         if (!await Require(backup, canResume: false).ReleaseAsync())
         {
             _frozen.Remove(backup);
-            throw Refused("It was held for too short a time.");
+            throw Refused("The node's pause for the backup ended too early.");
         }
         _frozen.Supersede(backup);
     }
@@ -122,7 +122,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
         {
             var notes = acceptors.OpenNotes();
             if (!acceptors.Inheritance.IsOver)
-                throw Refused("It has yet to inherit registers.");
+                throw Refused("The node has yet to inherit registers.");
             foreach (var chain in asked.Ended)
                 notes.Drop(ReaderOf(chain));
             var cursor = asked.Cursors?.GetValueOrDefault(store.Name);
@@ -133,7 +133,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     private byte[] ReadNotes(NotesRequest asked) =>
         ChangeNote.ReadPage(Read, asked.After, asked.Upto, 2 * Wire.PageBytesMax) is { } page
             ? JsonSerializer.SerializeToUtf8Bytes(page, WireJson.Default.NotePage)
-            : throw Refused("It has just dropped its notes of changes.");
+            : throw Refused("The node has just dropped its change log.");
 
     private byte[] ReadPage(FrozenPageRequest asked)
     {
@@ -146,7 +146,7 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     }
 
     private StoreHold Require(Guid backup, bool canResume) =>
-        _frozen.Find(backup, canResume) ?? throw Refused("It does not have the state of that backup any more.");
+        _frozen.Find(backup, canResume) ?? throw Refused("The node no longer has the snapshot of that backup.");
 
     private static BadHttpRequestException Refused(string reason) => new(reason, StatusCodes.Status409Conflict);
 }

@@ -81,7 +81,7 @@ internal abstract class BackupState(Cut cut, NodeRequests requests)
     }
 
     public static ClusteringException TooFew(IEnumerable<string> problems) =>
-        new($"Too few nodes have a part in the backup. {string.Join(" ", problems)}");
+        new($"Too few nodes take part in the backup. {string.Join(" ", problems)}");
 
     /// <inheritdoc cref="ReadAsync"/>
     protected abstract Task<StorePage?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken);

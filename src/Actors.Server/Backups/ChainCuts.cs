@@ -36,7 +36,9 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
         if (isOther && request.Parent is not null)
             return new(
                 cluster,
-                NeedsBase: timeline.Parent is null ? "The last one is of another timeline." : "The cluster was restored from a backup."
+                NeedsBase: timeline.Parent is null
+                    ? "The last backup belongs to another timeline."
+                    : "The cluster was restored from a backup."
             );
         OnReport(request.Report ?? new()).Ignore();
         // This also keeps a node that hangs from prolonging the pause of the others.
@@ -109,8 +111,8 @@ internal sealed class ChainCuts(ClusterBackups backups, NodeRequests requests, B
 
     private static string WhyNoSource(ChainPosition parent, string[] nodes) =>
         nodes.Where(parent.Cursors.ContainsKey).ToArray() is [_, ..] dropped
-            ? $"The notes of changes on {string.Join(", ", dropped)} do not reach back to the last backup: they have overflowed, "
-                + "a compaction has erased them, or later files of the chain are lost."
+            ? $"The change logs on {string.Join(", ", dropped)} do not reach back to the last backup: they have overflowed, a compaction "
+                + "has erased them, or later files of the chain are lost."
             : $"The chain does not cover the store of {string.Join(", ", nodes)}: a node was missing during its full backup, or since.";
 
     /// <summary>What any source has changed between its cursor and the cut; null if that is too much.</summary>

@@ -24,7 +24,7 @@ internal sealed class ForeignStreamAgents(IServiceProvider services) : IOutgoing
             // It may just have joined.
             && (await services.GetRequiredService<IMembershipTable>().ReadAllAsync()).TryGet(silo) is null
         )
-            throw new GrainExtensionNotInstalledException($"Silo {silo} is no member of this cluster.");
+            throw new GrainExtensionNotInstalledException($"Silo {silo} is not a member of this cluster.");
         await context.Invoke();
     }
 }

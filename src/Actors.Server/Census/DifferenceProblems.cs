@@ -46,7 +46,7 @@ internal sealed class DifferenceProblems(
             lasts ? ProblemNames.SilosKeepDiffering : ProblemNames.SilosDiffer,
             difference.Subject,
             $"{difference}.{EffectOf(difference)}",
-            difference.MayLast ? "Nothing, if that is intended."
+            difference.MayLast ? "No action is needed if the difference is intended."
                 : lasts ? "Finish the deployment, or roll it back. If deployments take this long, raise DeploymentTime."
                 : $"This is normal during a deployment. After {limit} (DeploymentTime) it is a problem.",
             since
@@ -69,7 +69,8 @@ internal sealed class DifferenceProblems(
             ProblemNames.SilosDiffer,
             difference.Subject,
             $"{difference}.{EffectOf(difference)} Not running: {Names.Of(absent)}.",
-            $"Nothing. A node counts until it is removed, and a guest for {limit} (DeploymentTime) after it has left."
+            $"No action is needed. A node's settings apply until the node is removed, and a guest's for {limit} (DeploymentTime) after it "
+                + "has left."
         )
         {
             Silos = OddOnes(difference),

@@ -55,7 +55,9 @@ internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnCloc
             _logger,
             Node,
             deleted,
-            bytes is null ? "" : FormattableString.Invariant($" Its store has {bytes / 1e6:N1} MB, and had {bytesBefore / 1e6:N1} MB.")
+            bytes is null
+                ? ""
+                : FormattableString.Invariant($" The node's store has {bytes / 1e6:N1} MB, and had {bytesBefore / 1e6:N1} MB.")
         );
 
     /// <summary>The last step has succeeded.</summary>
@@ -75,14 +77,17 @@ internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnCloc
                 ({ } failure, _) => [Behind(failure.Reason, "Fix the cause. The node tries again by itself.")],
                 (_, { } step) when time.GetElapsedTime(step.Value) is var idle && idle >= StepMax =>
                 [
-                    Behind($"Its store has not answered for {(int)idle.TotalMinutes} minutes.", "Check its disk, and restart the node."),
+                    Behind(
+                        $"The node's store has not answered for {(int)idle.TotalMinutes} minutes.",
+                        "Check its disk, and restart the node."
+                    ),
                 ],
                 _ => [],
             }
         );
 
     private Finding Behind(string reason, string remedy) =>
-        new(ProblemNames.CleanupBehind, Node, $"It cannot delete the registers that it no longer accepts. {reason}", remedy);
+        new(ProblemNames.CleanupBehind, Node, $"The node cannot delete the registers that it no longer accepts. {reason}", remedy);
 
     [LoggerMessage(
         Level = LogLevel.Information,

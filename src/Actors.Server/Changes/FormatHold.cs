@@ -44,7 +44,7 @@ internal sealed class FormatHold(Reconfiguration reconfiguration, Func<RetryingR
             var end = await FindEndAsync(format, cancellationToken);
             var (moved, present) = (reconfiguration.Moved, reconfiguration.Present);
             if (present.Format != format)
-                return $"It is too late: format {present.Format} has just begun.";
+                return $"The format can no longer be held: format {present.Format} has just begun.";
             if (end.Order.LeavesEpoch > present.Epoch)
                 await moved.WaitAsync(cancellationToken);
             else if (end.Order.LeavesEpoch == present.Epoch)
@@ -81,7 +81,7 @@ internal sealed class FormatHold(Reconfiguration reconfiguration, Func<RetryingR
     private ClusterConfiguration RequireServing() =>
         reconfiguration.Present is { Epoch: > 0 } present
             ? present
-            : throw new InvalidOperationException("This node is starting. Ask again, or ask another node.").Expected();
+            : throw new InvalidOperationException("This node is starting. Retry, or ask another node.").Expected();
 
     private End KnownOf(int format) => _known is var known && known.Format == format ? known : new(format, 0, new());
 

@@ -170,7 +170,7 @@ internal sealed class NodeChange(
                 + (
                     reconfiguration.Earlier is { Count: > 0 } earlier
                         ? $"Install this release on {string.Join(", ", earlier)} first."
-                        : $"{statusCommand} shows what the next format waits for; ask again once it has begun."
+                        : $"{statusCommand} shows what the next format waits for; retry once it has begun."
                 );
 
     private string Unknown(string node) => $"There is no node '{node}'. The nodes are {string.Join(", ", members.Nodes.Keys)}.";
@@ -199,8 +199,8 @@ internal sealed class NodeChange(
     private string? Unsettled(IEnumerable<string> heirs) =>
         heirs.FirstOrDefault() is not { } heir
             ? null
-            : $"Another change is under way: {heir} has not inherited everything yet. Wait until {statusCommand} shows that it "
-                + "has, then ask again.";
+            : $"Another change is under way: {heir} has not inherited everything yet. Wait until {statusCommand} shows that it has, then "
+                + "retry.";
 
     private async Task<string?> DecideAsync(
         ClusterConfiguration next,
@@ -213,8 +213,6 @@ internal sealed class NodeChange(
         );
         // What the caller asks this node next is answered in that configuration.
         await reconfiguration.MoveToAsync(decided, cancellationToken);
-        return isAsked(decided)
-            ? null
-            : $"Another change was decided first. Wait until {statusCommand} shows that it is done, then ask again.";
+        return isAsked(decided) ? null : $"Another change was decided first. Wait until {statusCommand} shows that it is done, then retry.";
     }
 }

@@ -22,28 +22,28 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
     {
         var found = nodes.FirstOrDefault(description => description.Node == node);
         if (found is null)
-            return $"{node} does not answer. Start it with an empty data directory first; then ask again.";
+            return $"{node} does not answer. Start it with an empty data directory first; then retry.";
         if (found.NotVotingReason is null)
             return $"{node} votes: its stores are not lost.";
         return found.IsFresh
             ? _kinds.ProblemOfHeir(node, found.KnownStores)
-            : $"The stores of {node} are not new, and it does not vote: {found.NotVotingReason} If they are lost for good, stop "
-                + $"it, delete its data directory, start it, and ask again.";
+            : $"The stores of {node} are not new, and it does not vote: {found.NotVotingReason} If they are lost for good, stop it, "
+                + "delete its data directory, start it, and retry.";
     }
 
     /// <summary>Why a node cannot be added to a cluster that works in a format; null if it can.</summary>
     public string? ProblemOfNewcomer(string node, NodeAddress address, NodeDescription? newcomer, int format)
     {
         if (newcomer is null)
-            return $"{node} does not answer at {address}. Start it with an empty data directory and --join first; then ask again.";
+            return $"{node} does not answer at {address}. Start it with an empty data directory and --join first; then retry.";
         if (newcomer.Cluster.ClusterId != nodes[0].Cluster.ClusterId)
             return $"{node} is configured for the cluster '{newcomer.Cluster.ClusterId}', and this is '{nodes[0].Cluster.ClusterId}'.";
         if (!newcomer.IsFresh)
-            return $"The stores of {node} were used before. Stop it, delete its data directory, start it with --join, and ask again.";
+            return $"The stores of {node} were used before. Stop it, delete its data directory, start it with --join, and retry.";
         if (members.Zones is not null && newcomer.Zone is null)
             return $"{node} names no zone, and this cluster has zones: "
-                + $"{string.Join(", ", members.Zones.Values.Distinct().Order(StringComparer.Ordinal))}. "
-                + "Start it with Zone or --zone, and ask again.";
+                + $"{string.Join(", ", members.Zones.Values.Distinct().Order(StringComparer.Ordinal))}. Start it with Zone or --zone, "
+                + "and retry.";
         return newcomer.IsTooOld
             ? FormatRange.TooOld(node)
             : newcomer.Formats!.Refusal(format) ?? _kinds.ProblemOfHeir(node, newcomer.KnownStores);
@@ -71,7 +71,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
         othersMayBeDown ? null
         : Silent(except) is [_, ..] silent
             ? $"{DoNotVote(silent)} Bring all nodes back first: nodes inherit from each other during the change, and if the disk of "
-                + "another one is lost too, what only the lost stores held is lost for good."
+                + "another one is lost too, what only the lost stores held is lost permanently."
         : _kinds.ProblemOfOthers(except);
 
     /// <summary>The nodes that do not vote.</summary>

@@ -64,6 +64,6 @@ internal sealed partial class Removal(
     [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node}: " + Done)]
     private partial void LogDone(string node);
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Node {Node} does not know whether the others have what it held: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Node {Node} does not know whether the other nodes have copied its data: {Reason}")]
     private partial void LogUnknown(string node, string reason);
 }

@@ -60,7 +60,7 @@ internal sealed class ClusterCompaction(
             : node with
             {
                 State = CompactionState.Down,
-                Detail = "It has missed the sweep: it was down, did not vote, or still inherits.",
+                Detail = "The node has missed the sweep: it was down, did not vote, or still inherits.",
             };
 
     /// <summary>If it fails, the nodes still remove what they have deleted.</summary>
@@ -76,7 +76,7 @@ internal sealed class ClusterCompaction(
             var names = result.Missed.Count == 0 ? result.NamesStayBecause : null;
             var kept = await ActivatorUtilities.CreateInstance<KeptIds>(services).FindAsync(cancellationToken);
             var behind = await services.GetRequiredService<StateFeeds>().FindUnerasedAsync(cancellationToken);
-            return (result.Missed, result.Failed > 0 ? $"It could not trim {result.Failed} of the logs." : names, kept, behind);
+            return (result.Missed, result.Failed > 0 ? $"The node could not trim {result.Failed} of the logs." : names, kept, behind);
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
@@ -95,11 +95,11 @@ internal sealed class ClusterCompaction(
         return reply.Failure switch
         {
             null => reply.Value!,
-            var failure when NodeCalls.IsSilence(failure) => new(node.Name, CompactionState.Down, "It does not answer."),
+            var failure when NodeCalls.IsSilence(failure) => new(node.Name, CompactionState.Down, "The node does not answer."),
             HttpRequestException { StatusCode: HttpStatusCode.ServiceUnavailable } => new(
                 node.Name,
                 CompactionState.Down,
-                "It is starting or stopping."
+                "The node is starting or stopping."
             ),
             var failure => new(node.Name, CompactionState.Failed, failure.Message),
         };

@@ -68,7 +68,7 @@ internal sealed partial class Compactor(
     public async Task<string?> CompactAsync()
     {
         if (store.Files is null)
-            return "Its store is no RocksDbRegisterStore, and no other can be compacted.";
+            return "The node's store is not a RocksDbRegisterStore, so it cannot be compacted.";
         try
         {
             await _failures.WatchAsync(Subject, () => PassAsync(AskedPatience), failureOf: null, Host.Stopping);
@@ -117,16 +117,16 @@ internal sealed partial class Compactor(
             return new(
                 ProblemNames.CompactionFailed,
                 node,
-                $"Cleared state may stay in its files. {problem}",
+                $"Cleared state may stay in the node's files. {problem}",
                 "Fix the cause. The node tries again by itself; 'actors compact' does so now."
             );
         return (Age ?? running) > Within && running > PatienceChecks * Check
             ? new(
                 ProblemNames.CompactionOverdue,
                 node,
-                $"Cleared state may have been in its files for longer than {nameof(WriteOnceOptions.CompactWithin)}, {Within}. "
-                    + $"It {Doing ?? "has yet to begin"}.",
-                $"Let it finish. If this recurs, raise {nameof(WriteOnceOptions.CompactWithin)}."
+                $"Cleared state may have been in the node's files for longer than {nameof(WriteOnceOptions.CompactWithin)}, {Within}. The "
+                    + $"compaction {Doing ?? "has yet to begin"}.",
+                $"Let the compaction finish. If this recurs, raise {nameof(WriteOnceOptions.CompactWithin)}."
             )
             : null;
     }

@@ -43,7 +43,7 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
         {
             throw new UnknownOutcomeException(
                 $"Silo '{Name}' has not confirmed the call: {NodeCalls.ReasonOf(Name, exception)}",
-                "It may still take effect. Repeat it.",
+                "The call may still take effect. Retry the call.",
                 exception
             );
         }

@@ -52,7 +52,7 @@ internal sealed class ClusterFailures(FeatureSilos silos) : IClusterFailures
             return provider;
         var advice = all is []
             ? $"No silo has called AddWriteOnceStreams. {FeatureSilos.NotOfEarlier}"
-            : $"It has: {string.Join(", ", all)}.";
+            : $"Its stream providers are: {string.Join(", ", all)}.";
         throw ProblemException.NotFound($"The cluster has no stream provider '{provider}' that keeps its events. {advice}");
     }
 }

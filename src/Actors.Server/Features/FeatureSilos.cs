@@ -18,7 +18,7 @@ internal sealed class FeatureSilos(
 )
 {
     /// <summary>Ends what is said of a feature that no silo has declared.</summary>
-    public const string NotOfEarlier = "Silos of 0.5 are not checked: if one has it, ask that one.";
+    public const string NotOfEarlier = "Silos of 0.5 are not checked: if such a silo has the feature, ask that silo.";
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 

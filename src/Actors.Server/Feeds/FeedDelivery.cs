@@ -126,6 +126,6 @@ internal sealed partial class FeedDelivery(string name, AsideStates aside, TimeP
             _failingSince = time.GetTimestamp();
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Feed '{Feed}' sets the {State} aside, and retries it: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "Feed '{Feed}' has dead-lettered the {State}, and retries it: {Reason}")]
     private static partial void LogAside(ILogger logger, Exception? exception, string feed, GrainStateId state, string reason);
 }

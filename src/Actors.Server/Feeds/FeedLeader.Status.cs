@@ -40,8 +40,8 @@ internal sealed partial class FeedLeader
 
     private string? Postponement =>
         _delivery is { Aside.OwesRemoval: true }
-            ? "The last list has removed no rows. The feed lists again once all silos select the same states, and at most "
-                + $"{AsideStates.NamedMax:N0} are set aside."
+            ? "The last backfill has removed no rows. The feed backfills again once all silos select the same states, and at most "
+                + $"{AsideStates.NamedMax:N0} are dead-lettered."
             : null;
 
     public IEnumerable<Finding> FindProblems()
@@ -64,7 +64,7 @@ internal sealed partial class FeedLeader
         if (_unmatched is { } unmatched)
             found.Add(new(ProblemNames.FeedUnmatched, name, unmatched.Detail, "Correct the feed's selection, or deploy the grain class."));
         if (_calls?.Mark?.Upgrade is { } upgrade)
-            found.Add(new(ProblemNames.FeedTargetOutdated, name, "The feed goes on, but cannot upgrade its target.", upgrade));
+            found.Add(new(ProblemNames.FeedTargetOutdated, name, "The feed continues, but cannot upgrade its target.", upgrade));
         return found.DistinctBy(problem => problem.Kind);
     }
 

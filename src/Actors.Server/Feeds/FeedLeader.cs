@@ -187,7 +187,11 @@ internal sealed partial class FeedLeader(
         if (_isListing == run.IsListing)
             return;
         _isListing = run.IsListing;
-        LogList(logger, _feed.Name, _isListing ? "lists all its states" : "has listed its states, and follows their changes");
+        LogList(
+            logger,
+            _feed.Name,
+            _isListing ? "starts a backfill of all its states" : "has finished its backfill, and follows the changes"
+        );
         if (!_isListing && run.Nameless > 0)
             LogNameless(logger, _feed.Name, run.Nameless);
     }

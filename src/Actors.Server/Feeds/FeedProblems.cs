@@ -33,7 +33,8 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
     {
         var remedy = feed switch
         {
-            { Phase: FeedPhase.Stopped } => $"Start a silo that has it. If it is gone from the code, run 'actors feed remove {feed.Name}'.",
+            { Phase: FeedPhase.Stopped } =>
+                $"Start a silo that has the feed. If the feed is gone from the code, run 'actors feed remove {feed.Name}'.",
             { Phase: FeedPhase.Paused } => $"Run 'actors feed resume {feed.Name}'.",
             { Detail: not null, LagSeconds: >= FailingSeconds } => FixCause,
             { LagSeconds: >= SlowSeconds } =>
@@ -41,12 +42,17 @@ internal sealed class FeedProblems(RunningFeeds running, StateFeeds feeds, SiloR
             _ => null,
         };
         if (remedy is not null)
-            yield return new(ProblemNames.FeedBehind, feed.Name, $"Its target gets changes and erasures late. {feed.Hindrance}", remedy);
+            yield return new(
+                ProblemNames.FeedBehind,
+                feed.Name,
+                $"The feed's target gets changes and erasures late. {feed.Hindrance}",
+                remedy
+            );
         if (feed.SetAside is not [])
             yield return new(
                 ProblemNames.FeedRefused,
                 feed.Name,
-                $"The feed has set aside {Amounts.Of(feed.SetAsideCount, "state")}: "
+                $"The feed has dead-lettered {Amounts.Of(feed.SetAsideCount, "state")}: "
                     + $"{string.Join("; ", feed.SetAside.Select(state => state.Reason).Distinct().Take(ReasonsMax))}.",
                 "'actors feed list' names them, and the silo's log has the errors. Fix the handler or the states; the feed retries them."
             );

@@ -23,7 +23,9 @@ internal sealed class FeedTarget(string name, HandlerCalls handler, FeedLog log,
     public async Task RequireIntactAsync()
     {
         if (!await IsIntactAsync())
-            throw new InvalidOperationException("The target has lost batches, or has those of another writer, so the feed begins again.");
+            throw new InvalidOperationException(
+                "The target has lost batches, or has those of another writer, so the feed starts a backfill."
+            );
     }
 
     /// <summary>Throws unless the target takes an empty batch.</summary>

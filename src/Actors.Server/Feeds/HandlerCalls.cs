@@ -51,7 +51,7 @@ internal sealed class HandlerCalls(IStateFeedHandler handler, FeedLog log, TimeS
         {
             var left = timeout - time.GetElapsedTime(began);
             if (left <= TimeSpan.Zero)
-                return new TimeoutException($"A call of the handler has outlasted the HandlerTimeout of {timeout}.");
+                return new TimeoutException($"A call of the handler has exceeded the HandlerTimeout of {timeout}.");
             await call.WaitAsync(left < CheckInterval ? left.Value : CheckInterval, time, lost)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (call.IsCompleted)

@@ -178,8 +178,8 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
                 return JsonSerializer.Deserialize(json, OperatorJson.Default.FeedProgress);
         var log = new FeedLog(logs, feed);
         var status = (await log.ReadAsync().WaitAsync(cancellationToken)).ToStatus(feed, FeedPhase.Stopped);
-        return silos.Contains(feed) ? new(status with { Phase = FeedPhase.Waiting, Detail = "No silo has taken it over yet." }, false)
-            : log.Exists ? new(status with { Detail = "No running silo has it." }, false)
+        return silos.Contains(feed) ? new(status with { Phase = FeedPhase.Waiting, Detail = "No silo has taken over the feed yet." }, false)
+            : log.Exists ? new(status with { Detail = "No running silo has the feed." }, false)
             : null;
     }
 

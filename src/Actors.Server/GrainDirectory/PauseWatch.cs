@@ -39,8 +39,8 @@ internal sealed class PauseWatch(SiloLeaseKeeper lease, LeaseGate gate, IOptions
             && gate.Running is > 0 and var running
         )
             End(
-                $"This process stood still for {pause.TotalSeconds:0.0} s, and the lease of its silo is over. {running} calls that began "
-                    + "earlier still run, and their grains may be active elsewhere. So the process ends."
+                $"This process was paused for {pause.TotalSeconds:0.0} s, and the lease of its silo has expired. {running} calls that "
+                    + "began earlier still run, and their grains may be active elsewhere. So the process ends."
             );
     }
 

@@ -25,7 +25,7 @@ public sealed class SiloLeaseOptions
     internal TimeSpan Hold => Length * (1 + Drift);
 
     internal string? Problem() =>
-        Length < LengthMin || Length > LengthMax ? $"{nameof(Length)} is between {LengthMin} and {LengthMax}; it is {Length}."
-        : Drift is not (>= 0.001 and <= 1) ? $"{nameof(Drift)} is between 0.001 and 1; it is {Drift}."
+        Length < LengthMin || Length > LengthMax ? $"{nameof(Length)} must be between {LengthMin} and {LengthMax}; it is {Length}."
+        : Drift is not (>= 0.001 and <= 1) ? $"{nameof(Drift)} must be between 0.001 and 1; it is {Drift}."
         : null;
 }

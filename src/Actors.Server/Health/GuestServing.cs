@@ -45,7 +45,7 @@ internal sealed class GuestServing(
         // Orleans knows the class only from a node whose silo has started.
         catch (ArgumentException)
         {
-            return $"{Who} finds no node that serves: the nodes may be starting, or wait for a backup. 'actors status' tells.";
+            return $"{Who} finds no node that serves: the nodes may be starting, or wait for a backup. 'actors status' shows the cause.";
         }
         catch (Exception exception)
         {

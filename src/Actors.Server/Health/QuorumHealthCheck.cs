@@ -12,5 +12,5 @@ internal sealed class QuorumHealthCheck(IServing silo, [OwnClock] TimeProvider t
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
         await _problem.GetAsync().WaitAsync(cancellationToken) is { } problem
             ? new HealthCheckResult(context.Registration.FailureStatus, problem)
-            : HealthCheckResult.Healthy("The cluster decides.");
+            : HealthCheckResult.Healthy("The cluster has a quorum.");
 }

@@ -49,8 +49,8 @@ internal sealed partial class ServingWait(
     private NoQuorumException NotServing(string problem, TimeSpan timeout) =>
         new(
             $"{silo.Who}: no majority of the nodes voted within {timeout.TotalSeconds:0.#} s after the silo started. {problem}",
-            "Start them at the same time, or set "
-                + $"{nameof(WriteOnceOptions)}.{nameof(WriteOnceOptions.StartTimeout)} to zero to start without waiting."
+            $"Start the nodes at the same time, or set {nameof(WriteOnceOptions)}.{nameof(WriteOnceOptions.StartTimeout)} to zero to "
+                + "start without waiting."
         );
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Silo} is ready: a majority of the nodes votes.")]

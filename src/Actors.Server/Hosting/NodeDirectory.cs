@@ -52,7 +52,7 @@ internal static class NodeDirectory
             FileSystemInfo[] others = [.. Leftovers.AllBut(path, Registers, Cluster)];
             if (others.Length > 0)
                 throw new StoreException(
-                    $"'{path}' is no data directory of a node: it holds '{others[0].Name}' but no registers. "
+                    $"'{path}' is not the data directory of a node: it holds '{others[0].Name}' but no registers. "
                         + (
                             others.FirstOrDefault(child => Directory.Exists(RegistersOf(child.FullName))) is { } node
                                 ? $"'{node.FullName}' is one: give that directory if it belongs to this node."

@@ -17,7 +17,7 @@ internal static class ProcessServices
             FitToTool(services);
         else if (!RuntimeFeature.IsDynamicCodeSupported)
             throw new OrleansConfigurationException(
-                "This program may not make code at run time, which Orleans needs. Set PublishAot to false in its project, and remove "
+                "This program cannot generate code at run time, which Orleans needs. Set PublishAot to false in its project, and remove "
                     + "DynamicCodeSupport. In a single file, write '#:property PublishAot=false'."
             );
     }

@@ -38,7 +38,7 @@ internal sealed record Conditions(IList<EntityTagHeaderValue>? Match, IList<Enti
 
     /// <summary>A condition does not hold.</summary>
     public static ProblemException Failed(string detail) =>
-        new(StatusCodes.Status412PreconditionFailed, ProblemTypes.PreconditionFailed, "The condition does not hold", detail);
+        new(StatusCodes.Status412PreconditionFailed, ProblemTypes.PreconditionFailed, "The precondition failed", detail);
 
     private bool Matches(string? etag) =>
         Match is null || (etag is not null && (IsAny(Match) || Match.Any(tag => !tag.IsWeak && tag.Tag == etag)));
@@ -57,7 +57,7 @@ internal sealed record Conditions(IList<EntityTagHeaderValue>? Match, IList<Enti
                 StatusCodes.Status400BadRequest,
                 ProblemTypes.MalformedCondition,
                 $"The header {name} is malformed",
-                "It is * or a list of ETags, each as an answer has shown it, in quotes."
+                "The header must be * or a list of quoted ETags, as earlier responses have returned them."
             );
     }
 }

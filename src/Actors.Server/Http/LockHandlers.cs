@@ -56,12 +56,12 @@ internal static class LockHandlers
     private static TimeSpan LeaseOf(double? seconds) =>
         seconds is null or >= 0.1 and <= 86_400
             ? TimeSpan.FromSeconds(seconds ?? LeaseSecondsDefault)
-            : throw Invalid("leaseSeconds is between 0.1 and 86400.");
+            : throw Invalid("leaseSeconds must be between 0.1 and 86400.");
 
     private static string Known(string name) =>
         name.Length <= LockService.NameMax ? name : throw Invalid($"A lock has a name of at most {LockService.NameMax} characters.");
 
-    private static long Known(long? token) => token ?? throw Invalid("token is the number that acquire has answered.");
+    private static long Known(long? token) => token ?? throw Invalid("token must be the fencing token that acquire has returned.");
 
     private static ProblemException Invalid(string detail) =>
         new(StatusCodes.Status400BadRequest, ProblemTypes.InvalidLock, "The request is invalid", detail);
@@ -71,7 +71,7 @@ internal static class LockHandlers
             StatusCodes.Status409Conflict,
             ProblemTypes.LockHeld,
             "The lock is held",
-            $"'{other.Owner}' has it until {other.ExpiresAt:O}, unless it renews or releases it."
+            $"'{other.Owner}' holds the lock until {other.ExpiresAt:O}, unless it renews or releases it."
         );
 
     private static ProblemException TooLate() =>
@@ -79,7 +79,7 @@ internal static class LockHandlers
             StatusCodes.Status409Conflict,
             ProblemTypes.LockLost,
             "The lease ended before the answer",
-            "The lock was granted too late and given back. Acquire it again. If this happens often, ask for a longer lease."
+            "The lock was granted too late and has been released. Acquire it again. If this happens often, ask for a longer lease."
         );
 
     private static ProblemException Lost(long token) =>

@@ -17,7 +17,7 @@ internal static class MapConditions
             null => null,
             var match when Conditions.IsAny(match) => throw ProblemException.UnsupportedHeader(
                 HeaderNames.IfMatch,
-                "It is one ETag here: GET shows that of the value, and If-None-Match: * is the opposite of *."
+                "If-Match must contain exactly one ETag, not *. GET returns the current ETag."
             ),
             var match => VersionOf(match),
         };
@@ -34,7 +34,10 @@ internal static class MapConditions
         {
             null => false,
             var tags when Conditions.IsAny(tags) => true,
-            _ => throw ProblemException.UnsupportedHeader(HeaderNames.IfNoneMatch, "It is * here: set only if there is no value."),
+            _ => throw ProblemException.UnsupportedHeader(
+                HeaderNames.IfNoneMatch,
+                "If-None-Match must be *, which sets the value only if the key does not exist."
+            ),
         };
 
     private static long VersionOf(IList<EntityTagHeaderValue> tags)
@@ -44,9 +47,9 @@ internal static class MapConditions
         {
             [var version] => version,
             [] => throw Conditions.Failed(
-                "No value ever has one of these ETags: GET shows that of the value, a number in quotes. A weak one never matches."
+                "None of these ETags can match. GET returns the current ETag, a number in quotes. Weak ETags never match."
             ),
-            _ => throw ProblemException.UnsupportedHeader(HeaderNames.IfMatch, "It is one ETag here."),
+            _ => throw ProblemException.UnsupportedHeader(HeaderNames.IfMatch, "If-Match must contain exactly one ETag."),
         };
     }
 

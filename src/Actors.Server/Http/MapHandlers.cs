@@ -21,7 +21,7 @@ internal static class MapHandlers
         var limit = request.ReadQuery<int>("limit", expected) ?? LimitDefault;
         return limit >= 1 && limit <= limitMax
             ? MapReads.ListAsync(context, map, prefix, request.Query["after"], limit)
-            : throw ProblemException.Malformed($"limit is {expected}; it is {limit}.");
+            : throw ProblemException.Malformed($"limit must be {expected}; it is {limit}.");
     }
 
     /// <summary>Answers with the value of a key.</summary>
@@ -43,7 +43,7 @@ internal static class MapHandlers
         var (value, contentType) = (await context.ReadBodyAsync(KeyValueMap.ValueBytesMax), request.ReadContentType());
         (key, var id) = (Known(key), request.ReadId().Value);
         if (!condition.CanHold)
-            throw Conditions.Failed("No value has an ETag and is absent at the same time: send one of the two conditions.");
+            throw Conditions.Failed("If-Match and If-None-Match cannot be combined. Send only one of these headers.");
         var result = await map.SetAsync(key, value, contentType, condition, expiresAfter, await map.NewIdAsync(id, aborted), aborted);
         context.Response.StatusCode = Done(context, result).Existed ? StatusCodes.Status204NoContent : StatusCodes.Status201Created;
     }
@@ -90,7 +90,7 @@ internal static class MapHandlers
     private static string Known(string key) =>
         key.Length is >= 1 and <= KeyValueMap.KeyMax
             ? key
-            : throw ProblemException.MalformedKey($"A key has 1 to {KeyValueMap.KeyMax} characters.");
+            : throw ProblemException.MalformedKey($"A key must have 1 to {KeyValueMap.KeyMax} characters.");
 
     private static ProblemException NotFound(string key) =>
         new(StatusCodes.Status404NotFound, ProblemTypes.KeyNotFound, "There is no value", $"'{key}' is not in the map. PUT sets it.");

@@ -64,7 +64,7 @@ internal static class MapReads
     {
         var (last, after) = (context.Request.Headers[LastEventId].ToString(), LastOf(context.Request));
         if (last.Length > 0 && after is null)
-            throw ProblemException.Malformed($"The header {LastEventId} is the id of an event, a number; it is '{last}'.");
+            throw ProblemException.Malformed($"The header {LastEventId} must be the id of an event, a number; it is '{last}'.");
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
         BeginEvents(context.Response);
         KeyValueWatch? watch = null;

@@ -61,7 +61,7 @@ public sealed class ProblemException(int status, string type, string title, stri
             LogFullException => New(Status503ServiceUnavailable, ProblemTypes.LogFull, "Too many changes wait"),
             VersionPendingException => New(Status503ServiceUnavailable, ProblemTypes.VersionPending, "An earlier version still runs"),
             QuotaExceededException => New(Status507InsufficientStorage, ProblemTypes.QuotaExceeded, "The quota is used up"),
-            KeyValueHistoryException => New(Status410Gone, ProblemTypes.TooOld, "The changes since then are gone"),
+            KeyValueHistoryException => New(Status410Gone, ProblemTypes.TooOld, "The requested changes are no longer retained"),
             LogTrimmedException => New(Status404NotFound, ProblemTypes.NotFound, "The log no longer has these slots"),
             IdReusedException => IdReused(exception.Message),
             InvariantException => New(Status500InternalServerError, ProblemTypes.BrokenRegister, "The register cannot be decided"),
@@ -70,7 +70,7 @@ public sealed class ProblemException(int status, string type, string title, stri
                 Status413PayloadTooLarge,
                 ProblemTypes.TooLarge,
                 "The body is too large",
-                $"{exception.Message} Store what is larger elsewhere, and its address here."
+                $"{exception.Message} Store larger data elsewhere, and only a reference here."
             ),
             BadHttpRequestException { StatusCode: Status415UnsupportedMediaType } => NoJson(),
             BadHttpRequestException bad => Malformed(bad.Message, bad.StatusCode),
@@ -119,12 +119,12 @@ public sealed class ProblemException(int status, string type, string title, stri
         new(Status400BadRequest, ProblemTypes.UnsupportedHeader, $"The header {name} is not supported here", detail);
 
     internal static ProblemException Forbidden(string detail) =>
-        new(Status403Forbidden, ProblemTypes.Forbidden, "The caller may not do this", detail);
+        new(Status403Forbidden, ProblemTypes.Forbidden, "Permission denied", detail);
 
     internal static ProblemException NotFound(string detail) => new(Status404NotFound, ProblemTypes.NotFound, "Not found", detail);
 
     internal static ProblemException NoJson() =>
-        new(Status415UnsupportedMediaType, ProblemTypes.UnsupportedMediaType, "The body is no JSON", "Send the body as application/json.");
+        new(Status415UnsupportedMediaType, ProblemTypes.UnsupportedMediaType, "The body is not JSON", "Send the body as application/json.");
 
     internal static ProblemException IdReused(string detail) =>
         new(Status422UnprocessableEntity, ProblemTypes.IdempotencyKeyReused, "The Idempotency-Key was used for another change", detail);

@@ -102,7 +102,7 @@ internal static class RegisterHandlers
                     StatusCodes.Status503ServiceUnavailable,
                     ProblemTypes.Stopping,
                     "The server is stopping",
-                    "Ask again, or ask another node."
+                    "Retry, or ask another node."
                 )
                 : null;
         }

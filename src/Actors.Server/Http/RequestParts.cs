@@ -32,8 +32,8 @@ internal static class RequestParts
             : throw Malformed(
                 ProblemTypes.MalformedIdempotencyKey,
                 IdempotencyKey,
-                "It names one change: a uuid, such as "
-                    + "6f1b1f0e-4f3a-4c55-9f0e-3a1d2c4b5a69, and not the empty one. Draw a new one for each change."
+                "The header must be a uuid, such as 6f1b1f0e-4f3a-4c55-9f0e-3a1d2c4b5a69, and not the empty one. Use a new uuid for each "
+                    + "change."
             );
     }
 
@@ -54,7 +54,7 @@ internal static class RequestParts
                 throw Malformed(
                     ProblemTypes.MalformedPreference,
                     Prefer,
-                    $"The preference wait is a number of seconds from 0 to {WaitSecondsMax}, as in wait=10; it is '{value}'."
+                    $"The preference wait must be a number of seconds from 0 to {WaitSecondsMax}, as in wait=10; it is '{value}'."
                 );
             return int.TryParse(value, CultureInfo.InvariantCulture, out var seconds) ? seconds : int.MaxValue;
         }
@@ -70,7 +70,7 @@ internal static class RequestParts
             : throw Malformed(
                 ProblemTypes.MalformedContentType,
                 "Content-Type",
-                $"It is kept as it is: once, at most {RegisterValue.MaxContentTypeLength} characters of printable ASCII."
+                $"The header must occur once, with at most {RegisterValue.MaxContentTypeLength} characters of printable ASCII."
             );
     }
 
@@ -81,7 +81,7 @@ internal static class RequestParts
         if (text.Length == 0)
             return null;
         if (!double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds))
-            throw ProblemException.Malformed($"The header {ExpiresAfter} is a number of seconds, as in 30; it is '{text}'.");
+            throw ProblemException.Malformed($"The header {ExpiresAfter} must be a number of seconds, as in 30; it is '{text}'.");
         return MapWrites.ProblemOfExpiry(seconds) is { } problem
             ? throw ProblemException.Malformed($"The header {ExpiresAfter} is '{text}'. {problem}")
             : TimeSpan.FromSeconds(seconds);
@@ -93,7 +93,7 @@ internal static class RequestParts
         where T : struct, IParsable<T> =>
         request.Query[name] is not { Count: > 0 } given ? null
         : T.TryParse(given, CultureInfo.InvariantCulture, out var value) ? value
-        : throw ProblemException.Malformed($"{name} is {expected}; it is '{given}'.");
+        : throw ProblemException.Malformed($"{name} must be {expected}; it is '{given}'.");
 
     /// <inheritdoc cref="RequestBody.ReadAsync" path="/exception"/>
     public static Task<byte[]> ReadBodyAsync(this HttpContext context, int bytesMax) =>

@@ -37,7 +37,7 @@ internal sealed record TransactionRequest(
     }
 
     private static T Given<T>(T? part, string place)
-        where T : class => part ?? throw Wrong(place, "It is null.");
+        where T : class => part ?? throw Wrong(place, "The item is null.");
 }
 
 /// <summary>A condition on one key: either <paramref name="Version"/> or <paramref name="Exists"/>.</summary>
@@ -54,7 +54,7 @@ internal sealed record TransactionCondition(string Key, long? Version, bool? Exi
             ({ } version, null) => transaction.If(Key, version),
             (null, true) => transaction.IfPresent(Key),
             (null, false) => transaction.IfAbsent(Key),
-            _ => throw TransactionRequest.Wrong(place, "A condition has 'version' or 'exists', and not both."),
+            _ => throw TransactionRequest.Wrong(place, "A condition must have 'version' or 'exists', and not both."),
         };
     }
 }
@@ -71,7 +71,7 @@ internal sealed record TransactionChange : MapItem
             (
                 !Remove ? Problem()
                 : Value is null && ValueBase64 is null ? KeyValueMap.ProblemOfKey(Key)
-                : "A key that is removed has no value."
+                : "A key that is removed must not have a value."
             ) is
             { } problem
         )

@@ -50,7 +50,7 @@ internal static partial class MemberTableCodec
         catch (Exception exception) when (exception is not ClusteringException)
         {
             // Orleans parses silo addresses, and may throw any exception.
-            throw new ClusteringException($"Membership version {version} holds {value}, which is no membership table.", exception);
+            throw new ClusteringException($"Membership version {version} holds {value}, which is not a membership table.", exception);
         }
     }
 

@@ -168,7 +168,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
                 _waits.End();
                 return;
             }
-            _waits.Wait($"waits for a node that greets it: {string.Join("; ", problems)}.");
+            _waits.Wait($"waits for a node to accept it as a guest: {string.Join("; ", problems)}.");
             await Task.Delay(AskInterval, _time, cancellationToken);
         }
     }
@@ -214,7 +214,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
                 // All silos that this one knows are gone, and a change of their table would be wrong in the new cluster.
                 LogIsOver(Name, node);
                 Versions.End();
-                throw new InvalidOperationException($"Node '{node}' is of a cluster that was set up anew.");
+                throw new InvalidOperationException($"Node '{node}' belongs to a cluster that was recreated.");
             }
             _fingerprint = handshake.Fingerprint;
             if (handshake.Epoch >= (_latest?.Epoch ?? 0))
@@ -256,14 +256,14 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     }
 
     private NodeAddress AddressOf(string node) =>
-        _addresses.TryGetValue(node, out var address) ? address : throw new HttpRequestException($"'{node}' is no node of the cluster.");
+        _addresses.TryGetValue(node, out var address) ? address : throw new HttpRequestException($"'{node}' is not a node of the cluster.");
 
     private Task<byte[]> BeatAsync(string node, byte[] beats, CancellationToken cancellationToken) =>
         _client.PostAsync(AddressOf(node), node, _fingerprint!, Wire.Alive, beats, cancellationToken);
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "The cluster of guest {Guest} is no more: node {Node} is of one that was set up anew. Start the guest again."
+        Message = "The cluster of guest {Guest} no longer exists: node {Node} belongs to a cluster that was recreated. Restart the guest."
     )]
     private partial void LogIsOver(string guest, string node);
 }

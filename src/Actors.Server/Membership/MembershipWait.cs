@@ -24,10 +24,10 @@ internal sealed class MembershipWait(ISiloMembership membership, IOptions<WriteO
         catch (TimeoutException exception)
         {
             throw new ClusteringException(
-                $"'{membership.Name}' has not met a majority of the nodes within "
-                    + $"{timeout.TotalSeconds:0.#} s: it {membership.WaitsBecause ?? "is still opening its stores."} "
-                    + $"Start them at the same time, or set {nameof(WriteOnceClusteringOptions)}."
-                    + $"{nameof(WriteOnceClusteringOptions.StartTimeout)}; zero waits as long as it takes.",
+                $"'{membership.Name}' has not met a majority of the nodes within {timeout.TotalSeconds:0.#} s: it "
+                    + $"{membership.WaitsBecause ?? "is still opening its stores."} Start the nodes at the same time, or set "
+                    + $"{nameof(WriteOnceClusteringOptions)}.{nameof(WriteOnceClusteringOptions.StartTimeout)}; zero waits as long as "
+                    + "it takes.",
                 exception
             );
         }

@@ -65,7 +65,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
                 _next = (_next + 1) % _nodes.Length;
             }
         }
-        throw new ClusteringException($"No node tells the gateways of the cluster. {string.Join("; ", failures)}");
+        throw new ClusteringException($"No node has returned the gateways of the cluster. {string.Join("; ", failures)}");
     }
 
     public void Dispose() => _client.Dispose();

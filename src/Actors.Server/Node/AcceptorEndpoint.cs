@@ -57,7 +57,7 @@ internal sealed partial class AcceptorEndpoint(
     public async Task<BatchAnswer> ProcessAsync(string fingerprint, string node, ReadOnlyMemory<byte> batch, Origin? direct = null)
     {
         if (observer?.IsCut(Name, node) == true)
-            throw new TimeoutException($"Between '{Name}' and '{node}' the way is cut off.");
+            throw new TimeoutException($"The link between '{Name}' and '{node}' is cut off.");
         if (await LayoutOfAsync(fingerprint).ConfigureAwait(false) is not { } layout)
             return default;
         var request = DecodeOfClient(batch, layout);
@@ -136,7 +136,7 @@ internal sealed partial class AcceptorEndpoint(
         if (greeting.Fingerprint != membership!.Identity.Fingerprint)
             throw new InvalidDataException($"'{greeting.From}' belongs to another cluster.");
         if (caller is not null && caller != new CertifiedName(ClusterRole.Node, greeting.From))
-            throw new InvalidDataException($"The greeting is from node '{greeting.From}', and the certificate is of {caller}.");
+            throw new InvalidDataException($"The greeting is from node '{greeting.From}', and the certificate belongs to {caller}.");
         return new DirectService(
             async batch => new BatchAnswer(await ProcessAsync(batch, greeting.From).ConfigureAwait(false), Forwarded: false),
             host.AppendForPeerAsync
@@ -186,7 +186,7 @@ internal sealed partial class AcceptorEndpoint(
     {
         var node = Node;
         var setup = await ClusterSetup.FindAsync(node, (key, own) => host.ProposeAnyAsync(key, own)).ConfigureAwait(false)
-            ?? throw new SiloUnavailableException($"Node '{Name}' has no quorum, so it does not know which cluster it is of.");
+            ?? throw new SiloUnavailableException($"Node '{Name}' has no quorum, so it does not know which cluster it belongs to.");
         // The fingerprint must be the same in every epoch, so it uses the cluster's first layout.
         var first = new ClusterLayout(
             membership?.Identity.Nodes ?? node.Layout.Nodes,

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -74,16 +75,19 @@ internal sealed partial class DiskReserve(
             room = room with
             {
                 Warning =
-                    $"Node '{silo.Value.SiloName}' has {Size(free)} of free disk space, {(free < reserve ? "less than" : "close to")} its "
-                    + $"reserve of {Size(reserve)}. Writes of grain state and other new data are refused while two nodes, or the only one, "
+                    $"Node '{silo.Value.SiloName}' has {Amounts.OfBytes(free)} of free disk space, "
+                    + $"{(free < reserve ? "less than" : "close to")} its reserve of {Amounts.OfBytes(reserve)}. "
+                    + "Writes of grain state and other new data are refused while two nodes, or the only one, "
                     + "have less than their reserve.",
             };
             if (free >= reserve)
                 return room;
             // Without the free bytes: each change of a node's reason is logged.
-            var fact = $"The disk of node '{silo.Value.SiloName}' has less than {Size(reserve)} free (DiskReserveBytes).";
+            var fact = $"The disk of node '{silo.Value.SiloName}' has less than {Amounts.OfBytes(reserve)} free (DiskReserveBytes).";
             var last = Math.Min(reserve / 4, 128 * MiB);
-            var full = $"Its disk has less than {Size(last)} free (disk-almost-full). Free or add space; the node then goes on by itself.";
+            var full =
+                $"The node's disk has less than {Amounts.OfBytes(last)} free (disk-almost-full). "
+                + "Free or add space; the node then resumes by itself.";
             return room with { AlmostFull = fact, WhyNoVotes = free < last ? full : null };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
@@ -91,8 +95,6 @@ internal sealed partial class DiskReserve(
             // The store reports a disk that fails.
             return room;
         }
-
-        static string Size(long bytes) => FormattableString.Invariant($"{bytes / (double)MiB:N0} MiB");
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Warning} {Remedy}")]

@@ -40,7 +40,8 @@ internal sealed class GuestEndpoint(MembershipHost node)
         var registers = node.Registers;
         _setup ??= (
             await ClusterSetup.FindAsync(registers, (key, own) => registers.ProposeAsync(key, own, CancellationToken.None))
-        )?.Id.ToString() ?? throw new ClusteringException($"Node '{node.Name}' has no quorum, so it does not know which cluster it is of.");
+        )?.Id.ToString()
+            ?? throw new ClusteringException($"Node '{node.Name}' has no quorum, so it does not know which cluster it belongs to.");
         return $"{_setup}@{registers.Layout.Epoch}";
     }
 }

@@ -74,7 +74,7 @@ internal sealed class MemberChanges(
     public Task<string?> SetZonesAsync(IReadOnlyDictionary<string, string>? zones = null, CancellationToken cancellationToken = default) =>
         store.AreOthersRunning
             ? ChangeAsync(change => change.SetZonesAsync(zones, cancellationToken), othersMayBeDown: false, cancellationToken)
-            : throw new InvalidOperationException("This node is starting or stopping. Ask again, or ask another node.").Expected();
+            : throw new InvalidOperationException("This node is starting or stopping. Retry, or ask another node.").Expected();
 
     /// <summary>Retries if an automatic change of the format has taken the epoch that the change was meant for.</summary>
     private async Task<string?> ChangeAsync(

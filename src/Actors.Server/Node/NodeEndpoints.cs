@@ -90,7 +90,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     /// <summary>Why a certificate does not open an endpoint; null if it does. Endpoints that are not listed are for nodes only.</summary>
     private static string? ProblemOf(CertifiedName? caller, string? endpoint) =>
         caller is null
-            ? "there is none."
+            ? "the caller presented no certificate."
             : caller.ProblemAs(
                 endpoint switch
                 {
@@ -135,7 +135,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
             await RefuseAsync(
                 context,
                 StatusCodes.Status403Forbidden,
-                $"The batch is from node '{request.From}', and the certificate is of {CallerOf(context)}."
+                $"The batch is from node '{request.From}', and the certificate belongs to {CallerOf(context)}."
             );
             return;
         }

@@ -25,7 +25,10 @@ internal sealed partial class OldSilos(MembershipHost node)
         return node.Cluster.Peers.AddressOf(name) is { } address
             && (
                 await node.Cluster.Peers.DescribeAsync(name, address, request.HttpContext.RequestAborted)
-                ?? throw new BadHttpRequestException($"Node '{name}' has not told its release.", StatusCodes.Status503ServiceUnavailable)
+                ?? throw new BadHttpRequestException(
+                    $"Node '{name}' has not reported its release.",
+                    StatusCodes.Status503ServiceUnavailable
+                )
             ).IsTooOld;
     }
 

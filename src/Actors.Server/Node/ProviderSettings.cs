@@ -33,5 +33,5 @@ internal static class ProviderSettings
             : time;
 
     public static OrleansConfigurationException NotA(this IConfigurationSection section, string kind, string key) =>
-        new($"{section.Path}:{key} is '{section[key]}', which is no {kind}.");
+        new($"{section.Path}:{key} is '{section[key]}', which is not a valid {kind}.");
 }

@@ -17,7 +17,7 @@ internal sealed class VotingState
     {
         _address = address;
         Waits = new WaitLog($"Node {settings.Node}", settings.Loggers.CreateLogger(LogCategories.Start), settings.Time);
-        MembershipGate.Close("It is starting.");
+        MembershipGate.Close("The node is starting.");
         RegistersGate.Close(
             settings.Options.Join
                 ? $"Node '{settings.Node}' does not belong to the cluster yet."

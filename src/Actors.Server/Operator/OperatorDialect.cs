@@ -33,7 +33,7 @@ internal static class OperatorDialect
             && path is ["registers", .., not "acceptors"]
             && request.ReadWait() > RequestParts.WaitSecondsMax
         )
-            throw ProblemException.Malformed($"The preference wait is a number of seconds from 0 to {RequestParts.WaitSecondsMax}.");
+            throw ProblemException.Malformed($"The preference wait must be a number of seconds from 0 to {RequestParts.WaitSecondsMax}.");
     }
 
     /// <summary>The port knows no call that lacks a required field, and ignores three fields if they are malformed.</summary>

@@ -45,7 +45,7 @@ internal static class RequestBinding
                 ? throw ProblemException.Malformed($"The query lacks the parameter {field.Name}.")
                 : field.Parameter.DefaultValue;
         var (expected, parse) = Types[field.Type];
-        return parse(text) ?? throw ProblemException.Malformed($"{field.Name} is {expected}; it is '{text}'.");
+        return parse(text) ?? throw ProblemException.Malformed($"{field.Name} must be {expected}; it is '{text}'.");
     }
 
     private static async Task<object> ReadBodyAsync(HttpContext context, Operation operation, Type type)

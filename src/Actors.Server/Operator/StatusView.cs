@@ -126,8 +126,8 @@ internal static class StatusView
             ? status.Problem
                 ?? (
                     status.Stores?.Contains(StoreIds.Registers) == false
-                        ? $"It runs without the store '{StoreIds.Registers}'. Start it with {StoreKinds.Remedy}."
-                        : $"It is up, but its silo does not answer: {view.Problem}"
+                        ? $"The node runs without the store '{StoreIds.Registers}'. Start it with {StoreKinds.Remedy}."
+                        : $"The node is up, but its silo does not answer: {view.Problem}"
                 )
-            : view.Problem ?? (status.Problem is { } refusal ? $"Its store of the membership: {refusal}" : null);
+            : view.Problem ?? (status.Problem is { } refusal ? $"The node's membership store: {refusal}" : null);
 }

@@ -49,15 +49,15 @@ internal static class BackupProblems
             { Every: { } every } last when last.OverdueAt <= now => new(
                 ProblemNames.BackupOld,
                 Subject,
-                FormattableString.Invariant($"Its last backup is as of {last.TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, ")
-                    + $"and it expects one every {Amounts.OfTime(every)}. A restore would lose all later writes.",
+                FormattableString.Invariant($"The last backup is as of {last.TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, ")
+                    + $"and the cluster expects one every {Amounts.OfTime(every)}. A restore would lose all later writes.",
                 "Read the log of 'actors backup', and start it again. If you now back up less often, run 'actors backup expect TIME'.",
                 last.OverdueAt
             ),
             null when IsMissing(survey) => new(
                 ProblemNames.BackupMissing,
                 Subject,
-                "It has data, and knows of no backup.",
+                "This cluster has never been backed up.",
                 "Run 'actors backup DIRECTORY --follow'. If the data needs no backup, run 'actors backup expect none'.",
                 survey.Since
             ),

@@ -18,7 +18,7 @@ internal sealed class CertificateProblems(ClusterCertificates? certificates = nu
             yield return new(
                 ProblemNames.SettingRejected,
                 $"certificate files of {certificates.Self}",
-                $"The old certificates still count, because the new files cannot be used: {problem}",
+                $"The previous TLS certificates stay in use, because the new files cannot be used: {problem}",
                 "Correct the files. Until then, this silo would not start again."
             );
     }

@@ -59,8 +59,8 @@ internal sealed class ClusterProblems : ILifecycleParticipant<ISiloLifecycle>
         var unknown = new Finding(
             ProblemNames.ProblemsUnknown,
             "all silos",
-            $"The silo of {_node} does not run, and no other node has the list, so it has only what the nodes say of themselves.",
-            "Have a majority of the nodes vote."
+            $"The silo of {_node} does not run, and no other node has the list of problems, so only the state of each node is shown.",
+            "Start a majority of the nodes."
         );
         return ProblemReport.Of([.. status.Problems, ProblemReport.ProblemOf(unknown, _began)]).ToList();
     }

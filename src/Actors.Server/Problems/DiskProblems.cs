@@ -40,7 +40,7 @@ internal sealed class DiskProblems(
                         : $". {warning}"
                 ),
             warning is null
-                ? "Give it a larger disk, or delete other files there. Never delete files of the data directory."
+                ? "Give the node a larger disk, or delete other files there. Never delete files of the data directory."
                 : DiskReserve.Remedy
         );
     }

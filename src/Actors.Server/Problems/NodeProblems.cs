@@ -28,10 +28,11 @@ internal static class NodeProblems
         new(
             ProblemNames.NodeNotVoting,
             node.Name,
-            node.Inherits is { } inherits ? $"It {inherits}".TrimEnd('.') + '.' : node.Problem ?? "It does not answer.",
-            node.Inherits is not null ? "Wait until it has everything, and stop no other node meanwhile."
+            node.Inherits is { } inherits ? $"It {inherits}".TrimEnd('.') + '.' : node.Problem ?? "The node does not answer.",
+            node.Inherits is not null ? "Wait until the node has copied all its data, and stop no other node meanwhile."
                 : node.Answers ? "If that lasts, see \"A node does not vote\" in docs/recovery.md."
-                : $"Start it, or check the network. If its disk is lost, start it on an empty one, then run 'actors replace {node.Name}'.",
+                : "Start the node, or check the network. If its disk is lost, start it on an empty disk, then run 'actors replace "
+                    + $"{node.Name}'.",
             status?.Details?.RefusesSince ?? status?.LastAlive
         );
 

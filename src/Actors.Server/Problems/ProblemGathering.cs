@@ -51,7 +51,7 @@ internal sealed class ProblemGathering(
             ProblemNames.ProblemsUnknown,
             name,
             "This silo is a member of the cluster, but does not answer, so the list lacks its problems.",
-            "See whether it runs, is overloaded or is cut off, and read its log."
+            "Check whether the silo runs, is overloaded or is cut off, and read its log."
         );
         var since = _silentSince.GetValueOrDefault(silo, membership.Heartbeats.LastAliveOf(name) ?? time.GetUtcNow());
         return new(name, ProblemReport.Of(ProblemReport.ProblemOf(unknown, since, name)), IsSilent: true);

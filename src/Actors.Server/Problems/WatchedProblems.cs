@@ -45,7 +45,7 @@ internal sealed class WatchedProblems
         var unknown = new Finding(
             ProblemNames.ProblemsUnknown,
             Subject,
-            $"No node has told {Silo} the list of problems in time.",
+            $"No node has sent {Silo} the list of problems in time.",
             "'actors status' shows the nodes. At least one must run this release.",
             _last?.List.Problems is [{ Subject: Subject } before] ? before.Since : null
         );

@@ -31,8 +31,8 @@ internal sealed class ZoneProblems(ClusterSurvey survey, IReadOnlyCollection<str
         select new Finding(
             ProblemNames.ZoneDiffers,
             node.Key,
-            $"Its settings name zone {node.Value}, but the cluster counts it in zone {decided}.",
-            $"If it runs in zone {node.Value}, run 'actors zones'. Otherwise correct its setting, and restart it."
+            $"The node's settings name zone {node.Value}, but the cluster counts it in zone {decided}.",
+            $"If the node runs in zone {node.Value}, run 'actors zones'. Otherwise correct its setting, and restart it."
         );
 
     /// <summary>At most one zone of three or more has half of the nodes.</summary>
@@ -45,8 +45,8 @@ internal sealed class ZoneProblems(ClusterSurvey survey, IReadOnlyCollection<str
             : new(
                 ProblemNames.ZoneTooLarge,
                 $"zone {zone}",
-                $"It has {size} of {_layout.Nodes.Count} nodes. Without it, registers are still decided, but no node starts and no "
-                    + "schedule runs, because those need a majority of the nodes.",
+                $"The zone has {size} of {_layout.Nodes.Count} nodes. If the zone fails, registers are still decided, but no node starts "
+                    + "and no schedule runs, because those need a majority of the nodes.",
                 $"Add {Amounts.Of(lacking, "node")} in other zones, or remove {(lacking == 1 ? "one" : "as many")} from this zone."
             );
     }
@@ -77,7 +77,7 @@ internal sealed class ZoneProblems(ClusterSurvey survey, IReadOnlyCollection<str
         return new(
             ProblemNames.ZonesUnused,
             "the cluster",
-            $"Settings of its nodes name zones, but it places registers without zones. {refusal}".TrimEnd(),
+            $"The nodes' settings name zones, but the cluster places registers without zones. {refusal}".TrimEnd(),
             refusal is null ? "Run 'actors zones' while all nodes vote."
                 : _isAwaited ? "Correct the settings, and restart those nodes. The cluster then takes its zones by itself."
                 : "Correct the settings, restart those nodes, and run 'actors zones'."
@@ -100,7 +100,7 @@ internal sealed class ZoneProblems(ClusterSurvey survey, IReadOnlyCollection<str
             : new(
                 ProblemNames.ZonesWaiting,
                 "the move to zones",
-                $"It waits for {string.Join(", ", silos.Order(StringComparer.Ordinal))}. Meanwhile a lost zone may stop the cluster.",
+                $"The move waits for {string.Join(", ", silos.Order(StringComparer.Ordinal))}. Meanwhile a lost zone may stop the cluster.",
                 "Each step needs all nodes to vote, and to run this release. Start or replace those that do not; the move then goes on."
             );
 }

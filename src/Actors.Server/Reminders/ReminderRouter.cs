@@ -44,7 +44,7 @@ internal sealed class ReminderRouter(IServiceProvider services) : GrainServiceCl
         var owner = await FindOwnerAsync(callingGrainId, cancellationToken);
         if (PeriodMinAt(owner) is var least && period < least)
             throw new ArgumentException(
-                $"Reminder '{reminderName}' has a period of {period}. The least is {least}: ReminderOptions.MinimumReminderPeriod.",
+                $"Reminder '{reminderName}' has a period of {period}. The minimum is {least}: ReminderOptions.MinimumReminderPeriod.",
                 nameof(period)
             );
         return await ServiceAt(owner).RegisterOrUpdateReminder(callingGrainId, reminderName, dueTime, period, cancellationToken);

@@ -76,8 +76,8 @@ internal sealed partial class HostStart(
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "This process falls back to the last settings of '{Prefix}' with which a start succeeded, and gets the present ones "
-            + "once it runs. A start with newer ones ended so: \"{Problem}\" They differ in: {Names}. Correct them in the map. If they "
-            + "were not the cause, delete '{Notes}' and start the process again."
+            + "once it runs. A start with newer settings failed: \"{Problem}\" They differ in: {Names}. Correct them in the map. If "
+            + "they were not the cause, delete '{Notes}' and start the process again."
     )]
     private partial void LogFallback(string prefix, string problem, string names, string notes);
 }

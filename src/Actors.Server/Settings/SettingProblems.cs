@@ -63,17 +63,19 @@ internal sealed class SettingProblems(MapSettingsProvider provider, OptionsCheck
         let place = item.Problem.StartsWith("line ", StringComparison.Ordinal) ? $" at {item.Problem.Split(':')[0]}" : ""
         select Of(
             item.Key,
-            $"This item of the map is no valid JSON{place}. "
-                + (item.HasMembers ? "Its last good members still count." : "It counts as a text without members."),
-            "Correct it with 'actors kv set', or delete it."
+            $"This item of the map is not valid JSON{place}. "
+                + (
+                    item.HasMembers ? "The item's last valid settings stay in effect." : "The item is read as plain text, not as a section."
+                ),
+            "Correct the item with 'actors kv set', or delete it."
         );
 
     private IEnumerable<Finding> LeftOut(MapSettings settings) =>
         from name in settings.Refused.Distinct()
         select Of(
             $"{name} of '{Prefix}'",
-            "It has no effect, because Orleans reads its own settings before it can ask the map.",
-            "Delete it from the map, and put it into appsettings.json or the environment."
+            "The setting has no effect, because Orleans reads its own settings before it can ask the map.",
+            "Delete the setting from the map, and put it into appsettings.json or the environment."
         );
 
     private Finding Rejected(RejectingOptions rejecting) =>
@@ -87,7 +89,7 @@ internal sealed class SettingProblems(MapSettingsProvider provider, OptionsCheck
         Of(
             Prefix,
             $"A part of the application has thrown {thrown.GetBaseException().GetType().Name} at the last change of these settings.",
-            "Correct them in the map. The log of the silo has the message."
+            "Correct the settings in the map. The log of the silo has the message."
         );
 
     private Finding Fallback() =>
@@ -95,7 +97,7 @@ internal sealed class SettingProblems(MapSettingsProvider provider, OptionsCheck
             $"start with '{Prefix}'",
             $"A start with the present settings has failed, so the process began with earlier ones. They differ in "
                 + $"{Some(provider.Start.Differences)}.",
-            "Correct them in the map. The log of the silo tells how the start has failed."
+            "Correct the settings in the map. The log of the silo tells how the start has failed."
         ) with
         {
             Since = _started,

@@ -34,14 +34,14 @@ internal sealed partial class SettingsWarnings(string prefix, ILogger logger)
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The item '{Key}' of the map is no valid JSON any more: {Problem} This process keeps its last good members. Correct "
-            + "the item, or delete it to end them."
+        Message = "The item '{Key}' of the map is no longer valid JSON: {Problem} This process keeps its last good members. Correct the "
+            + "item, or delete it to remove them."
     )]
     private partial void LogKept(string key, string problem);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The item '{Key}' of the map is no valid JSON: {Problem} Until it is corrected, it is a text without members."
+        Message = "The item '{Key}' of the map is not valid JSON: {Problem} Until it is corrected, it is a text without members."
     )]
     private partial void LogText(string key, string problem);
 

@@ -165,10 +165,11 @@ internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] T
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Silo {Name} ({Silo}) does not tell its features. Until it does, the other silos share their work without knowing them."
+        Message = "Silo {Name} ({Silo}) has not reported its features. Until it does, the other silos share their work without knowing "
+            + "them."
     )]
     private partial void LogSilent(string name, SiloAddress silo);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The silos have changed, and a feature could not share its work anew.")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The silos have changed, and a feature could not rebalance its work.")]
     private partial void LogNotShared(Exception exception);
 }

@@ -14,8 +14,8 @@ public sealed class ClusterSingletonOptions
 
     internal string? Problem() =>
         Lease < LockOptions.LeaseMin || Lease > LockOptions.LeaseMax
-            ? $"{nameof(Lease)} is between {LockOptions.LeaseMin} and {LockOptions.LeaseMax}; it is {Lease}."
+            ? $"{nameof(Lease)} must be between {LockOptions.LeaseMin} and {LockOptions.LeaseMax}; it is {Lease}."
         : Pause < TimeSpan.Zero || Pause > LockOptions.LeaseMax
-            ? $"{nameof(Pause)} is between zero and {LockOptions.LeaseMax}; it is {Pause}."
+            ? $"{nameof(Pause)} must be between zero and {LockOptions.LeaseMax}; it is {Pause}."
         : null;
 }

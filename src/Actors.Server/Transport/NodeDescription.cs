@@ -94,7 +94,7 @@ internal sealed record NodeDescription(
             Node,
             Answers: true,
             own?.DifferenceTo(Cluster) is { } difference
-                    ? $"It {(own.ClusterId == Cluster.ClusterId ? "began with other nodes" : "is of another cluster")}: {difference}."
+                    ? $"It {(own.ClusterId == Cluster.ClusterId ? "began with other nodes" : "belongs to another cluster")}: {difference}."
                 : IsTooOld ? FormatRange.TooOld(Node)
                 : NotVotingReason,
             Incarnation,

@@ -73,7 +73,7 @@ internal sealed class PeerClient(
     /// <exception cref="HttpRequestException">It did not answer, or refused; or it is no node of the cluster any more.</exception>
     public async Task<byte[]> PostAsync(string node, string path, byte[] body, CancellationToken cancellationToken) =>
         await _client.PostAsync(
-            AddressOf(node) ?? throw new HttpRequestException($"'{node}' is no node of the cluster."),
+            AddressOf(node) ?? throw new HttpRequestException($"'{node}' is not a node of the cluster."),
             node,
             Fingerprint,
             path,

@@ -30,7 +30,7 @@ internal sealed class FailureLog(
     private static readonly Counter<long> Failures = new Meter(WriteOnceMeter.Name).CreateCounter<long>(
         "write_once.stream.failures",
         "{failure}",
-        "How often a subscription did not take events in time."
+        "How often a subscription did not process events in time."
     );
 
     private readonly FailureIndex _index = new(log, serializer);

@@ -157,7 +157,7 @@ internal sealed partial class EventCursor
         if (cache.LastEvents.MayHave(streamId, position, place))
             _gap = new QueueCacheMissException(
                 $"Stream {streamId}: the subscription needs the events from sequence number {position} on, but those before {kept} are no "
-                    + "longer kept. It goes on with the oldest one that is kept. To keep events longer, raise "
+                    + "longer kept. The subscription continues with the oldest event that is kept. To keep events longer, raise "
                     + $"{nameof(WriteOnceStreamOptions.Retention)} or {nameof(WriteOnceStreamOptions.RetentionBytes)}."
             );
     }

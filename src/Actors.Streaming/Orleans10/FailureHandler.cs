@@ -82,16 +82,17 @@ internal sealed partial class FailureHandler(FailureLog failures, Func<EventCach
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Stream {Provider}/{Stream}: {Subscriber} (subscription {Subscription}) did not take an event in time, and goes on with "
-            + "the next one. Correct the subscriber, and send the event again: 'actors stream failures' and IStreamFailures have it. "
-            + "{Cause}"
+        Message = "Stream {Provider}/{Stream}: {Subscriber} (subscription {Subscription}) did not process an event in time, and "
+            + "continues with the next event. Correct the subscriber, and send the event again: 'actors stream failures' and "
+            + "IStreamFailures have it. {Cause}"
     )]
     private partial void LogFailure(string provider, StreamId stream, GrainId? subscriber, Guid subscription, string? cause);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Stream {Provider}/{Stream}: subscription {Subscription} asks for events that are no longer kept. It is told by "
-            + "OnErrorAsync, and goes on with the oldest one that is kept. To keep events longer, raise Retention or RetentionBytes."
+        Message = "Stream {Provider}/{Stream}: subscription {Subscription} asks for events that are no longer kept. The subscriber gets "
+            + "OnErrorAsync, and continues with the oldest event that is kept. To keep events longer, raise Retention or "
+            + "RetentionBytes."
     )]
     private partial void LogGap(string provider, StreamId stream, Guid subscription);
 }

@@ -84,8 +84,8 @@ internal sealed class QueueLog : IAsyncDisposable
         }
         if (applied.Admission == Admission.Expired)
             throw new UnknownOutcomeException(
-                $"Queue '{_slots.Name}': an event was tried so long that the log has forgotten whether an earlier attempt counted. "
-                    + "If you send it again, subscribers may get it twice."
+                $"Queue '{_slots.Name}': an event was retried for so long that the outcome of its earlier attempts is no longer known. If "
+                    + "you send it again, subscribers may get it twice."
             );
         return applied;
 

@@ -72,7 +72,7 @@ internal sealed record BackupAnswer(string File, DateTimeOffset TakenAt, long Re
                         + (
                             expiry.KeepAges
                                 ? "They keep their age: those that are older by now are cleared as soon as the application runs."
-                                : "Each has its full time again, from now on."
+                                : "Their time to live restarts now."
                         )
                 );
             },

@@ -15,7 +15,9 @@ internal sealed class CatalogListing(BackupCatalog catalog, Dictionary<BackupMom
             .. catalog
                 .Chains.Where(chain => chain.IsUnfinished)
                 .Select(chain => $"The full backup in '{chain.Folder.Path}' is not finished."),
-            .. catalog.Chains.SelectMany(chain => chain.Folder.Strangers).Select(path => $"'{path}' is foreign, and is ignored."),
+            .. catalog
+                .Chains.SelectMany(chain => chain.Folder.Strangers)
+                .Select(path => $"'{path}' is not part of a backup, and is ignored."),
             .. _lines.Select(line => line.ClockWarning).OfType<string>().Distinct(),
             .. RetentionFile.ReadKept(catalog),
         ];
@@ -87,7 +89,7 @@ internal sealed class CatalogListing(BackupCatalog catalog, Dictionary<BackupMom
                 + (
                     _lines is [{ Moments: [.., var latest] }]
                         ? $"The latest is {Moments.Show(latest.TakenAt, time)}."
-                        : "The directory has several lines of succession: choose one with --timeline."
+                        : "The directory has several independent timelines: choose one with --timeline."
                 )
         );
     }

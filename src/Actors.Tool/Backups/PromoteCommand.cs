@@ -22,7 +22,7 @@ internal static class PromoteCommand
             return Answer.Line(
                 ExitCode.Done,
                 new { Promoted = wasDrill },
-                wasDrill ? "promoted: The background work starts within seconds." : "unchanged: The cluster is no restore drill."
+                wasDrill ? "promoted: The background work starts within seconds." : "unchanged: The cluster is not a restore drill."
             );
         });
         return command;

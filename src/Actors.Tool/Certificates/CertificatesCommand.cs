@@ -173,8 +173,8 @@ internal static class CertificatesCommand
                     Key = key,
                     ValidUntil = certificate.NotAfter.ToUniversalTime(),
                 },
-                $"{file} is of {named} until {certificate.NotAfter:yyyy-MM-dd}. Use it with "
-                    + $"--tls-ca {folder.AuthorityFile} --tls-cert {file} --tls-key {key}"
+                $"{file} belongs to {named} until {certificate.NotAfter:yyyy-MM-dd}. Use it with --tls-ca {folder.AuthorityFile} "
+                    + $"--tls-cert {file} --tls-key {key}"
             );
             return Task.FromResult(end is null ? answer : answer.Noting(advice));
         });

@@ -14,7 +14,7 @@ internal static class FileArguments
         try
         {
             return path == Standard ? terminal.OpenInput()
-                : Directory.Exists(path) ? throw new IOException("It is a directory. Name a file in it.")
+                : Directory.Exists(path) ? throw new IOException("The path is a directory. Name a file in it.")
                 : File.OpenRead(path);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)

@@ -10,7 +10,8 @@ internal static class Parsers
 {
     private const double SecondsMax = 86_400;
 
-    private const string NoText = "It must be UTF-8, without the replacement character U+FFFD, which stands for many different bytes.";
+    private const string NoText =
+        "The value must be UTF-8, without the replacement character U+FFFD, which stands for many different bytes.";
 
     public static double Seconds(ArgumentResult result)
     {
@@ -83,7 +84,7 @@ internal static class Parsers
     {
         var text = result.Tokens[0].Value;
         if (text.Length == 0 || text.Length > lengthMax)
-            result.AddError($"It has 1 to {lengthMax} characters; this one has {text.Length}.");
+            result.AddError($"The value must have 1 to {lengthMax} characters; this one has {text.Length}.");
         else if (!IsText(text))
             result.AddError(NoText);
         else

@@ -13,7 +13,7 @@ internal static class FeedCommands
 
     public static Command Create(Runner runner, OperatorProgram program)
     {
-        return new ToolCommand("feed", "Feeds, which keep a database or an index equal to the state of grains.")
+        return new ToolCommand("feed", "Change data capture: feeds keep a database or an index in sync with grain state.")
         {
             List(runner, program),
             Steer(
@@ -26,8 +26,8 @@ internal static class FeedCommands
             Steer(
                 FeedOperations.Rebuild,
                 "rebuild",
-                "Pass on all states again, then remove the other rows of the target.",
-                "will list all its states again"
+                "Start a backfill: deliver all states again, then remove the other rows of the target.",
+                "will backfill all its states"
             ),
             Steer(
                 FeedOperations.Adopt,
@@ -61,11 +61,7 @@ internal static class FeedCommands
 
     private static ToolCommand List(Runner runner, OperatorProgram program)
     {
-        var command = new ToolCommand(
-            "list",
-            "List the feeds, their lag, and the states that they have set aside.",
-            $"{program.Prefix}feed list"
-        );
+        var command = new ToolCommand("list", "List the feeds, their lag, and their dead-lettered states.", $"{program.Prefix}feed list");
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);

@@ -121,8 +121,8 @@ internal sealed class OccurrenceCommands(Runner runner, OperatorProgram program)
 
     private string WayOut(ScheduleStatus schedule) =>
         schedule.Abandoned?.FirstOrDefault(job => job.HoldsLock) is { } job
-            ? $"It is cancelled, but {job.Summary}."
-            : $"If that one hangs, '{program.CommandOf("schedule cancel")}' cancels it.";
+            ? $"The occurrence is cancelled, but {job.Summary}."
+            : $"If that occurrence hangs, '{program.CommandOf("schedule cancel")}' cancels it.";
 
     private async Task<Answer> TellAsync(OperatorClient node, string name, DateTimeOffset planned, CancellationToken cancellationToken)
     {

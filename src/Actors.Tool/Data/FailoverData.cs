@@ -35,7 +35,7 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
         return (result.Outcome, isRepeated) switch
         {
             (StateChangeOutcome.Conflict or StateChangeOutcome.Refused, true) => throw new UnknownOutcomeException(
-                $"A change of the {change.Id} got no answer, and may have been made. Its repetition was not: {result.Refusal}"
+                $"A change of the {change.Id} got no answer, and may have been made. The retry was refused: {result.Refusal}"
             ),
             (StateChangeOutcome.Unchanged, true) when result.ETag != change.ETag => result with { Outcome = change.Effect },
             _ => result,

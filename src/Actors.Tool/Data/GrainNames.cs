@@ -19,7 +19,7 @@ internal static class GrainNames
             {
                 var text = result.Tokens[0].Value;
                 if (text.IndexOf('/') <= 0)
-                    result.AddError($"'{text}' is no id of a grain: write TYPE/KEY, as in cart/ada. 'actors state list' shows ids.");
+                    result.AddError($"'{text}' is not a grain id: write TYPE/KEY, as in cart/ada. 'actors state list' shows ids.");
                 return text;
             },
         };
@@ -28,7 +28,7 @@ internal static class GrainNames
     public static Argument<string> Grains() =>
         new("GRAINS")
         {
-            Description = "A grain type, such as cart, or what the ids begin with, such as cart/eu-. Default: all grains.",
+            Description = "A grain type, such as cart, or an id prefix, such as cart/eu-. Default: all grains.",
             DefaultValueFactory = _ => "",
         };
 

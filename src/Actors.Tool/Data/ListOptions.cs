@@ -19,14 +19,14 @@ internal sealed class ListOptions
 
     private readonly Option<int?> _limit = new("--limit")
     {
-        Description = "Show at most so many, and the token to go on. Default: all.",
+        Description = "Show at most this many items, and a continuation token. Default: all.",
         HelpName = "COUNT",
         CustomParser = result => Parsers.Count(result, int.MaxValue),
     };
 
     private readonly Option<string> _after = new("--after")
     {
-        Description = "Go on after an earlier list, with its token: 'next' in JSON.",
+        Description = "Continue an earlier list from its token: 'next' in JSON.",
         HelpName = "TOKEN",
     };
 

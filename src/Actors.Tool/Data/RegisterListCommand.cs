@@ -9,14 +9,10 @@ internal static class RegisterListCommand
 
     public static Command Create(DataAccess access)
     {
-        var prefix = new Argument<string>("PREFIX")
-        {
-            Description = "What the keys begin with. Default: all keys.",
-            DefaultValueFactory = _ => "",
-        };
+        var prefix = new Argument<string>("PREFIX") { Description = "The key prefix. Default: all keys.", DefaultValueFactory = _ => "" };
         var command = new ToolCommand(
             "list",
-            "List the decided registers in the order of their keys. The list is no snapshot. --json has the whole values.",
+            "List the decided registers in the order of their keys. The list is not a snapshot. --json has the whole values.",
             "register list orders/",
             "register list orders/ --limit 100 --json"
         )

@@ -96,10 +96,10 @@ internal static class UsageCommands
         var at = $"{usage.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC";
         var basis = usage.Basis switch
         {
-            _ when isBackup => $"A count of the backup of {at}.",
-            UsageBasis.Count => $"A count of {at}.",
-            UsageBasis.EarlierCount => $"An earlier count, of {at}. --count makes a new one.",
-            _ => "An estimate: large groups were sampled, and small ones may be missing. --count makes a count.",
+            _ when isBackup => $"Counted in the backup of {at}.",
+            UsageBasis.Count => $"Counted at {at}.",
+            UsageBasis.EarlierCount => $"Last counted at {at}. --count counts again.",
+            _ => "An estimate: large groups were sampled, and small ones may be missing. --count counts all rows.",
         };
         return basis
             + (usage.Counting is { } rows ? $" A count runs, and has seen {Amounts.Of(rows, "row")}." : "")

@@ -13,7 +13,8 @@ namespace Actors.Tool;
 /// <param name="Step">What the import does with it, once that is known.</param>
 internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, byte[] Bytes, ImportStep Step = default)
 {
-    private const string NoValue = "It has neither 'value' nor 'valueBase64'. An import clears no state, and takes no export with --plain.";
+    private const string NoValue =
+        "The line has neither 'value' nor 'valueBase64'. An import clears no state, and takes no export with --plain.";
 
     private static readonly string[] Texts = ["grain", "state", "storage", "etag", "valueBase64", "error", "message"];
 
@@ -29,12 +30,12 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
             throw new InvalidDataException(
                 texts.ContainsKey("error")
                     ? $"The export has failed, so states are missing: {texts.GetValueOrDefault("message")}"
-                    : "It has no 'grain': it must be as 'state export' writes it. 'actors state set' takes a state alone."
+                    : "The line has no 'grain': it must be as 'state export' writes it. 'actors state set' takes a state alone."
             );
         if (grain.IndexOf('/') <= 0)
-            throw new InvalidDataException($"'{grain}' is no id of a grain: write TYPE/KEY, as in cart/ada.");
+            throw new InvalidDataException($"'{grain}' is not a grain id: write TYPE/KEY, as in cart/ada.");
         if (!texts.TryGetValue("state", out var state))
-            throw new InvalidDataException("It has no 'state', the name of the state.");
+            throw new InvalidDataException("The line has no 'state', the name of the state.");
         var id = new GrainStateId(GrainId.Parse(grain), state);
         if (texts.TryGetValue("storage", out var storage))
             id = id with { Storage = storage };
@@ -44,7 +45,7 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
             throw new InvalidDataException(misread);
         return bytes.Length <= StateLog.StateBytesMax
             ? new(line, id, texts.GetValueOrDefault("etag"), bytes) { WasRounded = wasRounded }
-            : throw new InvalidDataException("It is too large: a state has at most 16 MiB.");
+            : throw new InvalidDataException("The value is too large: a state has at most 16 MiB.");
     }
 
     public static ImportedState Read(BinaryReader spool) =>
@@ -112,7 +113,7 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
         }
         return (texts, value);
 
-        static InvalidDataException Twice(string name) => new($"It has '{name}' twice.");
+        static InvalidDataException Twice(string name) => new($"The line has '{name}' twice.");
     }
 
     private static string TextOf(ref Utf8JsonReader reader, string what)

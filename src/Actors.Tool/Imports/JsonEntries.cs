@@ -47,7 +47,7 @@ internal sealed class JsonEntries
             }
         } while (!entries._isAtEnd);
         if (entries._isInArray)
-            throw new InvalidDataException("ends before its array does: it is not whole.");
+            throw new InvalidDataException("ends before its array does: the file is truncated.");
         if (isGarbled == true)
             throw new InvalidDataException(SavedText.Garbled);
     }
@@ -118,7 +118,7 @@ internal sealed class JsonEntries
         {
             if (!reader.Read() || !reader.TrySkip())
                 return _isAtEnd
-                    ? throw new InvalidDataException($"ends within the object that begins in line {_line}: it is not whole.")
+                    ? throw new InvalidDataException($"ends within the object that begins in line {_line}: the file is truncated.")
                     : null;
         }
         catch (JsonException exception)

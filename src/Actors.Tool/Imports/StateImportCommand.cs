@@ -18,7 +18,7 @@ internal static class StateImportCommand
         var options = new OverwriteOptions(
             dryRun: "Show what would be created, replaced and left, and change nothing.",
             overwrite: "Also replace states that were written since the export.",
-            keepNewer: "Leave such states, and those that were cleared or have expired since. Import the others."
+            keepNewer: "Skip states that were written, were cleared or have expired since the export. Import the others."
         );
         var createUncertain = new Option<bool>("--create-uncertain")
         {

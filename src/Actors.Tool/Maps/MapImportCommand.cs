@@ -75,7 +75,10 @@ internal static class MapImportCommand
     {
         var keys = new HashSet<string>();
         foreach (var item in items)
-            if ((item is null ? "It is null." : item.Problem() ?? (keys.Add(item.Key) ? null : "It is in the file twice.")) is { } problem)
+            if (
+                (item is null ? "The item is null." : item.Problem() ?? (keys.Add(item.Key) ? null : "The key is in the file twice.")) is
+                { } problem
+            )
                 throw new UsageException($"Key '{item?.Key}' cannot be set: {problem} Nothing was set.");
         return items!;
     }

@@ -46,7 +46,7 @@ internal static class MapSetCommand
             if (item.Problem() is { } problem)
                 throw new UsageException(problem);
             if (!condition.CanHold)
-                throw new UsageException("No value has a version and is absent: use --if-version or --if-absent.");
+                throw new UsageException("The conditions exclude each other: use --if-version or --if-absent.");
             await using var map = await open();
             var warning = await FindWarningAsync(map, item, cancellationToken);
             var result = await map.SetAsync(item, condition, cancellationToken);

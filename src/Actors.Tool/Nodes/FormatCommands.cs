@@ -12,8 +12,8 @@ internal static class FormatCommands
     {
         var hold = new ToolCommand(
             "hold",
-            "Keep the cluster in its format, and so the way back to the earlier release open, until 'format begin'. The hold outlasts "
-                + "restarts. It needs one node with 0.6 or later. Exit code 1 if the cluster refuses.",
+            "Keep the cluster in its format, so that rollback to the earlier release stays possible, until 'format begin'. The hold "
+                + "outlasts restarts. It needs one node with 0.6 or later. Exit code 1 if the cluster refuses.",
             $"{program.Prefix}format hold {program.Elsewhere}"
         );
         var despiteClients = new Option<bool>("--despite-clients")
@@ -23,8 +23,8 @@ internal static class FormatCommands
         };
         var begin = new ToolCommand(
             "begin",
-            "Lift the hold. The next format begins once all nodes, guests and connected clients read it, which closes the way back. "
-                + "If all do, waits until the format begins; otherwise names the others.",
+            "Lift the hold. The next format begins once all nodes, guests and connected clients read it, after which rollback is "
+                + "impossible. If all do, waits until the format begins; otherwise names the others.",
             $"{program.Prefix}format begin",
             $"{program.Prefix}format begin --despite-clients"
         )
@@ -54,7 +54,7 @@ internal static class FormatCommands
         Func<OperatorClient, ParseResult, CancellationToken, Task<string?>> order
     )
     {
-        command.Advice = $"It may have taken effect: '{program.CommandOf("status")}' shows it.";
+        command.Advice = $"The command may have taken effect: '{program.CommandOf("status")}' shows it.";
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);

@@ -10,8 +10,9 @@ internal static class ZonesCommand
             runner,
             program,
             "zones",
-            "Move the nodes to zones, so that the cluster survives the loss of one, and wait until the change is settled. Callers go on, "
-                + "and all nodes must vote. The change continues if the command is interrupted. Exit code 1 if the cluster refuses.",
+            "Move the nodes to zones, so that the cluster survives the loss of one, and wait until the change is settled. The cluster "
+                + "stays available, and all nodes must vote. The change continues if the command is interrupted. Exit code 1 if the "
+                + "cluster refuses.",
             new Argument<Dictionary<string, string>>("zones")
             {
                 HelpName = "NODE=ZONE",

@@ -30,7 +30,7 @@ internal sealed class StandardOutput(Stream output, Func<bool>? isReaderGone = n
             for (var done = 0; done < count; done += PartBytes)
             {
                 if (isReaderGone?.Invoke() == true)
-                    throw new IOException("Its reader has gone before the end");
+                    throw new IOException("The pipe was closed early");
                 output.Write(buffer, offset + done, Math.Min(PartBytes, count - done));
             }
         }

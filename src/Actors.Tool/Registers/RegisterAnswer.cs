@@ -26,7 +26,7 @@ internal static class RegisterAnswer
     /// <summary>The answer without a decision, with advice on what to do next.</summary>
     public static Answer Open(RegisterKey key, Outcome outcome, ProposalId? own = null)
     {
-        var next = own is null ? "Ask again." : $"The proposal may still win: ask again with --proposal {own}.";
+        var next = own is null ? "Ask again." : $"The proposal may still win: retry with --proposal {own}.";
         return outcome.Kind == OutcomeKind.NoQuorum
             ? Answer.Failure(
                 ExitCode.Unknown,

@@ -21,10 +21,11 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
     public static Command Handle(DataAccess access, ToolCommand command, Func<ParseResult, RevertCall> read)
     {
         var dryRun = Flag("--dry-run", "Show the plan, and change nothing.");
-        var yes = Flag("--yes", "Do not ask.");
+        var yes = Flag("--yes", "Do not ask for confirmation.");
         var skip = Flag("--skip-refused", "Leave the states that are refused, and change the others.");
-        var force = Flag("--force", "Go on although the plan warns that the backup is too old or foreign, or that all is cleared.");
-        command.Advice = "Nothing is lost, but some states may be changed. Run the same command again: it goes on with the others.";
+        var force = Flag("--force", "Proceed although the plan warns that the backup is too old or foreign, or that all is cleared.");
+        command.Advice =
+            "Nothing is lost, but some states may be changed. Run the same command again: it continues with the remaining states.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
             var (runner, call) = (access.Runner, read(parsed));

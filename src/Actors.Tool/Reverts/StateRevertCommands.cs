@@ -20,7 +20,7 @@ internal static class StateRevertCommands
             "state revert cart/ada --exact --to \"10m ago\" --backup /backups"
         );
         var selection = StateSelection.OfManyGrains(command);
-        command.Arguments[0].Description = "A grain type, such as cart, or what the ids begin with, such as cart/eu-.";
+        command.Arguments[0].Description = "A grain type, such as cart, or an id prefix, such as cart/eu-.";
         var to = Time(access.Runner, "--to", $"The id of a moment, or the last backup at or before this time: {Moments.Examples}.");
         var until = Time(access.Runner, "--until", "Spare the states that have changed since the last backup at or before this time.");
         var backup = new Option<string>("--backup") { Description = "The directory of backups, or one backup.", HelpName = "DIR" };
@@ -82,7 +82,7 @@ internal static class StateRevertCommands
         };
         var command = new ToolCommand(
             "undo",
-            "Take back a revert, also an unfinished one. States that have changed since are spared. It shows its plan, asks, and leaves "
+            "Undo a revert, even an unfinished one. States that have changed since are spared. It shows its plan, asks, and leaves "
                 + "FILE.redo, which takes back the undo.",
             "state undo revert-cart-1.undo"
         )

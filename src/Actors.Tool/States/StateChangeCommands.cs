@@ -43,7 +43,7 @@ internal static class StateChangeCommands
         {
             var (query, search, etag) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken), parsed.GetValue(ifETag));
             if (etag is not null && parsed.GetValue(ifAbsent))
-                throw new UsageException("No state has an ETag and is absent: use --if-etag or --if-absent.");
+                throw new UsageException("The conditions exclude each other: use --if-etag or --if-absent.");
             // Before the input: what the grain writes while a pipe works on its state must be a conflict.
             var present = await FindOneAsync(search, query, withBytes: true);
             var input = await StateInput.ReadAsync(parsed.GetValue(value), access.Runner.Terminal, cancellationToken);

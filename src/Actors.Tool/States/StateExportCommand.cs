@@ -12,7 +12,7 @@ internal static class StateExportCommand
         var command = new ToolCommand(
             "export",
             "Export states as JSON Lines, for jq, DuckDB and 'state import'. JSON is in 'value', other bytes are in 'valueBase64'. An "
-                + "export of the cluster is no snapshot; one of a backup is. Exit code 1, after all other states, if one is damaged.",
+                + "export of the cluster is not a snapshot; one of a backup is. Exit code 1, after all other states, if one is damaged.",
             "state export --output states.jsonl",
             "state export cart --plain | jq .plain",
             "state export cart/ada --exact --backup /backups/monday | actors state import --overwrite"

@@ -8,7 +8,7 @@ internal static class StateListCommand
     {
         var command = new ToolCommand(
             "list",
-            "List states with their sizes and ETags, by storage, name and grain. It activates no grain, and is no snapshot.",
+            "List states with their sizes and ETags, by storage, name and grain. It activates no grain, and is not a snapshot.",
             "state list cart",
             "state list cart/eu- --limit 100 --json",
             "state list cart --backup /backups/monday"

@@ -19,7 +19,7 @@ internal static class StateRenameCommand
         );
         var state = new Option<string>("--state")
         {
-            Description = "Also rename a state. That of a JournaledGrain has the full name of its class.",
+            Description = "Also rename a state. The state of a JournaledGrain has the full name of its class.",
             HelpName = "OLD=NEW",
         };
         var ignore = new Option<bool>("--ignore-transactions")
@@ -43,7 +43,8 @@ internal static class StateRenameCommand
             state,
             ignore,
         };
-        command.Advice = "Nothing is lost, but some states may be moved. Run the same command again: it goes on with the others.";
+        command.Advice =
+            "Nothing is lost, but some states may be moved. Run the same command again: it continues with the remaining states.";
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
             var (isDryRun, overwrites, keepsNewer) = options.Read(parsed);

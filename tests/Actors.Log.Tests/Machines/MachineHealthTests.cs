@@ -16,8 +16,8 @@ public sealed class MachineHealthTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(5, 1 << 20, "It has 4 of 5 keys and 1,036 of 1,048,576 bytes of its quota.")]
-    [InlineData(100, 1_295, "It has 4 of 100 keys and 1,036 of 1,295 bytes of its quota.")]
+    [InlineData(5, 1 << 20, "The state machine uses 4 of 5 keys and 1,036 of 1,048,576 bytes of its quota.")]
+    [InlineData(100, 1_295, "The state machine uses 4 of 100 keys and 1,036 of 1,295 bytes of its quota.")]
     public async Task A_map_is_nearly_full_from_four_fifths_of_its_keys_or_bytes(int keys, int bytes, string detail)
     {
         await using KeyValueMap map = new(_silo, quota: new MachineQuota(bytes, keys)),
@@ -45,7 +45,7 @@ public sealed class MachineHealthTests
         await using var locks = new LockService(_silo, options: new LockOptions { Quota = new(Keys: 5) }, time: time);
         foreach (var name in "abcd")
             await locks.Leases.AcquireAsync($"{name}", "dead", TimeSpan.FromSeconds(1), Token);
-        Assert.StartsWith("It has 4 of 5 locks", Assert.Single(await FindAsync()).Detail, StringComparison.Ordinal);
+        Assert.StartsWith("The state machine uses 4 of 5 locks", Assert.Single(await FindAsync()).Detail, StringComparison.Ordinal);
         time.Advance(TimeSpan.FromSeconds(2));
         Assert.Empty(await FindAsync());
     }

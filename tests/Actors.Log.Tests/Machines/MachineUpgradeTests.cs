@@ -77,7 +77,7 @@ public sealed class MachineUpgradeTests
 
         var refused = await Assert.ThrowsAsync<VersionUnknownException>(() => old.QueryAsync(Token));
         Assert.Equal(
-            "State machine 'counter' has stopped in this process, and goes on in the others: it follows version 2 of its rules, and this "
+            "State machine 'counter' has stopped in this process, and continues in the others: it follows version 2 of its rules, and this "
                 + "process knows them up to version 1. Install the later version of the application here.",
             refused.Message
         );

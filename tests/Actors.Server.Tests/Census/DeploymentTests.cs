@@ -193,7 +193,7 @@ public sealed class DeploymentTests : IAsyncDisposable
         await giveUp.CancelAsync();
         await starts.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         await Task.WhenAll(hosts.Select(host => ((IAsyncDisposable)host).DisposeAsync().AsTask()));
-        Assert.Contains("does not fit the backup. Its ServiceId is 'other'", refusal?.Message, StringComparison.Ordinal);
+        Assert.Contains("does not fit the backup. The silo's ServiceId is 'other'", refusal?.Message, StringComparison.Ordinal);
     }
 
     private static void OtherService(ISiloBuilder silo) =>

@@ -70,7 +70,7 @@ public sealed class FormatHoldTests
             await nodes["n1"].DecideAsync(present.In(Later));
         });
 
-        Assert.Equal($"It is too late: format {Later} has just begun.", await nodes["n2"].Hold.HoldAsync(Token));
+        Assert.Equal($"The format can no longer be held: format {Later} has just begun.", await nodes["n2"].Hold.HoldAsync(Token));
     }
 
     private static async Task<BareNodes> StartAsync()

@@ -88,7 +88,7 @@ public sealed class ZoneChangeTests
         var unnamed = nodes.StartAsync(name, options => options.Join = true);
         await Eventually.IsAsync("the node is refused", async () =>
             await n1.Changes.AddAsync(name, $"{nodes.AddressOf(name)}")
-            == "n4 names no zone, and this cluster has zones: a, b, c. Start it with Zone or --zone, and ask again."
+            == "n4 names no zone, and this cluster has zones: a, b, c. Start it with Zone or --zone, and retry."
         );
         await nodes.StopAsync(name);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => unnamed);
@@ -119,8 +119,8 @@ public sealed class ZoneChangeTests
         await RefusesAsync(Zones("aab"), "No zone may hold more than 1 of 3 acceptors, so a (n1, n2), b (n3) have room for only 2.");
         await RefusesAsync(Zones("ab"), "Every node needs a zone, and there is none for n3.");
         await RefusesAsync(Zones("abcd"), "There is no node 'n4'.");
-        await RefusesAsync(Zones("ab/"), "'/' is no zone name");
-        await RefusesAsync(Zones("ab "), "'' is no zone name");
+        await RefusesAsync(Zones("ab/"), "'/' is not a valid zone name");
+        await RefusesAsync(Zones("ab "), "'' is not a valid zone name");
         Assert.Empty(n1.Registers.Layout.Zones);
         await UntilAcceptedAsync(() => n1.Changes.SetZonesAsync());
 

@@ -64,7 +64,7 @@ public sealed class CompactorTests : IAsyncLifetime
         _time.Advance(TimeSpan.FromHours(6.5));
         var problem = Assert.Single(await _compactor.FindProblemsAsync(Token));
         Assert.Equal(("compaction-overdue", "n1"), (problem.Kind, problem.Subject));
-        Assert.Contains("It waits for a backup", problem.Detail, StringComparison.Ordinal);
+        Assert.Contains("The compaction waits for a backup", problem.Detail, StringComparison.Ordinal);
         backup.Dispose();
         await Eventually.IsAsync("it has ended", async () => await _compactor.FindProblemsAsync(Token) is []);
         Assert.Empty(Files.With(_directory.Path, Secret));

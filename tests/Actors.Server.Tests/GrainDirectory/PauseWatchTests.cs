@@ -42,7 +42,7 @@ public sealed class PauseWatchTests
         Pause(Lease / 2);
         Assert.Empty(_ends);
         Pause(Lease);
-        Assert.Contains("stood still for 20.0 s", Assert.Single(_ends));
+        Assert.Contains("was paused for 20.0 s", Assert.Single(_ends));
 
         turn.SetResult();
         await call;

@@ -34,14 +34,14 @@ public sealed class NodeOptionsTests
             { "5 acceptors need as many nodes", options => options.Acceptors = 5 },
             { "A majority of two nodes is both", options => options.Nodes.Remove("n3") },
             { "A majority of two nodes is both", options => Keep(options, acceptors: 1, "n1", "n2") },
-            { "set Acceptors = 1 for a cluster of one. It survives no lost disk", options => Keep(options, acceptors: 3, "n1") },
+            { "set Acceptors = 1 for a cluster of one. A single node does not survive", options => Keep(options, acceptors: 3, "n1") },
             { "UseWriteOnceLocalhost()", options => Keep(options, acceptors: 5, "n1") },
             { "UseWriteOnceLocalhost()", options => options.Nodes.Clear() },
             { "Acceptors = 1 is for a cluster of one node; there are 3", options => options.Acceptors = 1 },
             { "Join needs the nodes of an existing cluster", options => Keep(options, acceptors: 1, "n1").Join = true },
             { "Set one of them.", options => options.Join = options.Restore = true },
-            { "Zone: 'rack 1' is no zone name", options => options.Zone = "rack 1" },
-            { "'a b' is no node name", options => options.Nodes["a b"] = "127.0.0.1:7130" },
+            { "Zone: 'rack 1' is not a valid zone name", options => options.Zone = "rack 1" },
+            { "'a b' is not a valid node name", options => options.Nodes["a b"] = "127.0.0.1:7130" },
             {
                 "Node, the name of this node, must be given. Nodes, the name and host:port of every node, must be given. "
                     + "DataDirectory must be given.",

@@ -51,7 +51,7 @@ public sealed class SettingWarningsTests
     }
 
     [Theory]
-    [InlineData("GrainStorage:carts:ExpireAfter", "3600", "counts as 3,600 days. If you mean seconds, write '01:00:00'.")]
+    [InlineData("GrainStorage:carts:ExpireAfter", "3600", "is read as 3,600 days. If you mean seconds, write '01:00:00'.")]
     [InlineData("GrainStorage:carts:ExpireAfter", "20:00", "20 hours and 0 minutes. If you mean minutes and seconds, write '00:20:00'.")]
     [InlineData("GrainStorage:carts:ExpireAfter", "48:00:00", "48 days. If you mean hours, write '2.00:00:00'.")]
     [InlineData("Clustering:CompactWithin", " 1", "1 day. If you mean seconds, write '00:00:01'. Otherwise, write '1.00:00:00'.")]

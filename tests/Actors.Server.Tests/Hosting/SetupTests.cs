@@ -159,12 +159,12 @@ public sealed class SetupTests
     }
 
     [Theory]
-    [InlineData("Acceptors", "three", "Orleans:Clustering:Acceptors is 'three', which is no number.")]
-    [InlineData("ListenAddress", "everywhere", "Orleans:Clustering:ListenAddress is 'everywhere', which is no IP address.")]
+    [InlineData("Acceptors", "three", "Orleans:Clustering:Acceptors is 'three', which is not a valid number.")]
+    [InlineData("ListenAddress", "everywhere", "Orleans:Clustering:ListenAddress is 'everywhere', which is not a valid IP address.")]
     [InlineData(
         "CompactWithin",
         "24:00:00",
-        "Orleans:Clustering:CompactWithin is '24:00:00', which is no time (d.hh:mm:ss): a day is 1.00:00:00."
+        "Orleans:Clustering:CompactWithin is '24:00:00', which is not a valid time (d.hh:mm:ss): a day is 1.00:00:00."
     )]
     public void A_setting_that_cannot_be_read_is_named(string key, string value, string expected)
     {
@@ -176,6 +176,33 @@ public sealed class SetupTests
             host.Services.GetRequiredService<IOptions<WriteOnceNodeOptions>>().Value
         );
         Assert.Equal(expected, refusal.Message);
+    }
+
+    [Fact]
+    public void Votes_false_alone_makes_a_guest_of_the_local_node()
+    {
+        using var host = NodeSet.Build(
+            builder => builder.UseOrleans(silo => silo.UseWriteOnceLocalhost()),
+            [new("Orleans:Clustering:Votes", "false")]
+        );
+        var options = host.Services.GetRequiredService<IOptions<WriteOnceNodeOptions>>().Value;
+        Assert.Equal((false, "127.0.0.1:7100"), (options.Votes, Assert.Single(options.Nodes).Value));
+    }
+
+    [Fact]
+    public void A_client_needs_no_ProviderType()
+    {
+        using var host = NodeSet.Build(builder => builder.UseOrleansClient(), [new("Orleans:Clustering:Nodes:n1", "127.0.0.1:7110")]);
+        Assert.Equal("127.0.0.1:7110", host.Services.GetRequiredService<IOptions<WriteOnceClientOptions>>().Value.Nodes["n1"]);
+    }
+
+    [Fact]
+    public void A_section_of_another_provider_needs_its_ProviderType()
+    {
+        var refusal = Assert.Throws<OrleansConfigurationException>(() =>
+            NodeSet.Build(builder => builder.UseOrleans(), [new("Orleans:Clustering:ServiceKey", "redis")])
+        );
+        Assert.Contains("has no ProviderType, and Orleans:Clustering:ServiceKey is not", refusal.Message, StringComparison.Ordinal);
     }
 
     /// <summary>The cluster would keep the merged list.</summary>

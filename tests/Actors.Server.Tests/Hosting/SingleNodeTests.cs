@@ -31,13 +31,13 @@ public sealed class SingleNodeTests : IAsyncDisposable
         var lines = _log.All.Where(line => line.Category.StartsWith("Actors.", StringComparison.Ordinal)).ToList();
         // A slow machine may have to wait for its disk.
         Assert.InRange(lines.Count(line => line.Level == LogLevel.Information && !line.Text.Contains("waits")), 1, 3);
-        Assert.Contains(lines, line => line.Text.Contains($"{_nodes.DataOf(Node)}. It survives no lost disk, and cannot notice"));
+        Assert.Contains(lines, line => line.Text.Contains($"{_nodes.DataOf(Node)}. A single node does not survive the loss"));
         Assert.DoesNotContain(_log.All, line => line is { Category: "Orleans.Runtime.Silo", Level: LogLevel.Warning });
 
         var cluster = Silo.GetRequiredService<IClusterOperator>();
         var notice = Assert.Single((await cluster.GetStatusAsync(Token)).Problems, problem => problem.Name == "single-node");
         Assert.True(notice.IsNotice);
-        Assert.Contains("survives no lost disk", notice.Detail);
+        Assert.Contains("does not survive the loss of its disk", notice.Detail);
         Assert.Contains("backup and restore", await cluster.AddAsync("n2", _nodes.Nodes["n2"], cancellationToken: Token));
         Assert.Contains("backup and restore", await cluster.SetAcceptorsAsync(3, cancellationToken: Token));
         Assert.Contains("restore a backup", await cluster.ReplaceAsync(Node, cancellationToken: Token));

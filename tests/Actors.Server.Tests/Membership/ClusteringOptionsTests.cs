@@ -17,7 +17,7 @@ public sealed class ClusteringOptionsTests
             { "Acceptors = 1 in UseWriteOnce", options => _ = options.Nodes.Remove("n2") && options.Nodes.Remove("n3") },
             { "DataDirectory must be given", options => options.DataDirectory = " " },
             { "'nowhere' of node 'n2' is not host:port", options => options.Nodes["n2"] = "nowhere" },
-            { "'a b' is no node name", options => options.Nodes["a b"] = "127.0.0.1:1" },
+            { "'a b' is not a valid node name", options => options.Nodes["a b"] = "127.0.0.1:1" },
             {
                 "does not have this node, 'n1'",
                 options =>

@@ -51,7 +51,7 @@ public sealed class DiskReserveTests
         _free["n1"] = _free["n2"] = 1000 * MiB;
         await Eventually.IsAsync("n1 and the guest refuse", async () => await RefusesAsync(registers) && await RefusesAsync(guest));
         var refusal = await Assert.ThrowsAsync<NoQuorumException>(() => storage.WriteStateAsync("cart", grain, state));
-        Assert.Contains("node 'n2' has less than 1,024 MiB free", refusal.Message);
+        Assert.Contains("node 'n2' has less than 1.1 GB free", refusal.Message);
         await using (var log = registers.Log<int>("numbers"))
             await Assert.ThrowsAsync<NoQuorumException>(() => log.AppendAsync(1, Token));
         Assert.Equal(1, (await registers.WriteOnce<int>("early").TryInitializeAsync(2, cancellationToken: Token)).Value);
@@ -66,10 +66,10 @@ public sealed class DiskReserveTests
     }
 
     [Theory(Timeout = Hang.AfterMs)]
-    [InlineData(3072, 242, "307 MiB")]
-    [InlineData(3072, 320, "307 MiB")]
+    [InlineData(3072, 242, "322.1 MB")]
+    [InlineData(3072, 320, "322.1 MB")]
     // The reserve of this disk begins before it is 80 % full.
-    [InlineData(500, 150, "128 MiB")]
+    [InlineData(500, 150, "134.2 MB")]
     public async Task A_node_in_or_near_its_reserve_names_the_remedy_at_its_start_and_in_the_status(long disk, long free, string reserve)
     {
         var log = new LogLines();

@@ -18,7 +18,7 @@ public sealed class RegisterOptionsTests
         Check(Options(options => options.Acceptors = acceptors), "n1", problem);
 
     [Fact]
-    public void Names_are_checked() => Check(Options(options => options.Nodes.Add("n 4")), "n1", "is no node name");
+    public void Names_are_checked() => Check(Options(options => options.Nodes.Add("n 4")), "n1", "is not a valid node name");
 
     [Fact]
     public void Names_are_unique() => Check(Options(options => options.Nodes.Add("n1")), "n1", "named twice");

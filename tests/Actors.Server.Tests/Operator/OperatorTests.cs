@@ -210,7 +210,7 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
         Assert.Equal(written, await BackupFiles.VerifyAsync(backup, cancellationToken: Token));
         backup.Position = 0;
         var refused = await Assert.ThrowsAsync<BackupException>(() => guest.RestoreAsync(backup, cancellationToken: Token));
-        Assert.Contains("It is in use", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("The node is in use", refused.Message, StringComparison.Ordinal);
     }
 
     /// <summary>It answers before its silo serves, and before it has met the others.</summary>

@@ -8,13 +8,13 @@ public sealed class StatusViewTests
 {
     [Theory]
     [InlineData(true, null, true, null, "Voting", null)]
-    [InlineData(true, null, true, "The disk is full.", "Refusing", "Its store of the membership: The disk is full.")]
+    [InlineData(true, null, true, "The disk is full.", "Refusing", "The node's membership store: The disk is full.")]
     [InlineData(true, "Not its own.", true, "The disk is full.", "Refusing", "Not its own.")]
-    [InlineData(true, "Not its own.", false, "It does not answer.", "Refusing", "Not its own.")]
-    [InlineData(true, null, false, "It does not answer.", "Voting", null)]
-    [InlineData(false, "No answer.", true, null, "Refusing", "It is up, but its silo does not answer: No answer.")]
+    [InlineData(true, "Not its own.", false, "The node does not answer.", "Refusing", "Not its own.")]
+    [InlineData(true, null, false, "The node does not answer.", "Voting", null)]
+    [InlineData(false, "No answer.", true, null, "Refusing", "The node is up, but its silo does not answer: No answer.")]
     [InlineData(false, "No answer.", true, "The disk is full.", "Refusing", "The disk is full.")]
-    [InlineData(false, "No answer.", false, "It does not answer.", "Silent", "It does not answer.")]
+    [InlineData(false, "No answer.", false, "The node does not answer.", "Silent", "The node does not answer.")]
     public void A_node_votes_only_if_both_of_its_stores_do(
         bool answers,
         string? problem,

@@ -36,11 +36,11 @@ public sealed class NodeProblemsTests
         [
             Answer("n1", null, null),
             Answer("n2", "Its store is damaged.", new(null, null, null, null, null, RefusesSince: Monday)),
-            new("n3", Answers: false, "It does not answer.", null, null, null, LastAlive: Monday.AddDays(1)),
+            new("n3", Answers: false, "The node does not answer.", null, null, null, LastAlive: Monday.AddDays(1)),
         ];
         NodeView[] views = [Voting("n1"), Voting("n2") with { Answers = false }, Voting("n3") with { Answers = false }];
         Assert.Equal(
-            [("n2", "Its store is damaged.", Monday), ("n3", "It does not answer.", Monday.AddDays(1))],
+            [("n2", "Its store is damaged.", Monday), ("n3", "The node does not answer.", Monday.AddDays(1))],
             StatusView
                 .Of("c", new ClusterLayout(["n1", "n2", "n3"], 3), views, statuses, [])
                 .Problems.Select(problem => (problem.Subject, problem.Detail, problem.Since))

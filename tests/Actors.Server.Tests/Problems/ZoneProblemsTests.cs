@@ -10,17 +10,17 @@ namespace Actors.Server.Tests;
 public sealed class ZoneProblemsTests
 {
     [Theory]
-    [InlineData("aabbcc", "", true, "survives the loss of any one zone, or any one node.")]
-    [InlineData("aabbcc", "5", true, "survives the loss of zone c, but of no node elsewhere.")]
-    [InlineData("aabbcc", "56", true, "survives no further loss.")]
-    [InlineData("aabbcc", "45", false, "survives no further loss.")]
-    [InlineData("aabc", "", true, "survives the loss of zone b or c, or any one node.")]
-    [InlineData("------", "", true, "survives the loss of any one node.")]
-    [InlineData("------", "56", false, "survives no further loss.")]
+    [InlineData("aabbcc", "", true, "1 zone, or 1 node.")]
+    [InlineData("aabbcc", "5", true, "zone c, but no node elsewhere.")]
+    [InlineData("aabbcc", "56", true, "0 nodes.")]
+    [InlineData("aabbcc", "45", false, "0 nodes.")]
+    [InlineData("aabc", "", true, "zone b or c, or 1 node.")]
+    [InlineData("------", "", true, "1 node.")]
+    [InlineData("------", "56", false, "0 nodes.")]
     public void The_status_says_what_is_survived_now(string zones, string down, bool decides, string summary)
     {
         var status = StatusOf(Decided(zones), zones, down);
-        Assert.Equal((decides, $"The cluster {summary}"), (status.Decides, status.Survives!.Summary));
+        Assert.Equal((decides, $"Fault tolerance: {summary}"), (status.Decides, status.Survives!.Summary));
     }
 
     [Fact]
@@ -33,11 +33,11 @@ public sealed class ZoneProblemsTests
         var moving = Decided("aab---").Planning(Decided("aab---").Members!, Zones("aabbcc"));
         var status = StatusOf(moving, "------");
         Assert.Equal("A move to zones is under way: 3 of 6 nodes are in theirs.", ZoneText.MoveOf(status));
-        Assert.Equal("The cluster survives the loss of zone a, or any one node.", status.Survives!.Summary);
+        Assert.Equal("Fault tolerance: zone a, or 1 node.", status.Survives!.Summary);
         Assert.Empty(status.Problems);
 
         var waiting = StatusOf(moving, "------", down: "6").Problems.Single(problem => problem.Name == "zones-waiting");
-        Assert.StartsWith("It waits for n6.", waiting.Detail, StringComparison.Ordinal);
+        Assert.StartsWith("The move waits for n6.", waiting.Detail, StringComparison.Ordinal);
 
         var inheriting = StatusOf(moving.NextZone(), "------", hasInherited: false);
         Assert.Equal((true, 0), (inheriting.Decides, inheriting.Survives!.Nodes));
@@ -60,7 +60,7 @@ public sealed class ZoneProblemsTests
     [Theory]
     [InlineData("abc", "", "", "")]
     [InlineData("---", "", "", "")]
-    [InlineData("abc", "3", "node-not-voting zones-waiting", "It waits for n3")]
+    [InlineData("abc", "3", "node-not-voting zones-waiting", "The move waits for n3")]
     [InlineData("aab", "", "zones-unused", "room for only 2")]
     [InlineData("ab-", "", "zones-unused", "none for n3. Correct the settings, and restart those nodes")]
     [InlineData("aaabc", "", "zones-unused layout-fragile", "The membership has 5 acceptors")]

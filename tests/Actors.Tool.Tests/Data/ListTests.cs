@@ -139,8 +139,8 @@ public sealed class ListTests : DataTests
     }
 
     [Theory]
-    [InlineData("Count", "A count of 2026-03-04 12:00:00 UTC.", "count")]
-    [InlineData("EarlierCount", "An earlier count, of 2026-03-04 12:00:00 UTC.", "earlier-count")]
+    [InlineData("Count", "Counted at 2026-03-04 12:00:00 UTC.", "count")]
+    [InlineData("EarlierCount", "Last counted at 2026-03-04 12:00:00 UTC.", "earlier-count")]
     [InlineData("Estimate", "An estimate", "estimate")]
     public async Task Figures_say_how_they_were_found(string basis, string line, string name)
     {
@@ -161,7 +161,7 @@ public sealed class ListTests : DataTests
         var estimate = Counted with { Basis = UsageBasis.Estimate };
         Answer(estimate with { Counting = 0 }, Counted with { Basis = UsageBasis.EarlierCount });
         await ExpectAsync(0, "usage --count");
-        Assert.StartsWith("A count of", Tool.Output, StringComparison.Ordinal);
+        Assert.StartsWith("Counted at", Tool.Output, StringComparison.Ordinal);
         Assert.Equal(1, Data.Recounts);
         Answer(estimate with { Counting = 0 }, estimate with { Failure = "No quorum." });
         await ExpectAsync(3, "usage --count", "The count did not end: No quorum.");

@@ -57,9 +57,9 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         Assert.Equal("cart/A3", Assert.Single(rest.EnumerateArray()).GetProperty("grain").GetString());
         await ExpectAsync(1, $"state get CartGrain/161 --backup {backup}", "in the backup. Do you mean cart/A1?");
         await ExpectAsync(0, $"state types --backup {backup}");
-        Assert.Matches(@"^A count of the backup of [^\n]+\n\ntype .*\ncart +items +Default ", Tool.Output);
+        Assert.Matches(@"^Counted in the backup of [^\n]+\n\ntype .*\ncart +items +Default ", Tool.Output);
         Tool.Input = (await File.ReadAllBytesAsync(backup))[..^1];
-        await ExpectAsync(1, "usage --backup -", "not whole");
+        await ExpectAsync(1, "usage --backup -", "is incomplete");
     }
 
     [Fact]

@@ -103,7 +103,7 @@ public sealed class ImportTests : DataTests
     [InlineData($"[{Bob}", "ends before its array does")]
     [InlineData("exported: 1 state", "something else than a JSON object in line 3")]
     [InlineData("""{"grain":"cart/ada","state":"cart","storage":"Default","value":2}""", "line 3: The same state is in line 1.")]
-    [InlineData("""{"grain":"cart/eve","state":"cart","value":null}""", "line 3: It has neither")]
+    [InlineData("""{"grain":"cart/eve","state":"cart","value":null}""", "line 3: The line has neither")]
     [InlineData("""{"grain":"cart/eve","state":"cart","value":1,"value":2}""", "'value' twice")]
     [InlineData("""{"grain":"cart/eve","state":"cart","valueBase64":"?"}""", "is not base64")]
     [InlineData("""{"grain":"cart/eve","value":1}""", "no 'state'")]

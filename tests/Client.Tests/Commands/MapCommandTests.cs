@@ -99,7 +99,7 @@ public sealed class MapCommandTests
     [InlineData("""{ "key": "b", "value": 1 }""", "line 1, at $.items[1].value")]
     [InlineData("""{ "key": "b", "value": "\ud800" }""", "line 1, at $.items[1].value")]
     [InlineData("""{ "key": "b" }""", "'b'")]
-    [InlineData("""{ "key": "a", "value": "2" }""", "Key 'a' cannot be set: It is in the file twice")]
+    [InlineData("""{ "key": "a", "value": "2" }""", "Key 'a' cannot be set: The key is in the file twice")]
     [InlineData("""{ "key": "b", "value": "", "expiresAfter": 0.1 }""", "'b'")]
     [InlineData("null", "")]
     public async Task If_one_item_is_wrong_none_is_set(string item, string problem)

@@ -40,9 +40,9 @@ public sealed class UpgradeStatusTests
             Nodes = [new() { Name = "n1", LatestFormat = 15 }],
             EarlierGuests = ["web"],
         };
-        Assert.Equal("The way back to 0.6 is open.", status.WayBack);
+        Assert.Equal("Rollback to 0.6 is still possible.", status.WayBack);
         Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
-        Assert.Equal("The way back to 0.6 is closed: it does not read format 15.", (status with { Format = 15 }).WayBack);
+        Assert.Equal("Rollback to 0.6 is no longer possible: that release cannot read format 15.", (status with { Format = 15 }).WayBack);
         Assert.Empty((status with { BeganWithThisRelease = true }).WayBack);
         Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 14 }] }).WayBack);
     }

@@ -54,7 +54,7 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
         await AskAsync(cluster, "order", "ship", "17");
         var after = await AskAsync(cluster, "lock", "acquire", "job", "--owner", "bert", "--lease", "600");
         Assert.True(after.GetProperty("token").GetInt64() > before.GetProperty("token").GetInt64() + 1_000_000);
-        // It is in use now.
+        // The node is in use now.
         await RefusedAsync("This backup was restored here before", "cluster", "restore", File, "--http", second.Url);
     }
 
@@ -101,7 +101,7 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
     {
         await SetAsync("used", "yes");
         await BackUpAsync();
-        await RefusedAsync("It is in use", "cluster", "restore", File, "--http", silo.Url);
+        await RefusedAsync("The node is in use", "cluster", "restore", File, "--http", silo.Url);
         Assert.Equal("yes", await _http.GetStringAsync($"{silo.Url}/registers/used"));
     }
 
@@ -121,11 +121,11 @@ public sealed class BackupCommandTests(SharedSilo silo) : IClassFixture<SharedSi
         foreach (
             var (bytes, problem) in new (byte[], string)[]
             {
-                (whole[..^1], "ends in the middle"),
+                (whole[..^1], "is truncated"),
                 (With(whole.Length - 1, (byte)(whole[^1] ^ 1)), "is damaged"),
                 (With(17, 2), "is damaged"),
                 (With(17, 3), "has format 3; this program reads formats 1 and 2"),
-                ([1, 2, 3], "is no backup"),
+                ([1, 2, 3], "is not a backup"),
             }
         )
         {

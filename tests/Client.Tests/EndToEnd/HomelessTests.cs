@@ -18,7 +18,7 @@ public sealed class HomelessTests
         string[] tls = ["--tls-ca", PathOf("ca.pem"), "--tls-cert", PathOf("n1.pem"), "--tls-key", PathOf("n1.key")];
         Assert.SkipWhen((await RunAsync([.. asNobody, "true"])).ExitCode != 0, "unshare is missing, or makes no user namespace here");
         var (exitCode, error) = await RunAsync([.. asNobody, "dotnet", SiloProcess.Program, .. arguments, .. tls]);
-        Assert.EndsWith("is of node 'n1', and this is node 'n2'.\n", error, StringComparison.Ordinal);
+        Assert.EndsWith("belongs to node 'n1', and this is node 'n2'.\n", error, StringComparison.Ordinal);
         Assert.Equal(2, exitCode);
 
         string PathOf(string file) => Path.Combine(directory.Path, file);

@@ -59,7 +59,7 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
         Assert.Equal(3, (await ToolAsync("status", "--json")).Json.GetProperty("nodes").GetArrayLength());
         Assert.Equal(0, (await ToolAsync("backup", file)).ExitCode);
         Assert.Equal(0, (await ToolAsync("backup", "verify", file)).ExitCode);
-        Assert.Contains("It is in use", (await ToolAsync("restore", file)).Error, StringComparison.Ordinal);
+        Assert.Contains("The node is in use", (await ToolAsync("restore", file)).Error, StringComparison.Ordinal);
         // Other tests use the map too, and each change has a version of its own.
         Assert.StartsWith("set: it has version ", (await ToolAsync("kv", "set", "tool/./a", "ä", "--if-absent")).Output);
         Assert.Equal(1, (await ToolAsync("kv", "set", "tool/./a", "b", "--if-version", "7")).ExitCode);

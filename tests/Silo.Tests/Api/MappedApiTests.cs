@@ -103,7 +103,7 @@ public sealed class MappedApiTests(Application application) : IClassFixture<Appl
     [InlineData("POST /api/kv/a", 405, "Allow: GET, HEAD, PUT, DELETE\r")]
     [InlineData("GET /api/locks/a/b/renew", 405, "Allow: POST\r")]
     [InlineData("GET /api/locks", 404, "not-found")]
-    [InlineData("GET /api/kv?limit=1001", 400, "limit is a number from 1 to 1000")]
+    [InlineData("GET /api/kv?limit=1001", 400, "limit must be a number from 1 to 1000")]
     [InlineData("POST /api/cluster/add/n4", 400, "lacks the parameter address")]
     public async Task A_request_without_a_call_gets_a_problem(string call, int status, string text)
     {

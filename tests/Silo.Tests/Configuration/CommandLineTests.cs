@@ -41,7 +41,7 @@ public sealed class CommandLineTests(SharedSilo silo)
     [InlineData("--urls http://127.0.0.1:5080;http://*:8081/", "--urls http://0.0.0.0:8081")]
     [InlineData("--urls https://example.org:8443", "--urls https://0.0.0.0:8443")]
     [InlineData("--urls http://loopback:8080", "--urls http://0.0.0.0:8080")]
-    [InlineData("--urls http://me@127.0.0.1:8080", "no address")]
+    [InlineData("--urls http://me@127.0.0.1:8080", "not a valid URL")]
     public async Task A_bad_argument_is_named(string arguments, string named) =>
         Assert.Contains(named, await Refusal.OfAsync(arguments.Split(' ')), StringComparison.Ordinal);
 

@@ -31,7 +31,7 @@ public sealed class ClusterStatusTests(ProcessCluster shared)
             Assert.Null(NotVotingReasonOf(bare));
             var node = await RefusingAsync(cluster);
             Assert.StartsWith(
-                "It is up, but its silo does not answer: ",
+                "The node is up, but its silo does not answer: ",
                 node.GetProperty("problem").GetString(),
                 StringComparison.Ordinal
             );

@@ -12,16 +12,16 @@ public sealed class OutcomeTests(OutcomeTests.Servers servers) : IClassFixture<O
     public static TheoryData<string, string, string?, string> Calls =>
         new()
         {
-            { "PUT", "/registers/key", "x", "ask again with the same Idempotency-Key" },
-            { "GET", "/registers/key", null, "Ask again" },
+            { "PUT", "/registers/key", "x", "retry with the same Idempotency-Key" },
+            { "GET", "/registers/key", null, "Retrying is safe" },
             { "POST", "/orders", Order, "send it again with the same id" },
-            { "GET", "/orders/17", null, "Ask again" },
+            { "GET", "/orders/17", null, "Retrying is safe" },
             { "POST", "/orders/17/ship", null, "It is safe to ask again" },
             { "GET", "/user-of-the-day", null, "It is safe to ask again" },
-            { "PUT", "/kv/key", "x", "ask again with the same Idempotency-Key" },
-            { "DELETE", "/kv/key", null, "ask again with the same Idempotency-Key" },
-            { "GET", "/kv/key", null, "Ask again" },
-            { "GET", "/locks/key", null, "Ask again" },
+            { "PUT", "/kv/key", "x", "retry with the same Idempotency-Key" },
+            { "DELETE", "/kv/key", null, "retry with the same Idempotency-Key" },
+            { "GET", "/kv/key", null, "Retrying is safe" },
+            { "GET", "/locks/key", null, "Retrying is safe" },
             { "POST", "/locks/key/acquire", """{"owner":"anna"}""", "acquire again as the same owner" },
             { "POST", "/locks/key/renew", """{"token":1}""", "renew again with the same token" },
             { "POST", "/locks/key/release", """{"token":1}""", "release again with the same token" },

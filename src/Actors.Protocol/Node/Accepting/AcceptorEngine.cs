@@ -166,7 +166,7 @@ internal sealed class AcceptorEngine
     {
         Process([], default);
         if (!Inheritance.IsOver)
-            throw new StoreException("It has yet to inherit registers of a node that was removed.");
+            throw new StoreException("The node has yet to inherit registers of a node that was removed.");
         return new(StoreGeneration.Of(_memory.Store), _memory.Store.Freeze());
     }
 

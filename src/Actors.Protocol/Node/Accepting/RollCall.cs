@@ -10,7 +10,7 @@ namespace Actors.Protocol.Node.Accepting;
 /// </summary>
 internal sealed class RollCall
 {
-    private const string Unheard = "It has not heard yet from a majority of the nodes what they have seen of its store.";
+    private const string Unheard = "The node is waiting for a majority of the nodes to confirm that its store is up to date.";
 
     private readonly ClusterLayout _layout;
     private readonly HashSet<string> _answered,

@@ -35,7 +35,7 @@ internal sealed class StoreRestore
                         : "The node has another backup. Start a new cluster for this one."
                 );
         return RestoreRecord.FirstUse(_memory.Store) is { } used
-            ? throw new InvalidOperationException($"It is in use: it has register '{used}'. Start a new cluster for the backup.")
+            ? throw new InvalidOperationException($"The node is in use: it has register '{used}'. Start a new cluster for the backup.")
             : null;
     }
 
@@ -87,7 +87,7 @@ internal sealed class StoreRestore
     {
         _acceptors.Process([], default);
         if (RestoreRecord.Of(_memory.Store.Read) is not { Stage: not RestoreStage.Begun } record || record.Attempt != attempt)
-            throw new InvalidOperationException("It does not have the whole backup.");
+            throw new InvalidOperationException("The node does not have the whole backup.");
         Note(record with { Stage = RestoreStage.Open });
         Silence(false);
     }
@@ -99,7 +99,7 @@ internal sealed class StoreRestore
         _acceptors.Process([], default);
         if (_attempt != (attempt, _memory.Reopened))
             throw new InvalidOperationException(
-                "It was restarted, its disk failed, or another attempt was begun. Run the same command again."
+                "The node was restarted, its disk failed, or another attempt was begun. Run the same command again."
             );
     }
 

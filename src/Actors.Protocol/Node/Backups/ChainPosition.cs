@@ -25,7 +25,7 @@ internal sealed record ChainPosition(
     /// <param name="generation">The latest generation of these.</param>
     public string? Refusal(ClusterLayout layout, IReadOnlyCollection<string> sources, long generation) =>
         layout.Epoch != Epoch ? "The nodes, zones or format of the cluster have changed."
-        : !layout.Covers(sources) ? "Too few of the nodes that answer have noted all changes since the last backup."
+        : !layout.Covers(sources) ? "Too few of the nodes that answer have a complete change log since the last backup."
         : (Open is null || IsProvisional) && Cursors.Keys.Except(sources).FirstOrDefault() is { } missing
             ? $"{missing} is missing, and it is not known which values only that node holds."
         // The earlier life of a purged log would come back, and its decisions would settle the open slots of the next.

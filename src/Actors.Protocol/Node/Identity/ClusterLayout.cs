@@ -189,5 +189,5 @@ internal sealed class ClusterLayout
     internal static string? ProblemOf(string name, string kind) =>
         name.Length is >= 1 and <= 64 && name.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.')
             ? null
-            : $"'{name}' is no {kind} name: use 1 to 64 letters, digits, '-', '_' or '.'.";
+            : $"'{name}' is not a valid {kind} name: use 1 to 64 letters, digits, '-', '_' or '.'.";
 }

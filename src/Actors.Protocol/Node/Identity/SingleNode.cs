@@ -5,7 +5,7 @@ namespace Actors.Protocol.Node.Identity;
 internal static class SingleNode
 {
     /// <summary>What such a cluster lacks, for the log and the status.</summary>
-    public const string Limits = "It survives no lost disk, and cannot notice an empty or older one.";
+    public const string Limits = "A single node does not survive the loss of its disk, and cannot detect an empty or outdated disk.";
 
     /// <summary>How it gets more nodes. Epochs change one acceptor at a time, which would lead through a cluster of two.</summary>
     public const string Growth =

@@ -28,7 +28,7 @@ internal sealed partial class StartEngine
     {
         if (!Added.Any())
             return Open();
-        _gate.Close("It checks whether a store that was added later may vote.", key => KeySpace.KindOfAny(key) == KeyKind.Identity);
+        _gate.Close("The node checks whether a store that was added later may vote.", key => KeySpace.KindOfAny(key) == KeyKind.Identity);
         return Added.Any(added => added.Name == StoreIds.Registers) ? CheckRegisters() : BindNew();
     }
 

@@ -79,7 +79,7 @@ internal sealed partial class StartEngine
         var last = records.LastStart;
         (Start, IsFresh, _stopped) = (new StartRecord(last + 1, boot), records.IsFresh, records.StopOf(_node, last) ?? StopRecord.Empty);
         (_noted, _history) = (records.OwnStores, new StoreHistory(_configuration, identity.Nodes));
-        gate.Close("It is starting and waits for a majority of the nodes.");
+        gate.Close("The node is starting and waits for a majority of the nodes.");
     }
 
     /// <summary>The current start attempt.</summary>
@@ -210,12 +210,12 @@ internal sealed partial class StartEngine
             // next stores must not appear to have forgotten votes.
             IsNewcomer = true;
             _gate.Close(
-                "Its store is new and the cluster is not: the others must decide first whether it is the right one.",
+                "The node has a new store in an existing cluster, and waits for the other nodes to accept that store.",
                 _node != _name ? null : key => NodeKeys.AreOfIdentity(key) && !NodeKeys.AreOf(_node, key)
             );
             return DecideLayout();
         }
-        _gate.Close("It is starting, and its stores are not confirmed yet.", NodeKeys.AreOfIdentity);
+        _gate.Close("The node is starting, and its stores are not confirmed yet.", NodeKeys.AreOfIdentity);
         return IsFresh ? Remember(NodeKeys.Founder(_node), Of(NodeKeys.Founder(_node), _stores.Encode()), DecideLayout) : DecideLayout();
     }
 
@@ -281,7 +281,7 @@ internal sealed partial class StartEngine
         if (_configuration.Epoch > 0)
             return AdmitAdded();
         var key = NodeKeys.Configuration(ClusterConfiguration.Serving.Epoch);
-        _gate.Close("It waits for a majority of the nodes to begin epoch 1.", other => other == key || NodeKeys.AreOfIdentity(other));
+        _gate.Close("The node waits for a majority of the nodes to begin epoch 1.", other => other == key || NodeKeys.AreOfIdentity(other));
         return LeaveSetup(AdmitAdded);
     }
 
@@ -311,19 +311,17 @@ internal sealed partial class StartEngine
         IsAlone
             ? StopAlone(difference)
             : Refuse(
-                $"{difference}. It may have forgotten what it promised. Start the node with the bound "
-                    + "store, and put it back if it was replaced; until then the other nodes go "
-                    + "on without this one."
+                $"{difference}. The node may have lost votes that it has cast. Start the node with its registered store; until then the "
+                    + "other nodes continue without this node."
             );
 
     private StartStep RefuseStart() =>
         IsAlone
             ? StopAlone($"start {Start.Number} has happened before")
             : Refuse(
-                $"start {Start.Number} of this node has happened before: its store was put "
-                    + "back from before its last start, or a copy of it runs elsewhere. "
-                    + "It may have forgotten what it promised. Put back the store that was "
-                    + "last in use; until then the other nodes go on without this one."
+                $"start {Start.Number} of this node has happened before: its store was put back from before its last start, or a copy of "
+                    + "it runs elsewhere. The node may have lost votes that it has cast. Put back the store that was last in use; "
+                    + "until then the other nodes continue without this node."
             );
 
     private StartStep StopAlone(string cause)
@@ -338,8 +336,8 @@ internal sealed partial class StartEngine
     private StartStep Refuse(string reason)
     {
         reason +=
-            $" If the store is lost for good, start the node with an empty data directory and run {ReplaceCommand}: "
-            + $"it inherits what the other nodes hold.";
+            $" If the store is lost permanently, start the node with an empty data directory and run {ReplaceCommand}: it inherits what "
+            + "the other nodes hold.";
         _gate.Close(reason);
         return new StartStep.Refuses(reason);
     }

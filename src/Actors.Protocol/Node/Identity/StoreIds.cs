@@ -41,7 +41,9 @@ internal sealed class StoreIds(IReadOnlyDictionary<string, Guid> ids)
         var differences = bound
             .Ids.Where(store => Of(store.Key) != store.Value)
             .OrderBy(store => store.Key, StringComparer.Ordinal)
-            .Select(store => $"store '{store.Key}' is {Of(store.Key)?.ToString() ?? "missing"}, and bound is {store.Value}")
+            .Select(store =>
+                $"store '{store.Key}' is {Of(store.Key)?.ToString() ?? "missing"}, but the cluster has registered {store.Value}"
+            )
             .ToList();
         return differences.Count == 0 ? null : string.Join("; ", differences);
     }

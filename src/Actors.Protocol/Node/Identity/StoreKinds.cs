@@ -22,11 +22,11 @@ internal sealed class StoreKinds(IReadOnlyDictionary<string, IReadOnlyList<strin
             return null;
         var (others, remedy) =
             _holders.Length > 0
-                ? (_holders, $"It would not inherit its share of the registers. Start it with {Remedy}, and ask again.")
+                ? (_holders, $"It would not inherit its share of the registers. Start it with {Remedy}, and retry.")
                 : (
                     [.. nodes.Keys.Order(StringComparer.Ordinal)],
                     "It has no node to inherit registers from. Start it with UseWriteOnceClustering alone, or first give all nodes "
-                        + $"{Remedy}; then ask again."
+                        + $"{Remedy}; then retry."
                 );
         return $"{node} has the stores {Show(stores)}, and {string.Join(", ", others)} {(others.Length == 1 ? "has" : "have")} "
             + $"{Show(nodes[others[0]])}. {remedy}";
@@ -37,7 +37,7 @@ internal sealed class StoreKinds(IReadOnlyDictionary<string, IReadOnlyList<strin
     public string? ProblemOfOthers(IEnumerable<string> except) =>
         _holders.Length > 0 && nodes.Keys.Except(_holders).Except(except).Order(StringComparer.Ordinal).ToList() is [_, ..] lacking
             ? $"{string.Join(", ", lacking)} {(lacking.Count == 1 ? "lacks" : "lack")} the store '{StoreIds.Registers}' of "
-                + $"{string.Join(", ", _holders)}, so the change could not be settled. Start each node with {Remedy}, and ask again."
+                + $"{string.Join(", ", _holders)}, so the change could not be settled. Start each node with {Remedy}, and retry."
             : null;
 
     private static string Show(IEnumerable<string> stores) => string.Join(" and ", stores.Order(StringComparer.Ordinal));

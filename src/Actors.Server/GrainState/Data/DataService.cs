@@ -53,7 +53,7 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
 {
     private static readonly DeactivationReason Reason = new(
         DeactivationReasonCode.ApplicationRequested,
-        "Its state has expired, or was changed from outside."
+        "The grain's state has expired, or was changed from outside."
     );
 
     private readonly LocalActivations _activations = new(services);

@@ -76,7 +76,8 @@ internal sealed class StateChanges(
         if (types.Exists(type => declared.IsMoving(storage, type)))
             return StateEditor.Refuse(
                 change,
-                "Its storage has MoveFrom, and only the application can change the other storage too. Start a silo with the grain's class."
+                "The state's storage has MoveFrom, and only the application can change the other storage too. Start a silo with the "
+                    + "grain's class."
             );
         if (here.Has(storage) || types.TrueForAll(type => declared.RuleOf(storage, type) is null))
             return await here.ChangeAsync(change);

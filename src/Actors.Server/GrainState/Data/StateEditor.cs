@@ -33,18 +33,21 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         if (change.Bytes?.Length > storage.BytesMax)
             return Refuse(
                 change,
-                $"It has {change.Bytes.Length} bytes, and the storage takes at most {storage.BytesMax}: see StateBytesMax."
+                $"The state has {change.Bytes.Length} bytes, and the storage takes at most {storage.BytesMax}: see StateBytesMax."
             );
         var declared = classes.Of(id);
         var (type, wrapper) = await StoredClassAsync(id, declared, own, storage);
         if (change.IsRevert && (classes.IsTransactional(id) || (type is not null && TransactionRecords.Is(type))))
             return Refuse(change, RevertRefusals.Transactional);
         if (change is { IsRevert: true, Bytes: null } && move is not null)
-            return Refuse(change, "Its storage has MoveFrom, so a state that seems new may only have moved in. Use 'actors state clear'.");
+            return Refuse(
+                change,
+                "The state's storage has MoveFrom, so a state that seems new may only have moved in. Use 'actors state clear'."
+            );
         if (type is null && move is not null)
             return Refuse(
                 change,
-                "Its storage has MoveFrom, and no silo knows the class that the other storage needs. Call the grain first."
+                "The state's storage has MoveFrom, and no silo knows the class that the other storage needs. Call the grain first."
             );
         if (type is null && wrapper is not null && change.Bytes is not null)
             return Refuse(

@@ -22,8 +22,8 @@ internal sealed class NodeClocks(IGrainFactory grains, IOptions<WriteOnceOptions
         var clocks = replies.Select(reply => reply.Value).Where(clock => clock.Nodes > 0).ToArray();
         return AgreedTime.Of(clocks.Select(clock => clock.Now), clocks.Select(clock => clock.Nodes).DefaultIfEmpty().Max())
             ?? throw new NoQuorumException(
-                $"States expire by the clocks of a majority of the nodes, and only {clocks.Length} have told their time.",
-                "Start the others, with this release."
+                $"States expire by the clocks of a majority of the nodes, and only {clocks.Length} have reported their time.",
+                "Start the other nodes, with this release."
             );
     }
 

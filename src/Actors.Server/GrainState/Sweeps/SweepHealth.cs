@@ -76,7 +76,7 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
             new(
                 ProblemNames.SweepBehind,
                 failure.Subject,
-                $"The sweep keeps failing, so data stays that should go. {failure.Reason}",
+                $"The sweep keeps failing, so old versions and expired or cleared states are not deleted. {failure.Reason}",
                 "Remove that cause; 'actors status' shows the nodes. The sweep tries again by itself."
             )
         );
@@ -86,7 +86,8 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
             select new Finding(
                 ProblemNames.SweepBehind,
                 each.Key,
-                $"A pass of the sweep has run for {(int)each.Value.Elapsed.TotalHours} hours, so data stays that should go.",
+                $"A pass of the sweep has run for {(int)each.Value.Elapsed.TotalHours} hours, so old versions and expired or cleared "
+                    + "states are not deleted.",
                 "Raise ListBytesPerSecond.",
                 time.GetUtcNow() - (each.Value.Elapsed - DurationMax)
             );

@@ -33,7 +33,12 @@ internal sealed class NodeInheritance(
 
     /// <summary>Inherits what the lost stores held. The gates stay closed, and report the progress.</summary>
     public Task InheritLostStoresAsync(long replacedIn, CancellationToken cancellationToken) =>
-        InheritAsync(cluster.Configuration, replacedIn, progress => voting.Close($"Its stores are new. It {progress}"), cancellationToken);
+        InheritAsync(
+            cluster.Configuration,
+            replacedIn,
+            progress => voting.Close($"The node's stores are new. The node {progress}"),
+            cancellationToken
+        );
 
     /// <summary>Runs until it is cancelled, and fills the store of the clustering only. If another node is down, the registers of a start
     /// have no quorum without their heir.</summary>

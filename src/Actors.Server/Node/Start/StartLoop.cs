@@ -182,7 +182,8 @@ internal sealed partial class StartLoop(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Node {Node} has a new store in a cluster that exists: it votes once a quorum of the others has bound it."
+        Message = "Node {Node} has a new store in an existing cluster: the node votes once a quorum of the other nodes has registered "
+            + "that store."
     )]
     private partial void LogIsNew(string node);
 

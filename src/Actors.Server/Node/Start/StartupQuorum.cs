@@ -81,7 +81,7 @@ internal sealed class StartupQuorum(MembershipSettings settings, KnownCluster cl
     {
         var states = cluster.Peers.Others.Select(node =>
             answers.FirstOrDefault(answer => answer.Node == node) is not { } answer ? cluster.Peers.SilenceOf(node)
-            : _identity.DifferenceTo(answer.Cluster) is { } difference ? $"{node} is of another cluster ({difference})"
+            : _identity.DifferenceTo(answer.Cluster) is { } difference ? $"{node} belongs to another cluster ({difference})"
             : answer.IsTooOld ? $"{node} runs 0.4 or earlier and must be upgraded"
             : $"{node} is here"
         );

@@ -195,7 +195,7 @@ public sealed class StateRefusalTests : IDisposable
         await WriteAsync(_silo, Hold(new List<Holder<string>> { Hold("many") }));
         var failure = await Assert.ThrowsAsync<InvalidDataException>(() => ReadAsync<Holder<List<Holder<int>>>>(_silo));
         Assert.All(
-            ["State 'state' of grain cart/17", "Member 'Value[0].Value'", "The stored string is no System.Int32", "Declare the type"],
+            ["State 'state' of grain cart/17", "Member 'Value[0].Value'", "The stored string is not a System.Int32", "Declare the type"],
             part => Assert.Contains(part, failure.Message, StringComparison.Ordinal)
         );
         RequireSendable(failure);

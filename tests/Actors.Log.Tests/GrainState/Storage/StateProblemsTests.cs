@@ -110,7 +110,7 @@ public sealed class StateProblemsTests
         _registers.Damage(_registers.Decided.Keys.Min(), new Proposal(ProposalId.New(), StateRecord.Part(-1, "other"u8.ToArray())));
         await Assert.ThrowsAsync<InvalidDataException>(ReadAsync<Cart>);
         Assert.Equal(
-            [(ProblemNames.StateUnreadable, "Restore it from a backup.")],
+            [(ProblemNames.StateUnreadable, "Restore the state from a backup.")],
             (await FindAsync()).Select(one => (one.Kind, one.Remedy))
         );
     }

@@ -20,7 +20,7 @@ public sealed class NodeRulesTests
     public void It_votes_once_the_others_have_told_what_they_have_seen_of_its_store()
     {
         var vote = Vote("n2");
-        Assert.Contains("has not heard yet", _rules.OnRequest(vote));
+        Assert.Contains("confirm that its store is up to date", _rules.OnRequest(vote));
         _rules.RollCall.OnSilence("n3", "It is down.");
         Assert.Contains("From 'n3': It is down.", _rules.NotVotingReason(null));
         Hear("n2", "n3");

@@ -124,7 +124,7 @@ public sealed class StartEngineTests
     {
         BeBound();
         var other = new StoreIds(new Dictionary<string, Guid> { [StoreIds.Clustering] = Guid.NewGuid() });
-        Assert.Contains("and bound is", Refusal(Ask(Start(), Answer("n2", binding: other), Answer("n3"))));
+        Assert.Contains("but the cluster has registered", Refusal(Ask(Start(), Answer("n2", binding: other), Answer("n3"))));
         Assert.False(_gate.Admits(NodeKeys.Stores("n2")));
     }
 
@@ -149,7 +149,7 @@ public sealed class StartEngineTests
         Assert.Equal(NodeKeys.Start("n1", 2), Assert.IsType<StartStep.Decide>(AtAdded(again, added.Beyond(_stores).Single().Store)).Key);
         var without = Start();
         step = DecideOwn(without, Ask(without, Answer("n2"), Answer("n3")));
-        Assert.Contains("store 'registers' is missing, and bound is", Refusal(without.OnDecided(binding)));
+        Assert.Contains("store 'registers' is missing, but the cluster has registered", Refusal(without.OnDecided(binding)));
         Assert.False(_gate.Admits(Data));
     }
 

@@ -169,7 +169,7 @@ public sealed class ExpiryTests(SweptCluster cluster) : IDisposable
     [InlineData("00:00:00", null, "ExpireAfter is 00:00:00; it must be 1 second to")]
     [InlineData("-1.00:00:00", null, "it must be 1 second to")]
     [InlineData("40000.00:00:00", null, "it must be 1 second to")]
-    [InlineData("a month", null, "ExpireAfter is 'a month', which is no time")]
+    [InlineData("a month", null, "ExpireAfter is 'a month', which is not a valid time")]
     [InlineData("1.00:00:00", "old", "states would not expire in 'old'")]
     [InlineData("1.00:00:00", null, "only in a node or a guest", false)]
     public void The_setting_is_checked(string expireAfter, string? moveFrom, string? problem, bool isNode = true)

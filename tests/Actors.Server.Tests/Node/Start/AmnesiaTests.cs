@@ -220,7 +220,7 @@ public sealed class AmnesiaTests
         Directory.Delete(nodes.DirectoryOf("n1"), recursive: true);
         Directory.Move(old, nodes.DirectoryOf("n1"));
         await nodes.StartAsync("n1");
-        Assert.Contains("and bound is", nodes["n1"].NotVotingReason);
+        Assert.Contains("but the cluster has registered", nodes["n1"].NotVotingReason);
     }
 
     [Fact]
@@ -233,7 +233,7 @@ public sealed class AmnesiaTests
         await Task.WhenAll(nodes.StopAsync("n1"), nodes.StopAsync("n3"));
         Directory.Delete(nodes.DirectoryOf("n1"), recursive: true);
         await nodes.StartAsync("n1");
-        Assert.Contains("and bound is", nodes["n1"].NotVotingReason);
+        Assert.Contains("but the cluster has registered", nodes["n1"].NotVotingReason);
     }
 
     [Fact]
@@ -245,7 +245,7 @@ public sealed class AmnesiaTests
         var starting = nodes.StartAsync("n3");
         await nodes.Log.WaitAsync("Node n3 waits until a majority confirms its stores");
         Assert.False(starting.IsCompleted);
-        Assert.Contains("the others must decide first", nodes["n3"].NotVotingReason);
+        Assert.Contains("waits for the other nodes to accept that store", nodes["n3"].NotVotingReason);
         await nodes.StartAsync("n2");
         await starting;
         Assert.Null(nodes["n3"].NotVotingReason);

@@ -78,7 +78,7 @@ public sealed class ClusterLayoutTests
         Directory.Delete(nodes.DirectoryOf("n4"), recursive: true);
         await nodes.StartAsync("n4");
         // The nodes that answer first may have learned its start, and not the ids of its stores.
-        Assert.Matches("and bound is|start 1 of this node has happened before", nodes["n4"].NotVotingReason);
+        Assert.Matches("but the cluster has registered|start 1 of this node has happened before", nodes["n4"].NotVotingReason);
         Assert.All(nodes.Names, name => Assert.Equal(3, nodes[name].Identity.Acceptors));
         Assert.Single((await nodes.Table("n5").ReadAll()).Members);
 

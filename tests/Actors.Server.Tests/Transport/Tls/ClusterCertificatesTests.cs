@@ -19,7 +19,7 @@ public sealed class ClusterCertificatesTests : IDisposable
         var options = _files.Write(_files.Of(ClusterRole.Node, "n1"));
         Assert.Null(options.ProblemOf("default", ClusterRole.Node, "n1"));
         Assert.Contains(
-            "is of node 'n1', and this is node 'n2'",
+            "belongs to node 'n1', and this is node 'n2'",
             options.ProblemOf("default", ClusterRole.Node, "n2"),
             StringComparison.Ordinal
         );
@@ -30,7 +30,7 @@ public sealed class ClusterCertificatesTests : IDisposable
         );
         Assert.Contains("KeyFile must be given", Problem(options, key: ""), StringComparison.Ordinal);
         Assert.Contains("KeyFile cannot be read", Problem(options, key: "/nowhere"), StringComparison.Ordinal);
-        Assert.Contains("no certificate and its private key", Problem(options, key: options.CertificateFile), StringComparison.Ordinal);
+        Assert.Contains("not a certificate and its private key", Problem(options, key: options.CertificateFile), StringComparison.Ordinal);
         TestCertificates.Trust(options, TestCertificates.NewAuthority());
         Assert.Contains(
             "would be refused by the other processes",
@@ -48,15 +48,15 @@ public sealed class ClusterCertificatesTests : IDisposable
 
     [Theory]
     [InlineData(ClusterRole.Client, ClusterRole.OrleansClient, "'actors certificates orleans-client x' makes such a certificate")]
-    [InlineData(ClusterRole.Client, ClusterRole.Node, "is for nodes, and it is of client 'x'")]
+    [InlineData(ClusterRole.Client, ClusterRole.Node, "is required, and this certificate belongs to client 'x'")]
     [InlineData(ClusterRole.OrleansClient, ClusterRole.Operator, "'actors certificates operator x' makes such a certificate")]
     [InlineData(ClusterRole.Operator, ClusterRole.OrleansClient, "'actors certificates orleans-client x' makes such a certificate")]
-    [InlineData(ClusterRole.Operator, ClusterRole.Node, "is for nodes, and it is of operator 'x'")]
+    [InlineData(ClusterRole.Operator, ClusterRole.Node, "is required, and this certificate belongs to operator 'x'")]
     [InlineData(ClusterRole.Operator, ClusterRole.Operator, null)]
     [InlineData(ClusterRole.Operator, ClusterRole.Client, null)]
     [InlineData(ClusterRole.Node, ClusterRole.Operator, null)]
     [InlineData(ClusterRole.OrleansClient, ClusterRole.Client, null)]
-    [InlineData(ClusterRole.OrleansClient, ClusterRole.Node, "is for nodes, and it is of orleans-client 'x'")]
+    [InlineData(ClusterRole.OrleansClient, ClusterRole.Node, "is required, and this certificate belongs to orleans-client 'x'")]
     [InlineData(ClusterRole.Node, ClusterRole.Client, null)]
     [InlineData(ClusterRole.Node, ClusterRole.OrleansClient, null)]
     public void A_certificate_of_too_small_a_role_is_named(ClusterRole role, ClusterRole least, string? problem)
