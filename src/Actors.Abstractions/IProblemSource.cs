@@ -49,6 +49,7 @@ internal static class ProblemNames
         CleanupBehind = "cleanup-behind",
         CompactionFailed = "compaction-failed",
         CompactionOverdue = "compaction-overdue",
+        ScrubOverdue = "scrub-overdue",
         StateRefused = "state-refused",
         StateUnreadable = "state-unreadable",
         SweepBehind = "sweep-behind",

@@ -52,6 +52,10 @@ public sealed record NodeStatus
     /// <summary>The size of its stores on the disk; null if that is not known.</summary>
     public long? StoreBytes { get; init; }
 
+    /// <summary>When the last scrub began that found all checksums of its stores correct. Null before the first one, and if the node did
+    /// not answer or runs 0.6 or earlier.</summary>
+    public DateTimeOffset? VerifiedAt { get; init; }
+
     /// <summary>How much more its disk can take; null if that is not known.</summary>
     public long? FreeBytes { get; init; }
 

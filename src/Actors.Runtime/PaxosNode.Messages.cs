@@ -15,6 +15,8 @@ internal sealed partial class PaxosNode
     {
         if (_rules.OnRequest(asked) is { } refusal)
             throw new NotVotingException(Name, refusal);
+        if (_settings.OtherDamage?.Invoke() is { } damage && asked.Messages.Count > 0)
+            throw new NotVotingException(Name, damage);
         if (_settings.WhyFull?.Invoke() is { } full && asked.Messages.Any(TakesRoom))
             throw new NotVotingException(Name, full);
         try

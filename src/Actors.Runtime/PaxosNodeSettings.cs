@@ -18,6 +18,7 @@ namespace Actors.Runtime;
 /// <param name="Succession">What changes with the epoch of the layout; null if nothing does.</param>
 /// <param name="Observer">Sees its calls and messages; null for none.</param>
 /// <param name="WhyFull">Tells why its disk takes no more votes, or null if it does. Reads and trims go on meanwhile.</param>
+/// <param name="OtherDamage">Tells of damage to another store of its node, or null if there is none.</param>
 internal sealed record PaxosNodeSettings(
     string Node,
     ClusterLayout Layout,
@@ -29,5 +30,6 @@ internal sealed record PaxosNodeSettings(
     bool Measured = false,
     Succession? Succession = null,
     INodeObserver? Observer = null,
-    Func<string?>? WhyFull = null
+    Func<string?>? WhyFull = null,
+    Func<string?>? OtherDamage = null
 );

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using static Actors.Storage.RocksDb.Native;
 
 namespace Actors.Storage.RocksDb;
@@ -23,12 +22,11 @@ internal sealed partial class Database
     public void Rewrite(ColumnFamily family, KeyRange keys)
     {
         const byte OnceInLastLevel = 3;
-        const string Errors = "rocksdb.background-errors";
-        var (options, errors) = (rocksdb_compactoptions_create(), Property(Errors));
+        var (options, errors) = (rocksdb_compactoptions_create(), BackgroundErrors);
         rocksdb_compactoptions_set_bottommost_level_compaction(options, OnceInLastLevel);
         rocksdb_compact_range_cf_opt(_handle, family.Handle, options, keys.First, keys.First.Length, keys.Last, keys.Last.Length);
         rocksdb_compactoptions_destroy(options);
-        if (Property(Errors) != errors)
+        if (BackgroundErrors != errors)
             throw new IOException("RocksDB could not rewrite its tables: its file LOG says why.");
     }
 
@@ -45,18 +43,7 @@ internal sealed partial class Database
     }
 
     /// <summary>The names of the tables that are in use.</summary>
-    public HashSet<string> Tables()
-    {
-        var files = rocksdb_livefiles(_handle);
-        HashSet<string> names =
-        [
-            .. Enumerable
-                .Range(0, rocksdb_livefiles_count(files))
-                .Select(index => Path.GetFileName(Marshal.PtrToStringUTF8(rocksdb_livefiles_name(files, index))!)),
-        ];
-        rocksdb_livefiles_destroy(files);
-        return names;
-    }
+    public HashSet<string> Tables() => [.. DescribeTables().Select(table => table.Name)];
 
     private void LimitManifest(string bytes, string growthPercent)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using static Actors.Storage.RocksDb.Native;
 
 namespace Actors.Storage.RocksDb;
@@ -26,22 +27,19 @@ internal sealed partial class Database : IDisposable
     /// <param name="options">How to open it; it owns them.</param>
     /// <param name="directory">Where it is.</param>
     /// <param name="families">The options of the registers and of the other family.</param>
+    /// <param name="isReadOnly">Whether its files stay unchanged.</param>
     /// <exception cref="IOException">RocksDB's message.</exception>
-    public Database(nint options, string directory, (nint Registers, nint Meta) families)
+    public Database(nint options, string directory, (nint Registers, nint Meta) families, bool isReadOnly = false)
     {
         _options = options;
         rocksdb_writeoptions_set_sync(_durable, 1);
         var handles = new nint[2];
         nint error = 0;
-        _handle = rocksdb_open_column_families(
-            options,
-            directory,
-            handles.Length,
-            ["default", DatabaseSettings.MetaFamily],
-            [families.Registers, families.Meta],
-            handles,
-            ref error
-        );
+        string[] names = ["default", DatabaseSettings.MetaFamily];
+        nint[] settings = [families.Registers, families.Meta];
+        _handle = isReadOnly
+            ? rocksdb_open_for_read_only_column_families(options, directory, names.Length, names, settings, handles, 0, ref error)
+            : rocksdb_open_column_families(options, directory, names.Length, names, settings, handles, ref error);
         rocksdb_options_destroy(families.Registers);
         rocksdb_options_destroy(families.Meta);
         if (error != 0)
@@ -56,6 +54,9 @@ internal sealed partial class Database : IDisposable
 
     /// <summary>What RocksDB counts, if it was told to.</summary>
     public string Statistics => TakeText(rocksdb_options_statistics_get_string(_options));
+
+    /// <summary>About how many registers there are.</summary>
+    public long EstimatedCount => long.Parse(Property("rocksdb.estimate-num-keys"), CultureInfo.InvariantCulture);
 
     /// <summary>The number of the last change.</summary>
     public ulong Sequence => rocksdb_get_latest_sequence_number(_handle);
@@ -102,8 +103,13 @@ internal sealed partial class Database : IDisposable
         Require(error);
     }
 
-    public RecordIterator Iterate(ColumnFamily family, Snapshot? frozen = null, byte[]? first = null, byte[]? end = null) =>
-        new(_handle, family, frozen, first, end);
+    public RecordIterator Iterate(
+        ColumnFamily family,
+        Snapshot? frozen = null,
+        byte[]? first = null,
+        byte[]? end = null,
+        Predicate<long>? tables = null
+    ) => new(_handle, family, frozen, first, end, tables);
 
     public string Property(string name) => TakeText(rocksdb_property_value(_handle, name));
 

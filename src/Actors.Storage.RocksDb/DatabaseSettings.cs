@@ -19,6 +19,7 @@ internal static class DatabaseSettings
 
     // Values of RocksDB's enumerations.
     private const int AbsoluteConsistency = 1,
+        SkipCorruptedRecords = 3,
         Warnings = 2,
         PartitionedIndex = 2,
         ReadsOnly = 0,
@@ -47,9 +48,23 @@ internal static class DatabaseSettings
         rocksdb_options_set_track_and_verify_wals_in_manifest(settings, 1);
         // Everything read after opening must be on disk, not only in the page cache of a disk whose last sync failed.
         rocksdb_options_set_avoid_flush_during_recovery(settings, 0);
+        // The manifest keeps a checksum of each new table, so that a scrub covers every byte, and bypasses the block cache.
+        var checksums = rocksdb_file_checksum_gen_crc32c_factory_create();
+        rocksdb_options_set_file_checksum_gen_factory(settings, checksums);
+        rocksdb_file_checksum_gen_factory_destroy(checksums);
         PaceCompactions(settings);
         if (options.CollectStatistics)
             rocksdb_options_enable_statistics(settings);
+        return settings;
+    }
+
+    /// <summary>Opens a database although tables or batches are missing. Never for a store that votes.</summary>
+    internal static nint Lenient()
+    {
+        var settings = Of(new(), create: false);
+        rocksdb_options_set_paranoid_checks(settings, 0);
+        rocksdb_options_set_skip_stats_update_on_db_open(settings, 1);
+        rocksdb_options_set_wal_recovery_mode(settings, SkipCorruptedRecords);
         return settings;
     }
 
@@ -76,7 +91,8 @@ internal static class DatabaseSettings
         return settings;
     }
 
-    internal static nint Meta()
+    /// <summary>A family without cache and filters. Its tables open even if a filter or a part of an index is damaged.</summary>
+    internal static nint Plain()
     {
         var table = rocksdb_block_based_options_create();
         rocksdb_block_based_options_set_no_block_cache(table, 1);

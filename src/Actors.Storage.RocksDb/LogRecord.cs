@@ -36,11 +36,44 @@ internal static class LogRecord
     /// <summary>The checksum of a record's type and content.</summary>
     internal static uint Checksum(ReadOnlySpan<byte> typeAndContent) => Masked(Crc32C(typeAndContent));
 
+    /// <summary>How many bytes of a part of a log are whole records and padding. The part begins with a block.</summary>
+    internal static int WholeLength(ReadOnlySpan<byte> blocks)
+    {
+        for (var offset = 0; offset < blocks.Length; )
+        {
+            var left = BlockBytes - (offset % BlockBytes);
+            if ((left < HeaderBytes ? left : Length(blocks[offset..Math.Min(blocks.Length, offset + left)])) is not { } length)
+                return offset;
+            offset += length;
+        }
+        return blocks.Length;
+    }
+
+    /// <summary>Appends the records of a batch, or of an entry of a manifest.</summary>
+    internal static void Append(Stream log, ReadOnlySpan<byte> content)
+    {
+        for (var isFirst = true; !content.IsEmpty; isFirst = false)
+        {
+            if (Left() < HeaderBytes)
+                log.Write(new byte[Left()]);
+            var part = content[..Math.Min(content.Length, Left() - HeaderBytes)];
+            content = content[part.Length..];
+            byte[] record = [.. new byte[HeaderBytes], .. part];
+            record[6] = content.IsEmpty ? (isFirst ? Full : LastPart) : (isFirst ? FirstPart : MiddlePart);
+            BinaryPrimitives.WriteUInt16LittleEndian(record.AsSpan(4), (ushort)part.Length);
+            BinaryPrimitives.WriteUInt32LittleEndian(record, Checksum(record.AsSpan(6)));
+            log.Write(record);
+        }
+
+        int Left() => BlockBytes - (int)(log.Position % BlockBytes);
+    }
+
     private static uint Masked(uint crc) => BitOperations.RotateRight(crc, 15) + 0xa282ead8;
 
-    private static uint Crc32C(ReadOnlySpan<byte> bytes)
+    /// <summary>Continues the checksum of the bytes before.</summary>
+    internal static uint Crc32C(ReadOnlySpan<byte> bytes, uint before = 0)
     {
-        var crc = uint.MaxValue;
+        var crc = ~before;
         for (; bytes.Length >= sizeof(ulong); bytes = bytes[sizeof(ulong)..])
             crc = BitOperations.Crc32C(crc, BinaryPrimitives.ReadUInt64LittleEndian(bytes));
         foreach (var value in bytes)

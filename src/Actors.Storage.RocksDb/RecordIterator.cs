@@ -16,8 +16,11 @@ internal sealed class RecordIterator : IDisposable
     /// <param name="frozen">The state to read; null for the present one.</param>
     /// <param name="first">The key before which it ends, so that it passes no deleted records there; null for none.</param>
     /// <param name="end">The key at which it ends, for the same reason; null for none.</param>
-    public RecordIterator(nint database, ColumnFamily family, Snapshot? frozen, byte[]? first, byte[]? end)
+    /// <param name="tables">Whether it reads the table with a number; null for all tables.</param>
+    public unsafe RecordIterator(nint database, ColumnFamily family, Snapshot? frozen, byte[]? first, byte[]? end, Predicate<long>? tables)
     {
+        if (tables is not null)
+            rocksdb_readoptions_set_table_filter(_options, GCHandle.ToIntPtr(GCHandle.Alloc(tables)), &Release, &Includes);
         if (end is not null)
             rocksdb_readoptions_set_iterate_upper_bound(_options, _end = Pin(end), end.Length);
         if (first is not null)
@@ -35,7 +38,7 @@ internal sealed class RecordIterator : IDisposable
         _handle = rocksdb_create_iterator_cf(database, _options, family.Handle);
     }
 
-    /// <summary>Whether it is at a record. At damage it is not, as at the end: see <see cref="RequireReadable"/>.</summary>
+    /// <summary>Whether it is at a record. At damage it is not, as at the end: see <see cref="FindError"/>.</summary>
     public bool IsValid => rocksdb_iter_valid(_handle) != 0;
 
     /// <summary>The present key, until the next move.</summary>
@@ -56,12 +59,12 @@ internal sealed class RecordIterator : IDisposable
 
     public void Previous() => rocksdb_iter_prev(_handle);
 
-    /// <exception cref="IOException">It has ended at damage.</exception>
-    public void RequireReadable()
+    /// <summary>RocksDB's message if the iterator has ended at damage; otherwise null.</summary>
+    public string? FindError()
     {
         nint error = 0;
         rocksdb_iter_get_error(_handle, ref error);
-        Require(error);
+        return error == 0 ? null : TakeText(error);
     }
 
     public void Dispose()
@@ -74,6 +77,13 @@ internal sealed class RecordIterator : IDisposable
         Marshal.FreeHGlobal(_end);
         _handle = 0;
     }
+
+    [UnmanagedCallersOnly]
+    private static byte Includes(nint tables, nint properties) =>
+        Convert.ToByte(((Predicate<long>)GCHandle.FromIntPtr(tables).Target!)(rocksdb_table_properties_orig_file_number(properties)));
+
+    [UnmanagedCallersOnly]
+    private static void Release(nint tables) => GCHandle.FromIntPtr(tables).Free();
 
     /// <summary>RocksDB keeps the pointer to a bound.</summary>
     private static nint Pin(byte[] key)

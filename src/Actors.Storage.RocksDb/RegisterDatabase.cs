@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
@@ -8,13 +7,11 @@ namespace Actors.Storage.RocksDb;
 /// <summary>An open database. All reads, writes and checks go through it.</summary>
 internal sealed class RegisterDatabase : IDisposable
 {
-    private const string CountProperty = "rocksdb.estimate-num-keys";
-
     /// <summary>A slot of this size is probably a part of a larger value, and so not the last one.</summary>
     private const int PartBytesMin = RegisterValue.PartBytes;
 
     private readonly Database _database;
-    private readonly string _directory;
+    private readonly StoreDirectory _directory;
     private readonly Lock _writing = new();
 
     // Each with the count of deletions before it.
@@ -24,7 +21,7 @@ internal sealed class RegisterDatabase : IDisposable
         _log;
     private bool _isBegun;
 
-    private RegisterDatabase(Database database, string directory) =>
+    private RegisterDatabase(Database database, StoreDirectory directory) =>
         (_database, _directory, _log) = (database, directory, database.CurrentLog());
 
     /// <summary>Opens the database. All that is read afterwards is on disk, because RocksDB first moves the write-ahead log
@@ -35,13 +32,14 @@ internal sealed class RegisterDatabase : IDisposable
         Database? database = null;
         try
         {
+            DamageMark.RequireMendedManifest(directory);
             WriteAheadLog.EndAtHole(directory);
             database = new Database(
                 DatabaseSettings.Of(options, create: directory.IsCreating),
                 directory.Database,
-                (DatabaseSettings.Registers(options), DatabaseSettings.Meta())
+                (DatabaseSettings.Registers(options), DatabaseSettings.Plain())
             );
-            return new RegisterDatabase(database, directory.Path);
+            return new RegisterDatabase(database, directory);
         }
         // On Windows a tool of RocksDB holds the log too, and not only the file LOCK.
         catch (IOException exception)
@@ -67,7 +65,7 @@ internal sealed class RegisterDatabase : IDisposable
     internal string Statistics => _database.Statistics;
 
     /// <exception cref="StoreException">The record is damaged.</exception>
-    internal long ReadSequence() => GetMeta(StoreSequence.Key) is { } record ? StoreSequence.FromRecord(record, _directory) : 0;
+    internal long ReadSequence() => GetMeta(StoreSequence.Key) is { } record ? StoreSequence.FromRecord(record, _directory.Path) : 0;
 
     /// <inheritdoc cref="IRegisterStore.Read"/>
     internal AcceptorState Read(RegisterKey key, Snapshot? frozen = null)
@@ -75,7 +73,7 @@ internal sealed class RegisterDatabase : IDisposable
         Span<byte> buffer = stackalloc byte[RegisterKey.MaxBytes];
         var name = RegisterRecord.Key(key, buffer);
         using var record = Get(name, _database.Registers, frozen);
-        return record.Exists ? RegisterRecord.Read(name, record.Bytes, _directory) : AcceptorState.Initial;
+        return record.Exists ? Decode(name, record.Bytes) : AcceptorState.Initial;
     }
 
     /// <summary>The last slot of a log that has a proposal, from one on. Other registers may have names between the slots.</summary>
@@ -103,11 +101,11 @@ internal sealed class RegisterDatabase : IDisposable
     private LastSlot? SlotAt(RecordIterator records, string log) =>
         SlotKey.TrySplit(RegisterKey.FromUtf8(records.Key), out var name, out var slot)
         && name.SequenceEqual(log)
-        && RegisterRecord.Read(records.Key, records.Value, _directory) is { Held: not null } state
+        && Decode(records.Key, records.Value) is { Held: not null } state
             ? new(slot, state)
             : null;
 
-    internal StoreMeta? ReadMeta() => GetMeta(StoreMeta.Key) is { } record ? StoreMeta.FromRecord(record, _directory) : null;
+    internal StoreMeta? ReadMeta() => GetMeta(StoreMeta.Key) is { } record ? StoreMeta.FromRecord(record, _directory.Path) : null;
 
     internal void WriteMeta(StoreMeta meta)
     {
@@ -120,8 +118,52 @@ internal sealed class RegisterDatabase : IDisposable
     /// if there is none.</summary>
     internal Exception? Failure => Volatile.Read(ref _failure);
 
-    /// <summary>Ends all use of the database.</summary>
-    internal void Fail(Exception failure) => Volatile.Write(ref _failure, failure);
+    /// <summary>Ends all use of the database because a file cannot be read, and leaves a <see cref="DamageMark"/>.</summary>
+    /// <param name="cause">What the reader has met.</param>
+    /// <param name="file">The name of the file; null for the table that the cause names.</param>
+    internal StoreException FailUnreadable(IOException cause, string? file = null)
+    {
+        var failure = new StoreException(
+            $"The store at '{_directory.Path}' cannot be read: {cause.Message.TrimEnd('.')}. {StoreAdvice.For(cause)}",
+            cause
+        );
+        DamageMark.Write(_directory, DamageMark.PlaceOf(file ?? Table.NameIn(cause.Message)));
+        Fail(failure);
+        return failure;
+    }
+
+    /// <summary>Ends all use of the database if a compaction has met damage. Other failures wait for the next write.</summary>
+    internal void CheckBackgroundWork()
+    {
+        try
+        {
+            if (Failure is null && _database.BackgroundErrors > 0)
+                _database.RequireWritable();
+        }
+        catch (IOException exception)
+        {
+            FailIfTableIsLost(exception);
+        }
+    }
+
+    /// <summary>A write-ahead log up to the end of a batch.</summary>
+    internal StoreFile WrittenPartOf(string log)
+    {
+        lock (_writing)
+            return StoreFile.At(log);
+    }
+
+    private void FailIfTableIsLost(Exception refusal)
+    {
+        if (
+            refusal is IOException cause
+            && StoreAdvice.IsLoss(cause)
+            && (StoreAdvice.For(cause) is StoreAdvice.Damaged || Table.NameIn(cause.Message) is not null)
+        )
+            FailUnreadable(cause);
+    }
+
+    private void Fail(Exception failure) => Interlocked.CompareExchange(ref _failure, failure, null);
 
     internal void Write(WriteBatch batch, bool durable)
     {
@@ -136,6 +178,7 @@ internal sealed class RegisterDatabase : IDisposable
             }
             catch (Exception exception)
             {
+                FailIfTableIsLost(exception);
                 Fail(exception);
                 throw;
             }
@@ -220,7 +263,7 @@ internal sealed class RegisterDatabase : IDisposable
         using var marks = _database.Iterate(Meta);
         for (marks.Seek(SweepMark.Prefix); marks.IsValid && marks.Key.StartsWith(SweepMark.Prefix); marks.Next())
         {
-            var first = SweepMark.FromRecord(marks.Key, marks.Value, _directory);
+            var first = SweepMark.FromRecord(marks.Key, marks.Value, _directory.Path);
             if (TrimmedSlot.FloorOf(Read(first.FloorKey)) is > 0 and var floor)
                 ranges.Add((first, new SlotKey(first.Log, floor)));
         }
@@ -279,15 +322,11 @@ internal sealed class RegisterDatabase : IDisposable
         {
             var name = records.Key;
             var record = records.Value;
-            page.Add(new(RegisterKey.FromUtf8(name), RegisterRecord.Read(name, record, _directory)));
+            page.Add(new(RegisterKey.FromUtf8(name), Decode(name, record)));
             bytes += name.Length + record.Length;
         }
         RequireReadable(records);
-        return new StorePage(
-            page,
-            records.IsValid ? page[^1].Key : null,
-            long.Parse(_database.Property(CountProperty), CultureInfo.InvariantCulture)
-        );
+        return new StorePage(page, records.IsValid ? page[^1].Key : null, _database.EstimatedCount);
     }
 
     /// <inheritdoc cref="IRegisterStore.CompareRanges"/>
@@ -330,23 +369,28 @@ internal sealed class RegisterDatabase : IDisposable
         }
         catch (IOException exception)
         {
-            throw Unreadable(exception);
+            throw FailUnreadable(exception);
         }
     }
 
+    /// <summary>An iterator that has met damage looks as if it were at the end.</summary>
     private void RequireReadable(RecordIterator records)
+    {
+        if (records.FindError() is { } error)
+            throw FailUnreadable(new IOException(error));
+    }
+
+    private AcceptorState Decode(ReadOnlySpan<byte> key, ReadOnlySpan<byte> record)
     {
         try
         {
-            // An iterator that has met damage looks as if it were at the end.
-            records.RequireReadable();
+            return RegisterRecord.Read(key, record, _directory.Path);
         }
-        catch (IOException exception)
+        catch (StoreException failure)
         {
-            throw Unreadable(exception);
+            DamageMark.Write(_directory, Encoding.UTF8.GetString(key));
+            Fail(failure);
+            throw;
         }
     }
-
-    private StoreException Unreadable(IOException exception) =>
-        new($"The store at '{_directory}' cannot be read: {exception.Message} {StoreAdvice.For(exception)}", exception);
 }

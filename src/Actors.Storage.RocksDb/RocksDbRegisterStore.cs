@@ -27,7 +27,7 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     private StoreMeta _meta;
     private RegisterDatabase? _database;
     private SlotSweep? _sweep;
-    private StoreVerification? _verification;
+    private volatile StoreVerification _verification;
     private volatile StoreCompaction _compaction;
     private volatile Exception? _failure;
     private bool _disposed;
@@ -45,7 +45,11 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     public long Sequence { get; private set; }
 
     /// <inheritdoc/>
-    public Exception? Failure => _failure ?? Volatile.Read(ref _database)?.Failure;
+    public Exception? Failure =>
+        (_failure ?? Volatile.Read(ref _database)?.Failure) is { } failure ? StoreAdvice.WithCommand(failure, _meta.Node) ?? failure : null;
+
+    /// <summary>The message of <see cref="Failure"/> if the store is damaged; otherwise null.</summary>
+    internal string? Damage => Failure?.Message is var message && StoreAdvice.ReportsDamage(message) ? message : null;
 
     /// <inheritdoc/>
     public long? SizeBytes => _directory.SizeOf(_ => true);
@@ -53,8 +57,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     /// <summary>Completes when all slots forgotten so far are deleted and their space is freed.</summary>
     internal Task Sweeping => _sweep!.Running;
 
-    /// <summary>Completes when all registers are verified, or damage is found.</summary>
-    internal Task Verifying => _verification!.Running;
+    /// <summary>Scrubs the store. Each opening has its own.</summary>
+    internal StoreVerification Verification => _verification;
 
     /// <summary>Removes deleted registers from its files. Each opening has its own.</summary>
     internal StoreCompaction Compaction => _compaction;
@@ -78,24 +82,6 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         ArgumentOutOfRangeException.ThrowIfGreaterThan(Encoding.UTF8.GetByteCount(node), RegisterKey.MaxBytes, nameof(node));
         options ??= new RocksDbStoreOptions();
         options.Validate();
-        return OpenAny(directory, node, options);
-    }
-
-    /// <summary>Opens the store in <paramref name="directory"/>, whichever node it belongs to. It must exist. Its records are verified when
-    /// they are read.</summary>
-    /// <exception cref="StoreException">The store is in use, damaged, of an unknown format or not accessible, or there is none.</exception>
-    internal static RocksDbRegisterStore OpenExisting(string directory)
-    {
-        ArgumentException.ThrowIfNullOrEmpty(directory);
-        return StoreDirectory.HasDatabase(directory)
-            ? OpenAny(directory, null, new RocksDbStoreOptions { VerifyOnOpen = false })
-            : throw new StoreException(
-                $"There is no store of registers in '{Path.GetFullPath(directory)}'. Name the directory of a node's store."
-            );
-    }
-
-    private static RocksDbRegisterStore OpenAny(string directory, string? node, RocksDbStoreOptions options)
-    {
         var held = StoreDirectory.Acquire(directory);
         RegisterDatabase? database = null;
         try
@@ -103,50 +89,45 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             (database, var meta) = StoreOpening.Run(held, node, options);
             return new RocksDbRegisterStore(held, options, database, meta);
         }
-        catch
+        catch (Exception exception)
         {
             database?.Dispose();
             held.Dispose();
+            if (StoreAdvice.WithCommand(exception, node) is { } damage)
+                throw damage;
             throw;
         }
     }
 
     /// <inheritdoc/>
-    public AcceptorState Read(RegisterKey key) => Read(key, key, static (database, key) => database.Read(key));
+    public AcceptorState Read(RegisterKey key) => Read(key, static (database, key) => database.Read(key));
 
     /// <inheritdoc/>
     public StorePage ReadPage(RegisterKey? after, int bytesMax) =>
-        Read(after, (after, bytesMax), static (database, page) => database.ReadPage(page.after, page.bytesMax));
+        Read((after, bytesMax), static (database, page) => database.ReadPage(page.after, page.bytesMax));
 
     /// <inheritdoc/>
     public double? CompareRanges(string first, string middle, string end) =>
-        Read(null, (first, middle, end), static (database, keys) => database.CompareRanges(keys.first, keys.middle, keys.end));
+        Read((first, middle, end), static (database, keys) => database.CompareRanges(keys.first, keys.middle, keys.end));
 
     StorePage IRegisterStore.ReadPageBefore(byte[] end, RegisterKey? after, int bytesMax) =>
-        Read(after, (after, bytesMax, end), static (database, page) => database.ReadPage(page.after, page.bytesMax, end: page.end));
+        Read((after, bytesMax, end), static (database, page) => database.ReadPage(page.after, page.bytesMax, end: page.end));
 
-    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) =>
-        Read(floor.Key, floor, static (database, floor) => database.FindLastSlot(floor));
+    LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => Read(floor, static (database, floor) => database.FindLastSlot(floor));
 
-    /// <summary>Reads a part of the database, and closes the store if that is damaged or unreadable.</summary>
-    /// <param name="key">The part, as <see cref="StoreVerification.Close"/> names it.</param>
+    /// <summary>Reads a part of the database, which closes if that part is damaged or unreadable.</summary>
     /// <param name="part">The part, for the reader.</param>
     /// <param name="read">Reads it. Without a closure, because votes wait for it.</param>
-    private TResult Read<TPart, TResult>(RegisterKey? key, TPart part, Func<RegisterDatabase, TPart, TResult> read)
+    private TResult Read<TPart, TResult>(TPart part, Func<RegisterDatabase, TPart, TResult> read)
     {
         _gate.EnterReadLock();
         try
         {
-            var database = Database;
-            try
-            {
-                return read(database, part);
-            }
-            catch (StoreException exception)
-            {
-                StoreVerification.Close(_directory, database, key, exception);
-                throw;
-            }
+            return read(Database, part);
+        }
+        catch (StoreException exception) when (StoreAdvice.WithCommand(exception, _meta.Node) is { } damage)
+        {
+            throw damage;
         }
         finally
         {
@@ -289,6 +270,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         try
         {
             ObjectDisposedException.ThrowIf(_disposed, this);
+            // The store must not look healthy while it is being reopened.
+            _failure = Failure;
             Close();
             var (database, meta) = StoreOpening.RunAgain(_directory, _meta, _options);
             Use(database, meta);
@@ -297,6 +280,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         catch (Exception exception) when (!_disposed)
         {
             _failure = exception;
+            if (Damage is not null)
+                throw Failure!;
             throw;
         }
         finally
@@ -332,24 +317,23 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         writes.Put(name, RegisterRecord.Write(name, state, _record));
     }
 
-    [MemberNotNull(nameof(_meta), nameof(_compaction))]
+    [MemberNotNull(nameof(_meta), nameof(_compaction), nameof(_verification))]
     private void Use(RegisterDatabase database, StoreMeta meta)
     {
         (_database, _meta) = (database, meta);
         Sequence = database.ReadSequence();
         _sweep = new SlotSweep(database);
         _compaction = new StoreCompaction(_directory, database, _sweep);
-        if (_options.VerifyOnOpen)
-            _verification = new StoreVerification(_directory, database);
+        _verification = new StoreVerification(_directory, database, scrubsNow: _options.VerifyOnOpen);
     }
 
     private void Close()
     {
         _compaction.Dispose();
-        _verification?.Dispose();
+        _verification.Dispose();
         _sweep?.Dispose();
         _database?.Dispose();
-        (_verification, _sweep, _database) = (null, null, null);
+        (_sweep, _database) = (null, null);
     }
 
     private RegisterDatabase Database
@@ -426,6 +410,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             }
             catch (Exception exception)
             {
+                if (Damage is not null)
+                    throw Failure!;
                 _failure = exception;
                 throw new StoreException(
                     $"Writing to the store at '{_directory.Path}' failed, and its outcome is unknown: {exception.Message} "

@@ -27,8 +27,8 @@ public sealed record RocksDbStoreOptions
     public bool Compress { get; init; } = true;
 
     /// <summary>Whether to verify all checksums in the background after the start. Default: true.</summary>
-    /// <remarks>If it finds damage, it closes, and is not opened again. Without this, only the <see cref="RocksDbRegisterStore.Read"/> of a
-    /// damaged register finds the damage.</remarks>
+    /// <remarks>Damage closes the store, even while other nodes are down. In a silo, set this option to false: the node then verifies the
+    /// store in its turn.</remarks>
     public bool VerifyOnOpen { get; init; } = true;
 
     internal bool CollectStatistics { get; init; }

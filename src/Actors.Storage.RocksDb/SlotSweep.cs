@@ -112,8 +112,8 @@ internal sealed class SlotSweep : IDisposable
         }
         catch (Exception)
         {
-            // The sweep was stopped, or a write failed and closed the store, or a record is unreadable, which its reader will notice. The
-            // marks remain for the next opening, and closing the store must not fail because of this.
+            // The sweep was stopped, or a failed read or write has closed the store. The marks remain for the next opening, and closing
+            // the store must not fail because of this.
             lock (_lock)
                 _isRunning = false;
         }

@@ -1,12 +1,17 @@
+using Actors.Protocol.Node;
+
 namespace Actors.Storage.RocksDb;
 
 /// <summary>What the messages of refusals advise: one text for each cause.</summary>
 internal static class StoreAdvice
 {
+    /// <summary>How RocksDB begins a message about damage.</summary>
+    internal const string Corruption = "Corruption: ";
+
     internal const string Damaged =
-        "Do not repair it: it may have forgotten promises. In a cluster of one node, restore a backup into an empty data directory. "
-        + "In a larger cluster, the other nodes go on, and refuse an empty or older store: replace this node, or put back an undamaged "
-        + "copy of this very store, made after its node last stopped.";
+        "A damaged store never votes, because it may have forgotten promises. Stop the node, and move its data directory aside. "
+        + "If no majority of the nodes is left, as in a cluster of one, restore a backup, or salvage that directory with 'actors recover'. "
+        + "Otherwise start the node with an empty data directory, and rebuild the node from the others.";
 
     internal const string Missing =
         "Put back the files that are missing, as they were when the node stopped. If they are lost, the store is damaged. " + Damaged;
@@ -39,7 +44,7 @@ internal static class StoreAdvice
     [
         ("No such file or directory", Missing),
         ("does not exist", Missing),
-        ("Corruption: ", Damaged),
+        (Corruption, Damaged),
         ("No space left on device", Full),
         ("not enough space", Full),
         ("Disk quota exceeded", Full),
@@ -54,12 +59,27 @@ internal static class StoreAdvice
         ("I/O device error", Failing),
     ];
 
+    /// <summary>Whether a failed read means that data is lost, rather than that the process lacks a right or a resource.</summary>
+    internal static bool IsLoss(Exception failure) => For(failure) is Damaged or Missing or Failing;
+
+    /// <summary>Whether a message reports a damaged store.</summary>
+    internal static bool ReportsDamage(string? message) => message?.Contains(Damaged, StringComparison.Ordinal) == true;
+
+    /// <summary>Adds the command that rebuilds the node to a failure that ends with <see cref="Damaged"/>.</summary>
+    /// <returns>Null for any other failure.</returns>
+    internal static StoreException? WithCommand(Exception? failure, string node) =>
+        failure?.Message.EndsWith(Damaged, StringComparison.Ordinal) == true
+            ? new($"{failure.Message} The command for that is 'actors replace {node}'.", failure.InnerException)
+            : null;
+
     /// <summary>The advice for a failure of the operating system or of RocksDB. Only their messages tell the cause.</summary>
     internal static string For(Exception failure)
     {
         // Its message names files that were not found, but none of them is of the store.
         if (failure is DllNotFoundException or BadImageFormatException)
             return NoLibrary;
+        if (failure is FileNotFoundException)
+            return Missing;
         foreach (var (sign, advice) in Causes)
             if (failure.Message.Contains(sign, StringComparison.OrdinalIgnoreCase))
                 return advice;

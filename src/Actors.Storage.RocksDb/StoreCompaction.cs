@@ -19,7 +19,7 @@ internal sealed partial class StoreCompaction(StoreDirectory directory, Register
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _stopping = new();
     private Task _running = Task.CompletedTask;
-    private DateTimeOffset? _cleanAt = CompactionMark.Read(database);
+    private DateTimeOffset? _cleanAt = TimeMark.Compacted.Read(database);
     private volatile string? _doing;
 
     /// <summary>What was deleted before this time is in no file; null if that is not known.</summary>
@@ -74,7 +74,9 @@ internal sealed partial class StoreCompaction(StoreDirectory directory, Register
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new StoreException($"The store at '{directory.Path}' cannot be compacted: {exception.Message}", exception);
+            database.CheckBackgroundWork();
+            var cause = database.Failure ?? exception;
+            throw new StoreException($"The store at '{directory.Path}' cannot be compacted: {cause.Message}", cause);
         }
         finally
         {
@@ -153,7 +155,7 @@ internal sealed partial class StoreCompaction(StoreDirectory directory, Register
     {
         if (database.Failure is { } failure)
             throw new IOException(failure.Message, failure);
-        CompactionMark.Write(database, cleanAt);
+        TimeMark.Compacted.Write(database, cleanAt);
         lock (_lock)
             _cleanAt = cleanAt;
     }

@@ -3,7 +3,7 @@ using Actors.Protocol.Node;
 namespace Actors.Storage.RocksDb;
 
 /// <summary>The directory of a store, held by one process. It contains <c>lock</c>, <c>rocksdb/</c>, and <c>creating</c> while the database
-/// is being created, until its meta record is on disk. If <see cref="StoreVerification"/> has found damage, there is also
+/// is being created, until its meta record is on disk. If damage was found, there is also
 /// <c>damaged</c>.</summary>
 internal sealed class StoreDirectory : IDisposable
 {
@@ -20,8 +20,7 @@ internal sealed class StoreDirectory : IDisposable
 
     internal string Database => System.IO.Path.Combine(Path, DatabaseName);
 
-    /// <summary>A file that names a register which is damaged, or after which the damage begins; empty if it begins with the first
-    /// one.</summary>
+    /// <summary>The file of the <see cref="DamageMark"/>.</summary>
     internal string Damage => System.IO.Path.Combine(Path, DamageName);
 
     private string Marker => System.IO.Path.Combine(Path, MarkerName);

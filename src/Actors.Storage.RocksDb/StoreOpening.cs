@@ -5,14 +5,11 @@ namespace Actors.Storage.RocksDb;
 /// <summary>Opens a store, and checks its node and its id.</summary>
 internal static class StoreOpening
 {
-    /// <param name="directory">The directory.</param>
-    /// <param name="node">The node that the store must belong to; null for any, if the store exists.</param>
-    /// <param name="options">The options.</param>
-    internal static (RegisterDatabase Database, StoreMeta Meta) Run(StoreDirectory directory, string? node, RocksDbStoreOptions options) =>
+    internal static (RegisterDatabase Database, StoreMeta Meta) Run(StoreDirectory directory, string node, RocksDbStoreOptions options) =>
         Checked(directory, options, database =>
         {
             var meta = database.ReadMeta() ?? Create(directory, database, node);
-            if (node is not null && meta.Node != node)
+            if (meta.Node != node)
                 throw new StoreException(
                     $"The store at '{directory.Path}' belongs to node '{meta.Node}', not to '{node}'. "
                         + "Give each node a directory of its own, and never a copy."
@@ -48,7 +45,7 @@ internal static class StoreOpening
         {
             database = RegisterDatabase.Open(directory, options);
             var meta = check(database);
-            StoreVerification.RequireMended(directory, database);
+            DamageMark.RemoveIfMended(directory, database);
             return (database, meta);
         }
         catch (Exception exception)
@@ -57,15 +54,15 @@ internal static class StoreOpening
             if (exception is StoreException)
                 throw;
             throw new StoreException(
-                $"The store at '{directory.Path}' cannot be opened: {exception.Message} {StoreAdvice.For(exception)}",
+                $"The store at '{directory.Path}' cannot be opened: {exception.Message.TrimEnd('.')}. {StoreAdvice.For(exception)}",
                 exception
             );
         }
     }
 
-    private static StoreMeta Create(StoreDirectory directory, RegisterDatabase database, string? node)
+    private static StoreMeta Create(StoreDirectory directory, RegisterDatabase database, string node)
     {
-        if (!directory.IsCreating || node is null)
+        if (!directory.IsCreating)
             throw new StoreException(
                 $"The database at '{directory.Path}' has no record that names it: it is no register store, or damaged. "
                     + StoreAdvice.Damaged

@@ -4,72 +4,173 @@ using Actors.Protocol.Register;
 
 namespace Actors.Storage.RocksDb;
 
+/// <summary>Waits until a scrub may take its next step.</summary>
+/// <param name="closesStore">Whether that step closes the store, so that an earlier permission is not enough.</param>
+/// <param name="cancellationToken">Ends the wait.</param>
+internal delegate Task ScrubPermit(bool closesStore, CancellationToken cancellationToken);
+
 /// <summary>
-/// Reads all registers of an open store in the background and verifies their checksums, so that damage is found before a caller needs the
-/// register. Votes do not wait for this: every read of a register verifies its checksum too, so no answer rests on a damaged record.
+/// Finds damage in an open store before a caller needs the data, and closes the store. A scrub verifies the files, then the registers.
+/// Votes do not wait for it: every read of a register verifies its checksum too, so no answer rests on a damaged record.
 /// </summary>
-/// <remarks>
-/// If a part of the store cannot be read, by the verification or by a caller, the store closes. A file in its directory names the place,
-/// and the store is not opened again before this place can be read.
-/// </remarks>
 internal sealed class StoreVerification : IDisposable
 {
-    private const int PageBytes = 64 * 1024;
+    public const int PageBytes = 64 * 1024;
 
-    /// <summary>How long to pause after a page, in times of what its reading took. It leaves the disk and the processor to votes.</summary>
+    /// <summary>How long to pause after a step, in times of what the step took. It leaves the disk and the processor to votes.</summary>
     private const int PauseFactor = 9;
 
-    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(1),
+        PauseMax = TimeSpan.FromSeconds(1),
+        WatchInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly StoreDirectory _directory;
     private readonly RegisterDatabase _database;
     private readonly CancellationTokenSource _stopping = new();
+    private readonly Lock _lock = new();
+    private readonly Timer _watch;
+    private DateTimeOffset? _verifiedAt;
 
-    public StoreVerification(StoreDirectory directory, RegisterDatabase database)
+    public StoreVerification(StoreDirectory directory, RegisterDatabase database, bool scrubsNow)
     {
-        (_directory, _database) = (directory, database);
-        Running = Task.Run(RunAsync);
+        (_directory, _database, _verifiedAt) = (directory, database, TimeMark.Verified.Read(database));
+        _watch = new(_ => WatchCompactions(), null, WatchInterval, WatchInterval);
+        if (scrubsNow)
+            _ = ScrubAsync(now: null, static (_, _) => Task.CompletedTask);
     }
 
-    /// <summary>Completes when everything is verified, when damage is found, or when the verification is stopped.</summary>
-    public Task Running { get; }
+    /// <summary>Completes when the scrubs so far have ended, with any result.</summary>
+    public Task Running { get; private set; } = Task.CompletedTask;
 
-    /// <summary>Refuses a store in which damage was found before, if it is still there.</summary>
-    /// <exception cref="StoreException">The place cannot be read.</exception>
-    public static void RequireMended(StoreDirectory directory, RegisterDatabase database)
+    /// <summary>When the last complete scrub began; null if none is recorded.</summary>
+    public DateTimeOffset? VerifiedAt
     {
-        if (!File.Exists(directory.Damage))
-            return;
-        RegisterKey? key = File.ReadAllText(directory.Damage) is { Length: > 0 } name ? new RegisterKey(name) : null;
-        if (key is { } damaged)
-            database.Read(damaged);
-        database.ReadPage(key, PageBytes);
-        File.Delete(directory.Damage);
-    }
-
-    /// <summary>Closes a store of which a part cannot be read.</summary>
-    /// <param name="directory">Its directory.</param>
-    /// <param name="database">Its database.</param>
-    /// <param name="key">The register that is damaged, or after which the damage begins; null for the first one.</param>
-    /// <param name="failure">What the reader has met.</param>
-    public static void Close(StoreDirectory directory, RegisterDatabase database, RegisterKey? key, Exception failure)
-    {
-        try
+        get
         {
-            File.WriteAllText(directory.Damage, key?.Value);
+            lock (_lock)
+                return _verifiedAt;
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            // The disk does not write either. Then the next reader finds the place again.
-        }
-        database.Fail(failure);
     }
 
-    /// <summary>Stops between two pages. The database is not used afterwards.</summary>
+    /// <summary>Verifies all checksums of the store.</summary>
+    /// <param name="now">The next <see cref="VerifiedAt"/>; null to record nothing.</param>
+    /// <param name="permit">Asked before each step.</param>
+    /// <exception cref="StoreException">The store is damaged, has closed, or is not accessible.</exception>
+    public Task ScrubAsync(DateTimeOffset? now, ScrubPermit permit)
+    {
+        lock (_lock)
+        {
+            var scrub = ScrubAfterAsync(Running, now, permit);
+            Running = EndOfAsync(scrub);
+            return scrub;
+        }
+
+        static async Task EndOfAsync(Task scrub) => await scrub.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Stops between two steps. The database is not used afterwards.</summary>
     public void Dispose()
     {
         _stopping.Cancel();
-        Running.Wait();
+        _watch.Dispose();
+        Task running;
+        lock (_lock)
+            running = Running;
+        running.Wait();
+    }
+
+    private void WatchCompactions()
+    {
+        try
+        {
+            lock (_lock)
+                if (!_stopping.IsCancellationRequested)
+                    _database.CheckBackgroundWork();
+        }
+        catch (OutOfMemoryException)
+        {
+            // The next tick checks again. An exception in a timer would end the process.
+        }
+    }
+
+    private async Task ScrubAfterAsync(Task earlier, DateTimeOffset? now, ScrubPermit permit)
+    {
+        await earlier.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        try
+        {
+            await AwaitAsync(permit, closesStore: false).ConfigureAwait(false);
+            await VerifyFilesAsync(permit).ConfigureAwait(false);
+            RegisterKey? after = null;
+            await PaceAsync(() => !TryVerify(ref after) || after is not null, permit).ConfigureAwait(false);
+            if (now is null)
+                return;
+            TimeMark.Verified.Write(_database, now);
+            lock (_lock)
+                _verifiedAt = now;
+        }
+        catch (OperationCanceledException exception) when (_stopping.IsCancellationRequested)
+        {
+            throw new StoreException($"The store at '{_directory.Path}' has closed during a scrub.", exception);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new StoreException($"The store at '{_directory.Path}' cannot be scrubbed: {exception.Message}", exception);
+        }
+    }
+
+    private async Task VerifyFilesAsync(ScrubPermit permit)
+    {
+        foreach (var log in WriteAheadLog.Logs(_directory.Database))
+            await VerifyAsync(Path.GetFileName(log), () => _database.WrittenPartOf(log), () => File.Exists(log), permit)
+                .ConfigureAwait(false);
+        try
+        {
+            _database.Files.CurrentLog();
+        }
+        catch (IOException missing) when (StoreAdvice.IsLoss(missing))
+        {
+            await AwaitAsync(permit, closesStore: true).ConfigureAwait(false);
+            throw _database.FailUnreadable(missing);
+        }
+        foreach (var file in Files())
+            await VerifyAsync(file.Name, () => file, () => Files().Exists(used => used.Name == file.Name), permit).ConfigureAwait(false);
+
+        List<StoreFile> Files() => _database.Files.ListFiles(_directory.Database);
+    }
+
+    /// <summary>A file that RocksDB has replaced meanwhile does not count: a compaction verifies what it reads.</summary>
+    private async Task VerifyAsync(string name, Func<StoreFile> find, Func<bool> isUsed, ScrubPermit permit)
+    {
+        try
+        {
+            using var steps = find().VerifyInSteps().GetEnumerator();
+            await PaceAsync(steps.MoveNext, permit).ConfigureAwait(false);
+        }
+        catch (IOException damage) when (StoreAdvice.IsLoss(damage))
+        {
+            await AwaitAsync(permit, closesStore: true).ConfigureAwait(false);
+            if (isUsed())
+                throw _database.FailUnreadable(damage, name);
+        }
+    }
+
+    private async Task PaceAsync(Func<bool> step, ScrubPermit permit)
+    {
+        for (var began = Stopwatch.GetTimestamp(); step(); began = Stopwatch.GetTimestamp())
+        {
+            var pause = PauseMin + (PauseFactor * Stopwatch.GetElapsedTime(began));
+            await Task.Delay(pause < PauseMax ? pause : PauseMax, _stopping.Token).ConfigureAwait(false);
+            await AwaitAsync(permit, closesStore: false).ConfigureAwait(false);
+        }
+    }
+
+    private async Task AwaitAsync(ScrubPermit permit, bool closesStore)
+    {
+        await permit(closesStore, _stopping.Token).WaitAsync(_stopping.Token).ConfigureAwait(false);
+        _stopping.Token.ThrowIfCancellationRequested();
+        // A failed write may leave half a record, which is no damage.
+        if (_database.Failure is { } failure)
+            throw new StoreException(failure.Message, failure);
     }
 
     /// <summary>A lack of memory is no damage, so the page is read again.</summary>
@@ -84,28 +185,9 @@ internal sealed class StoreVerification : IDisposable
         {
             return false;
         }
-    }
-
-    private async Task RunAsync()
-    {
-        RegisterKey? after = null;
-        bool isOver;
-        try
+        catch (Exception badKey) when (badKey is ArgumentException or InvalidDataException)
         {
-            do
-            {
-                var began = Stopwatch.GetTimestamp();
-                isOver = TryVerify(ref after) && after is null;
-                await Task.Delay(PauseMin + (PauseFactor * Stopwatch.GetElapsedTime(began)), _stopping.Token).ConfigureAwait(false);
-            } while (!isOver);
-        }
-        catch (OperationCanceledException)
-        {
-            // The store is being closed.
-        }
-        catch (Exception exception)
-        {
-            Close(_directory, _database, after, exception);
+            throw _database.FailUnreadable(new IOException(StoreAdvice.Corruption + badKey.Message, badKey));
         }
     }
 }

@@ -22,21 +22,31 @@ internal static partial class WriteAheadLog
     internal static void EndAtHole(StoreDirectory store)
     {
         var logs = Logs(store.Database);
+        if (FindPowerLoss(store, logs) is not { } hole)
+            return;
+        // The newest log first: after a crash in between, the first hole is still the same.
+        for (var log = logs.Length - 1; log >= hole.Log; log--)
+            Cut(logs[log], log == hole.Log ? hole.Start : 0);
+    }
+
+    /// <summary>The hole that a power loss has left in the logs; null if the logs are whole.</summary>
+    /// <inheritdoc cref="EndAtHole" path="/exception"/>
+    internal static LogHole? FindPowerLoss(StoreDirectory store, string[] logs)
+    {
+        DamageMark.RequireMendedLog(store);
         if (logs.Length == 0 && !store.IsCreating)
             throw new StoreException(
                 $"The store at '{store.Path}' has no write-ahead log: files are missing from '{store.Database}'. {StoreAdvice.Missing}"
             );
         RequireNoLongerCopy(store, logs);
         if (FindHole(logs) is not { } hole)
-            return;
+            return null;
         if (hole.IsDamage)
             throw new StoreException(
                 $"The store at '{store.Path}' is damaged: '{logs[hole.Log]}' is unreadable at byte {hole.Start}, before its end. "
                     + $"What was written there is lost. {StoreAdvice.Damaged}"
             );
-        // The newest log first: after a crash in between, the first hole is still the same.
-        for (var log = logs.Length - 1; log >= hole.Log; log--)
-            Cut(logs[log], log == hole.Log ? hole.Start : 0);
+        return hole;
     }
 
     /// <summary>The write-ahead logs of a database in the order in which they were written.</summary>

@@ -14,6 +14,9 @@ internal sealed class WriteAheadLogReader(Stream log)
     private int _filled,
         _offset;
 
+    /// <summary>The content of the last batch, until the next one is read.</summary>
+    internal ReadOnlySpan<byte> Content => _batch.WrittenSpan;
+
     /// <summary>The next batch; null at the end of the file.</summary>
     internal LoggedBatch? Next()
     {

@@ -102,14 +102,14 @@ public sealed class DamageTests : IDisposable
         Poke(Table, 20, value => (byte)~value);
         using (var store = _directory.Open())
         {
-            await store.Verifying;
+            await store.Verification.Running;
             Assert.Contains("closed", Assert.Throws<StoreException>(() => store.Read(Key(Registers))).Message);
             Assert.Contains(StoreAdvice.Damaged, Assert.Throws<StoreException>(store.Reopen).Message);
         }
         Assert.Contains(StoreAdvice.Damaged, Assert.Throws<StoreException>(() => _directory.Open()).Message);
         Poke(Table, 20, value => (byte)~value);
         using var mended = _directory.Open();
-        await mended.Verifying;
+        await mended.Verification.Running;
         Assert.All(Batch(0, Registers), pair => Assert.Equal(pair.Value, mended.Read(pair.Key)));
     }
 
@@ -121,7 +121,7 @@ public sealed class DamageTests : IDisposable
         using var store = _directory.Open(options: new() { VerifyOnOpen = false });
         Assert.Contains("cannot be read", Assert.Throws<StoreException>(() => store.Read(Key(0))).Message);
         Assert.NotNull(store.Failure);
-        Assert.Contains("cannot be read", Assert.Throws<StoreException>(store.Reopen).Message);
+        Assert.Contains(StoreAdvice.Damaged, Assert.Throws<StoreException>(store.Reopen).Message);
     }
 
     [Theory]

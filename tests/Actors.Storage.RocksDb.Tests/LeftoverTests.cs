@@ -41,7 +41,7 @@ public sealed class LeftoverTests : IDisposable
         var left = Litter(Path.Combine(_directory.Path, below));
         File.WriteAllText(Path.Combine(_directory.Path, below, "._rocksdb"), "");
         RequireWhole(id);
-        using (var recovered = RocksDbRegisterStore.OpenExisting(_directory.Path))
+        using (var recovered = new StoreSalvage(_directory.Path))
             Assert.Equal(Accepted(1), recovered.Read(Key(1)));
         Assert.All(left, file => Assert.Equal("left", File.ReadAllText(file)));
     }

@@ -20,7 +20,7 @@ public sealed class MemoryTests
         using var database = new Database(
             DatabaseSettings.Of(options, create: false),
             directory.Database,
-            (DatabaseSettings.Registers(options), DatabaseSettings.Meta())
+            (DatabaseSettings.Registers(options), DatabaseSettings.Plain())
         );
         var bytes = double.Parse(database.Property("rocksdb.estimate-table-readers-mem"), CultureInfo.InvariantCulture);
         Assert.InRange(bytes / States, 1, 3);

@@ -38,6 +38,16 @@ internal static class Files
             Copy(entry.FullName, path);
     }
 
+    /// <summary>Flips one bit of a file, also while a store uses the file.</summary>
+    public static void FlipBit(string path, Index at)
+    {
+        using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);
+        file.Position = at.GetOffset((int)file.Length);
+        var value = file.ReadByte();
+        file.Position--;
+        file.WriteByte((byte)(value ^ 16));
+    }
+
     private static byte[] Read(string file)
     {
         try

@@ -43,6 +43,7 @@ public static class BackupFiles
     }
 
     /// <summary>Writes a backup of what is left of a cluster that has lost a majority of its nodes for good.</summary>
+    /// <remarks>Damaged parts of a store are skipped: check <see cref="RecoveryLosses.DamagedRanges"/>.</remarks>
     /// <param name="backup">Gets the backup. Restore it into a new cluster.</param>
     /// <param name="directories">The data directories of the nodes that are left. The nodes must not run.</param>
     /// <param name="progress">Told how far it is; null if it does not matter.</param>

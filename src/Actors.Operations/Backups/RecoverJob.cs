@@ -46,6 +46,8 @@ internal sealed class RecoverJob(IReadOnlyList<string> directories, IProgress<Ba
             Lost = gone,
             LostRegisters = Shares.OnlyOn(owner.ToLayout(), gone),
             WithoutStates = left.WithoutStates,
+            Damaged = left.Damaged,
+            DamagedRanges = left.DamagedRanges,
             LostSlots = lost.Entries,
         };
         // All logs have ended, so it does not matter that this register is not in the order of the keys.

@@ -27,6 +27,12 @@ public sealed record RecoveryLosses
     /// cleared.</summary>
     public IReadOnlyList<string> WithoutStates { get; init; } = [];
 
+    /// <summary>The nodes that are left and have a damaged store.</summary>
+    public IReadOnlyList<string> Damaged { get; init; } = [];
+
+    /// <summary>Where those stores may have lost records. Empty if all their registers were readable.</summary>
+    public IReadOnlyList<DamagedRange> DamagedRanges { get; init; } = [];
+
     /// <summary>The approximate share of registers that only lost nodes had kept, 0 to 1.</summary>
     public double LostRegisters { get; init; }
 
@@ -41,18 +47,28 @@ public sealed record RecoveryLosses
             KeyAt(At),
             AcceptorState.Initial with
             {
-                Chosen = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(ToString()), "text/plain")),
+                Chosen = new Proposal(
+                    ProposalId.New(),
+                    new RegisterValue(Encoding.UTF8.GetBytes(string.Join('\n', Lines())), "text/plain")
+                ),
             }
         );
 
     /// <summary>The same for people, in several lines.</summary>
-    public override string ToString() => string.Join('\n', Lines());
+    public override string ToString() => string.Join('\n', Lines().Concat(RangeLines()));
+
+    /// <summary>The register omits these lines: keys contain the ids of grains, and a register cannot be erased.</summary>
+    private IEnumerable<string> RangeLines() =>
+        from range in DamagedRanges
+        let keys = range.First is null ? "any key" : $"from '{range.First}' to '{range.Last}'"
+        select $"- {range.Node}, {keys}: {range.Cause}.";
 
     private IEnumerable<string> Lines()
     {
         var from = string.Join(", ", From);
         yield return $"Recovered from {from} at {At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC. "
-            + $"{string.Join(", ", Lost)} are lost. Missing may be:";
+            + (Lost.Count == 0 ? "" : $"{string.Join(", ", Lost)} {(Lost.Count == 1 ? "is" : "are")} lost. ")
+            + "Missing may be:";
         yield return $"- what was decided while {from} did not run or was cut off, and shortly before the loss;";
         yield return "- the true value of a register that was decided at such a time: another value that was proposed may be in its place;";
         if (LostRegisters > 0)
@@ -66,5 +82,10 @@ public sealed record RecoveryLosses
             yield return $"Log '{log}' lacks {slots:N0} slots in its middle.";
         if (LostSlots.Count > LogsMax)
             yield return $"{LostSlots.Count - LogsMax:N0} more logs lack slots in their middle.";
+        foreach (var node in Damaged)
+            yield return DamagedRanges.Count(range => range.Node == node) is > 0 and var count
+                ? $"The store of {node} is damaged in {count:N0} key {(count == 1 ? "range" : "ranges")}. "
+                    + "There, values may be missing or stale, and erased states may return."
+                : $"A store of {node} is damaged, but all its registers were readable.";
     }
 }

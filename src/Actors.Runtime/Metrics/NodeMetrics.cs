@@ -62,6 +62,9 @@ internal sealed class NodeMetrics : IDisposable
     /// <summary>Tells the moment of the cluster's latest backup.</summary>
     public Func<DateTimeOffset?> FindLastBackup { get; set; } = () => null;
 
+    /// <summary>Tells when the node's last complete scrub began.</summary>
+    public Func<DateTimeOffset?> FindVerifiedAt { get; set; } = () => null;
+
     /// <summary>The nodes of the cluster are others now.</summary>
     public void Move(ClusterLayout layout) =>
         _peers = [.. layout.Nodes.Where(peer => !peer.Equals(_name.Value)).Select(peer => (peer, new[] { _name, new Tag(PeerTag, peer) }))];
@@ -113,6 +116,8 @@ internal sealed class NodeMetrics : IDisposable
         _peers.Select(peer => new Measurement<long>(_suspects(peer.Peer) ? 1 : 0, peer.Tags));
 
     public IEnumerable<Measurement<long>> ObserveStoreSize() => _store.SizeBytes is { } bytes ? [new(bytes, _name)] : [];
+
+    public IEnumerable<Measurement<long>> ObserveVerifiedTime() => [new(FindVerifiedAt()?.ToUnixTimeSeconds() ?? 0, _name)];
 
     public IEnumerable<Measurement<long>> ObserveDecided() => [new(Volatile.Read(ref _decided), _name)];
 

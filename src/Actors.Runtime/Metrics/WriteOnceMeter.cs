@@ -93,6 +93,12 @@ public static class WriteOnceMeter
             "1 while a node suspects another node, else 0."
         );
         Shared.CreateObservableGauge(
+            "write_once.store.verified.time",
+            () => All(node => node.ObserveVerifiedTime()),
+            "s",
+            "Unix time at which the node's last complete scrub began; 0 if there was none."
+        );
+        Shared.CreateObservableGauge(
             "write_once.store.size",
             () => All(node => node.ObserveStoreSize()),
             "By",

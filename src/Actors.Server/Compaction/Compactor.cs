@@ -76,12 +76,13 @@ internal sealed partial class Compactor(
         }
         catch (Exception exception)
         {
-            return exception.Message;
+            return store.Files.Damage ?? exception.Message;
         }
     }
 
+    /// <summary>A damaged store is listed as a node that does not vote: no retry helps.</summary>
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<Finding>>(store.Files is not null && Find() is { } finding ? [finding] : []);
+        Task.FromResult<IReadOnlyList<Finding>>(store.Files is { Damage: null } && Find() is { } finding ? [finding] : []);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {

@@ -31,6 +31,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.Restore),
         nameof(WriteOnceNodeOptions.StartTimeout),
         nameof(WriteOnceNodeOptions.CompactWithin),
+        nameof(WriteOnceNodeOptions.ScrubWithin),
         nameof(WriteOnceNodeOptions.DeploymentTime),
         nameof(WriteOnceNodeOptions.FormerServiceId),
         nameof(WriteOnceNodeOptions.DiskReserveBytes),
@@ -68,6 +69,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Restore = section.Flag(nameof(options.Restore)) ?? options.Restore;
                 options.StartTimeout = section.Time(nameof(options.StartTimeout)) ?? options.StartTimeout;
                 options.CompactWithin = section.LongTime(nameof(options.CompactWithin)) ?? options.CompactWithin;
+                options.ScrubWithin = section.LongTime(nameof(options.ScrubWithin)) ?? options.ScrubWithin;
                 options.DeploymentTime = section.LongTime(nameof(options.DeploymentTime)) ?? options.DeploymentTime;
                 options.FormerServiceId = section[nameof(options.FormerServiceId)] ?? options.FormerServiceId;
                 options.DiskReserveBytes = section.Number<long>(nameof(options.DiskReserveBytes)) ?? options.DiskReserveBytes;

@@ -18,6 +18,7 @@ using Actors.Server.Node;
 using Actors.Server.Node.Start;
 using Actors.Server.Operator;
 using Actors.Server.Problems;
+using Actors.Server.Scrubbing;
 using Actors.Server.Singletons;
 using Actors.Settings;
 using Microsoft.Extensions.DependencyInjection;
@@ -78,6 +79,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetServices<IBoundStore>(),
             services.GetRequiredService<OwnAddress>()
         ));
+        Scrubber.Add(builder.Services);
         RecentLines.Add(builder.Services);
         builder.Services.AddDeclarations();
         builder.Services.Declare(static _ => [Feature.Of(FeatureKinds.Clustering)]);

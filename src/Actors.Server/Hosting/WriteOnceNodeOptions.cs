@@ -62,6 +62,10 @@ public sealed class WriteOnceNodeOptions
     /// <remarks>The node rewrites the affected files up to twice in that time.</remarks>
     public TimeSpan CompactWithin { get; set; } = TimeSpan.FromDays(1);
 
+    /// <summary>The period within which a node verifies all checksums of its stores, 10 s to 365 days. Default: 7 days.</summary>
+    /// <remarks>A scrub is due after each start, and after half of this period. Nodes scrub in turn.</remarks>
+    public TimeSpan ScrubWithin { get; set; } = TimeSpan.FromDays(7);
+
     /// <summary>How long a deployment takes at most, 1 s to 30 days. Silos that differ for longer are a problem, and the settings of a
     /// guest that has left still count for so long. Default: 15 minutes.</summary>
     /// <remarks>The longest value of all silos counts.</remarks>

@@ -72,7 +72,8 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
         WriteOnceOptionsValidator.AcceptorsProblem(options.Acceptors)
         ?? WriteOnceClusteringOptionsValidator.ConnectionsProblem(options.ConnectionsMax)
         ?? WriteOnceOptionsValidator.StartTimeoutProblem(options.StartTimeout)
-        ?? WriteOnceOptionsValidator.CompactWithinProblem(options.CompactWithin)
+        ?? WriteOnceOptionsValidator.PeriodProblem(nameof(options.CompactWithin), options.CompactWithin)
+        ?? WriteOnceOptionsValidator.PeriodProblem(nameof(options.ScrubWithin), options.ScrubWithin)
         ?? WriteOnceOptionsValidator.DeploymentTimeProblem(options.DeploymentTime)
         ?? WriteOnceClusteringOptionsValidator.ZoneProblem(options.Zone)
         ?? (NodePorts.Problem(options.Nodes) is { } problem ? $"{nameof(options.Nodes)}: {problem}" : null);

@@ -21,6 +21,7 @@ using Actors.Server.Maps;
 using Actors.Server.Node;
 using Actors.Server.Overload;
 using Actors.Server.Reminders;
+using Actors.Server.Scrubbing;
 using Actors.Server.Sharing;
 using Actors.Server.Sweeps;
 using Actors.Server.Timelines;
@@ -118,6 +119,7 @@ public static class WriteOnceSiloBuilderExtensions
         StateFeeds.Add(builder.Services);
         MapExpiry.Add(builder.Services);
         SweepService.Add(builder.Services);
+        Scrubber.Add(builder.Services);
         Compactor.Add(builder.Services);
         CleanupService.Add(builder.Services);
         builder.Services.AddSingleton<CompactionJobs>();

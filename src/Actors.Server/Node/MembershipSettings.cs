@@ -31,6 +31,7 @@ internal sealed record MembershipSettings(
         BlockCacheBytes = 4 << 20,
         WriteBufferBytes = 4 << 20,
         MaxOpenFiles = 64,
+        VerifyOnOpen = false,
     };
 
     /// <summary>The clock for backups. Unlike <see cref="Time"/>, it is right again as soon as the system's clock is.</summary>

@@ -1,6 +1,7 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering;
+using Actors.Storage.RocksDb;
 
 namespace Actors.Server.Node;
 
@@ -17,6 +18,9 @@ internal sealed class MembershipStore(MembershipSettings settings, KnownCluster 
     /// <summary>The open store.</summary>
     /// <exception cref="InvalidOperationException">The store is not open.</exception>
     public IRegisterStore Opened => _store ?? throw settings.NotRunning();
+
+    /// <inheritdoc cref="NodeStore.Files"/>
+    public RocksDbRegisterStore? Files => _store as RocksDbRegisterStore;
 
     /// <summary>The node's other stores. The first start with a store binds it; with a different store, the node does not vote.</summary>
     public IReadOnlyList<IBoundStore> Others => others;

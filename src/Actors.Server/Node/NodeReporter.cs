@@ -23,6 +23,9 @@ internal sealed class NodeReporter(
     private readonly Lock _lock = new();
     private DateTimeOffset? _refusesSince = settings.Time.GetUtcNow();
 
+    /// <summary>Tells of this node's scrubs.</summary>
+    public Func<ScrubReport?> FindScrub { get; set; } = () => null;
+
     /// <param name="asker">The starting node that asks about itself; null for any other caller.</param>
     /// <param name="start">The start that the asker tries.</param>
     /// <exception cref="InvalidOperationException">The store is not open.</exception>
@@ -100,7 +103,10 @@ internal sealed class NodeReporter(
                 : null,
             backup.Shared,
             backup.IsMissing
-        );
+        )
+        {
+            Scrub = FindScrub(),
+        };
     }
 
     /// <summary>The node's start, if it has not voted since; otherwise the first request that found the node refusing.</summary>

@@ -102,7 +102,8 @@ internal sealed class RegisterHost(
             Measured: true,
             succession,
             observer,
-            disk.WhyNoVotes
+            disk.WhyNoVotes,
+            () => membership?.Store.Files?.Damage
         );
         _admission = new(Gate, value.CallTime, CallAsync, key => Node.Decided.Knows(key));
         var node = _node = PaxosNode.Start(settings, store.Take(), Logger, gate, memory);

@@ -52,6 +52,9 @@ public sealed class WriteOnceOptions
     /// <inheritdoc cref="WriteOnceNodeOptions.CompactWithin"/>
     public TimeSpan CompactWithin { get; set; } = TimeSpan.FromDays(1);
 
+    /// <inheritdoc cref="WriteOnceNodeOptions.ScrubWithin"/>
+    public TimeSpan ScrubWithin { get; set; } = TimeSpan.FromDays(7);
+
     /// <inheritdoc cref="WriteOnceNodeOptions.DeploymentTime"/>
     public TimeSpan DeploymentTime { get; set; } = TimeSpan.FromMinutes(15);
 

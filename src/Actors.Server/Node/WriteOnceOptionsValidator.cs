@@ -27,8 +27,10 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
             return $"{nameof(options.DiskReserveBytes)} must be at least 0; it is {options.DiskReserveBytes}.";
         if (options.SweepInterval < TimeSpan.FromMilliseconds(100) || options.SweepInterval > TimeSpan.FromDays(1))
             return $"{nameof(options.SweepInterval)} must be between 100 ms and 1 day; it is {options.SweepInterval}.";
-        if ((StartTimeoutProblem(options.StartTimeout) ?? CompactWithinProblem(options.CompactWithin)) is { } time)
+        if ((StartTimeoutProblem(options.StartTimeout) ?? PeriodProblem(nameof(options.CompactWithin), options.CompactWithin)) is { } time)
             return time;
+        if (PeriodProblem(nameof(options.ScrubWithin), options.ScrubWithin) is { } scrub)
+            return scrub;
         if (DeploymentTimeProblem(options.DeploymentTime) is { } deployment)
             return deployment;
         if (options.Votes && SizeProblem(options.Nodes, options.Acceptors) is { } size)
@@ -55,9 +57,9 @@ internal sealed class WriteOnceOptionsValidator(IOptions<SiloOptions> silo) : IV
     internal static string? SizeProblem(ICollection<string> nodes, int acceptors) =>
         SingleNode.Problem([.. nodes], acceptors, $"{nameof(WriteOnceOptions.Acceptors)} = 1");
 
-    internal static string? CompactWithinProblem(TimeSpan within) =>
+    internal static string? PeriodProblem(string name, TimeSpan within) =>
         within < TimeSpan.FromSeconds(10) || within > TimeSpan.FromDays(365)
-            ? $"{nameof(WriteOnceOptions.CompactWithin)} must be between 10 s and 365 days; it is {within}."
+            ? $"{name} must be between 10 s and 365 days; it is {within}."
             : null;
 
     internal static string? DeploymentTimeProblem(TimeSpan time) =>

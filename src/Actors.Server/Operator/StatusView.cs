@@ -107,6 +107,7 @@ internal static class StatusView
             VotesSince = problem is null ? status?.Details?.VotesSince : null,
             Decided = status?.Details?.Decided,
             StoreBytes = status?.Details?.StoreBytes,
+            VerifiedAt = status?.Details?.Scrub?.VerifiedAt,
             FreeBytes = status?.Details?.FreeBytes,
             Version = status?.Details?.Version,
         };

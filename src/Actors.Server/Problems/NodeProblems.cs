@@ -2,6 +2,7 @@ using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Transport;
+using Actors.Storage.RocksDb;
 
 namespace Actors.Server.Problems;
 
@@ -30,6 +31,7 @@ internal static class NodeProblems
             node.Name,
             node.Inherits is { } inherits ? $"It {inherits}".TrimEnd('.') + '.' : node.Problem ?? "The node does not answer.",
             node.Inherits is not null ? "Wait until the node has copied all its data, and stop no other node meanwhile."
+                : StoreAdvice.ReportsDamage(node.Problem) ? "See \"A store is damaged\" in docs/recovery.md."
                 : node.Answers ? "If that lasts, see \"A node does not vote\" in docs/recovery.md."
                 : "Start the node, or check the network. If its disk is lost, start it on an empty disk, then run 'actors replace "
                     + $"{node.Name}'.",

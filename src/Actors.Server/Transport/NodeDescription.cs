@@ -112,6 +112,10 @@ internal sealed record NodeDescription(
         );
 }
 
+/// <param name="VerifiedAt">When the node's last complete scrub began; null if there was none.</param>
+/// <param name="ClaimsTurn">Whether the node scrubs, or is about to.</param>
+internal sealed record ScrubReport(DateTimeOffset? VerifiedAt = null, bool ClaimsTurn = false);
+
 /// <summary>What operators see of a node that runs.</summary>
 /// <param name="Version">The version of this library.</param>
 /// <param name="VotesSince">Since when it votes; null if it does not.</param>
@@ -140,6 +144,10 @@ internal sealed record NodeDetails(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool LacksBackup = false
 )
 {
+    /// <summary>Null until the node's host has started, and from 0.6 and earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ScrubReport? Scrub { get; init; }
+
     /// <summary>The version of this process.</summary>
     public static string? ThisVersion { get; } =
         typeof(NodeDetails).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion;

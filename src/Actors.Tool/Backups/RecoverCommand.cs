@@ -14,11 +14,15 @@ internal static class RecoverCommand
             HelpName = "DIR",
             Required = true,
         };
-        var accepted = new Option<bool>("--accept-data-loss") { Description = "Accept the loss of data that only the lost nodes held." };
+        var accepted = new Option<bool>("--accept-data-loss")
+        {
+            Description = "Accept the loss of data that only lost nodes or damaged blocks held.",
+        };
         var command = new ToolCommand(
             "recover",
             "Salvage the surviving stores after the permanent loss of a majority. Writes a backup to restore into a new cluster, and "
-                + "reports what may be missing, also in a register of the backup. Refused if enough nodes survive.",
+                + "reports what may be missing, also in a register of the backup. Reads past damaged blocks, and lists their key ranges. "
+                + "Refused if enough undamaged nodes survive.",
             $"{program.Prefix}recover /backups/rest --from /data/n1 --accept-data-loss"
         )
         {
@@ -31,8 +35,8 @@ internal static class RecoverCommand
         {
             if (!parsed.GetValue(accepted))
                 throw new UsageException(
-                    "Data that only the lost nodes held is lost. If one of their disks can be found, start its node with it instead. "
-                        + "If not, repeat the command with --accept-data-loss."
+                    "Recovery loses the data that only lost nodes or damaged blocks held. If you can find a lost disk, start its node "
+                        + "instead. If not, repeat the command with --accept-data-loss."
                 );
             var path = BackupAnswer.Target(runner.Terminal, parsed.GetRequiredValue(file));
             Recovery? done = null;

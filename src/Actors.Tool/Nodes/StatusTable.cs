@@ -32,6 +32,8 @@ internal static class StatusTable
             group node.Name by node.VersionName into version
             select Line($"version {version.Key}: {string.Join(", ", version)}")
         );
+        if (status.Nodes.Any(node => node.VerifiedAt is not null))
+            lines.Add(Line($"last verified: {string.Join(", ", status.Nodes.Select(node => VerifiedText(node, now)))}"));
         // Below the table: a problem takes several lines, and would leave the other columns no room.
         lines.AddRange(
             from node in status.Nodes
@@ -51,6 +53,9 @@ internal static class StatusTable
             lines.Add(Line(next));
         return new Rows(lines);
     }
+
+    private static string VerifiedText(NodeStatus node, DateTimeOffset now) =>
+        node.VerifiedAt is { } at ? $"{node.Name} {Amounts.OfTime(now > at ? now - at : TimeSpan.Zero)} ago" : $"{node.Name} unknown";
 
     private static IEnumerable<string> ZoneLines(ClusterStatus status)
     {

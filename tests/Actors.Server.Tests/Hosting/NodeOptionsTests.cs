@@ -19,6 +19,7 @@ public sealed class NodeOptionsTests
             { "Acceptors must be 3 or 5; it is 4.", options => options.Acceptors = 4 },
             { "ConnectionsMax must be between 8 and 1000000; it is 7.", options => options.ConnectionsMax = 7 },
             { "CompactWithin must be between 10 s and 365 days", options => options.CompactWithin = TimeSpan.Zero },
+            { "ScrubWithin must be between 10 s and 365 days", options => options.ScrubWithin = TimeSpan.Zero },
             { "StartTimeout must be between zero and 1 hour", options => options.StartTimeout = TimeSpan.FromHours(2) },
             {
                 "Nodes: 'nowhere' is not host:port with a port of 1 to 65533. It is the address of node 'n2'.",

@@ -21,7 +21,10 @@ internal sealed class StoreGeneration(long number, Proposal? list)
 
     /// <summary>That of a store.</summary>
     /// <exception cref="StoreException">The store cannot be read.</exception>
-    public static StoreGeneration Of(IRegisterStore store) => At(store, StorePurges.GenerationOf(store.Read));
+    public static StoreGeneration Of(IRegisterStore store) => Of(store.Read);
+
+    /// <inheritdoc cref="Of(IRegisterStore)"/>
+    public static StoreGeneration Of(Func<RegisterKey, AcceptorState> read) => At(read, StorePurges.GenerationOf(read));
 
     /// <summary>The latest one of some pages.</summary>
     public static StoreGeneration LatestOf(IEnumerable<StorePage> pages) =>
@@ -47,7 +50,7 @@ internal sealed class StoreGeneration(long number, Proposal? list)
     public static StorePage ReadPage(IRegisterStore store, RegisterKey? after, int bytesMax)
     {
         var page = Read(store, () => store.ReadPage(after, bytesMax));
-        return At(store, page.Generation).Mark(page);
+        return At(store.Read, page.Generation).Mark(page);
     }
 
     /// <summary>Whether it is known which logs were purged since a generation.</summary>
@@ -71,8 +74,8 @@ internal sealed class StoreGeneration(long number, Proposal? list)
     public Dictionary<string, StorePage> Advance(IEnumerable<KeyValuePair<string, StorePage>> pages) =>
         pages.Where(page => Follows(page.Value.Generation)).ToDictionary(page => page.Key, page => Advance(page.Value));
 
-    private static StoreGeneration At(IRegisterStore store, long number) =>
-        new(number, number > 0 ? store.Read(PurgeList.KeyOf(number)).Chosen : null);
+    private static StoreGeneration At(Func<RegisterKey, AcceptorState> read, long number) =>
+        new(number, number > 0 ? read(PurgeList.KeyOf(number)).Chosen : null);
 
     /// <summary>A page of a store that is in this generation.</summary>
     public StorePage Mark(StorePage page) => page with { Generation = number, LastPurge = list };

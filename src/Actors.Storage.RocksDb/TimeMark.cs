@@ -3,17 +3,18 @@ using Actors.Protocol.Register;
 
 namespace Actors.Storage.RocksDb;
 
-/// <summary>When the last complete compaction of a store began: a record of the meta family.</summary>
-internal static class CompactionMark
+/// <summary>When the last complete pass over a store began: a record of the meta family.</summary>
+internal sealed class TimeMark(byte[] key)
 {
-    private static ReadOnlySpan<byte> Key => "compacted"u8;
+    internal static readonly TimeMark Compacted = new([.. "compacted"u8]),
+        Verified = new([.. "verified"u8]);
 
     /// <summary>Null if there was none. A damaged record only costs another one.</summary>
-    internal static DateTimeOffset? Read(RegisterDatabase database)
+    internal DateTimeOffset? Read(RegisterDatabase database)
     {
         try
         {
-            return database.GetMeta(Key) is { } record && new WireReader(SealedRecord.Unseal(Key, record)).ReadNumber() is > 0 and var ticks
+            return database.GetMeta(key) is { } record && new WireReader(SealedRecord.Unseal(key, record)).ReadNumber() is > 0 and var ticks
                 ? new DateTimeOffset(ticks, TimeSpan.Zero)
                 : null;
         }
@@ -23,13 +24,13 @@ internal static class CompactionMark
         }
     }
 
-    internal static void Write(RegisterDatabase database, DateTimeOffset? began)
+    internal void Write(RegisterDatabase database, DateTimeOffset? began)
     {
         var buffer = new ArrayBufferWriter<byte>(16);
         SealedRecord.Begin(buffer);
         buffer.WriteNumber(began?.UtcTicks ?? 0);
         using var writes = new WriteBatch();
-        writes.Put(Key, SealedRecord.Seal(Key, buffer), database.Meta);
+        writes.Put(key, SealedRecord.Seal(key, buffer), database.Meta);
         database.Write(writes, durable: false);
     }
 }

@@ -1,0 +1,147 @@
+using Actors.Protocol.Node;
+using static Actors.Storage.RocksDb.Native;
+
+namespace Actors.Storage.RocksDb;
+
+/// <summary>A temporary database that RocksDB opens although the store is damaged: links to the tables, the whole batches of the
+/// write-ahead logs, and a manifest without the tables that do not open. The store's own files stay unchanged.</summary>
+/// <remarks>It lies within the store, so that no data leaves that private directory.</remarks>
+internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string> onLoss) : IDisposable
+{
+    private readonly string _path = Path.Combine(store.Database, "salvage");
+
+    /// <summary>Makes the copy, and opens it for reading.</summary>
+    /// <exception cref="IOException">The store is not accessible.</exception>
+    public Database Open()
+    {
+        Dispose();
+        PrivateDirectory.Create(_path);
+        foreach (var table in Directory.GetFiles(store.Database, "*.sst"))
+            Link(table);
+        CopyLogs();
+        try
+        {
+            return OpenWithoutBadTables(CopyManifest());
+        }
+        catch (IOException damage) when (StoreAdvice.IsLoss(damage))
+        {
+            onLoss(KeyRange.All, "the list of the store's files is damaged, and was rebuilt from the files that exist");
+            nint options = DatabaseSettings.Lenient(),
+                error = 0;
+            rocksdb_repair_db(options, _path, ref error);
+            rocksdb_options_destroy(options);
+            Require(error);
+            return OpenReadOnly();
+        }
+    }
+
+    /// <summary>Deletes the copy, also one that an interrupted salvage has left.</summary>
+    public void Dispose()
+    {
+        if (Directory.Exists(_path))
+            Directory.Delete(_path, recursive: true);
+    }
+
+    /// <summary>Data must not be skipped if the operator can still make it readable.</summary>
+    /// <exception cref="IOException">The error is a lack of rights or of resources.</exception>
+    public static void RequireLoss(string error)
+    {
+        if (new IOException(error) is var failure && error.StartsWith("IO error", StringComparison.Ordinal) && !StoreAdvice.IsLoss(failure))
+            throw failure;
+    }
+
+    private Database OpenReadOnly() =>
+        new(DatabaseSettings.Lenient(), _path, (DatabaseSettings.Plain(), DatabaseSettings.Plain()), isReadOnly: true);
+
+    private Database OpenWithoutBadTables(string manifest)
+    {
+        while (true)
+        {
+            var database = OpenReadOnly();
+            if (FindOpeningError(database) is not { } error)
+                return database;
+            using (database)
+            {
+                RequireLoss(error);
+                var table = database.DescribeTables().Find(table => table.Name == Table.NameIn(error))
+                    ?? throw new IOException(StoreAdvice.Corruption + error);
+                onLoss(table.Keys, $"{table.Name} is missing or cannot be opened");
+                Remove(table, manifest);
+            }
+        }
+    }
+
+    /// <summary>RocksDB opens each table before it asks whether to read the table.</summary>
+    private static string? FindOpeningError(Database database)
+    {
+        using var records = database.Iterate(database.Registers, tables: static _ => false);
+        records.SeekToFirst();
+        return records.FindError();
+    }
+
+    private static void Remove(Table table, string manifest)
+    {
+        const int DeletedFileTag = 6;
+        using var entry = new MemoryStream();
+        using var writer = new BinaryWriter(entry);
+        foreach (var number in (long[])[DeletedFileTag, table.Level, table.Number])
+            writer.Write7BitEncodedInt64(number);
+        using var file = new FileStream(manifest, FileMode.Append);
+        LogRecord.Append(file, entry.ToArray());
+    }
+
+    private string CopyManifest()
+    {
+        var manifest = StoreFile.FindManifest(store.Database) ?? throw new FileNotFoundException();
+        // RocksDB would take a bad record near the end for a torn write, and silently ignore the newest tables.
+        StoreFile.At(manifest).Verify();
+        foreach (var file in (string[])[manifest, Path.Combine(store.Database, StoreFile.Current)])
+            File.WriteAllBytes(CopyOf(file), File.ReadAllBytes(file));
+        return CopyOf(manifest);
+    }
+
+    /// <summary>RocksDB itself would drop up to 32 KiB of whole batches after a bad one.</summary>
+    private void CopyLogs()
+    {
+        var logs = WriteAheadLog.Logs(store.Database);
+        var hole = FindPowerLoss(logs);
+        foreach (var (index, log) in logs.Index())
+        {
+            using FileStream source = File.OpenRead(log),
+                copy = File.Create(CopyOf(log));
+            var reader = new WriteAheadLogReader(source);
+            while (reader.Next() is { } batch && !(index > hole?.Log || (index == hole?.Log && batch.Start >= hole?.Start)))
+                LogRecord.Append(copy, reader.Content);
+            // The manifest may know the length. RocksDB skips zeros.
+            copy.SetLength(Math.Max(copy.Length, source.Length));
+        }
+    }
+
+    private LogHole? FindPowerLoss(string[] logs)
+    {
+        try
+        {
+            return WriteAheadLog.FindPowerLoss(store, logs);
+        }
+        catch (Exception damage) when (damage is StoreException || StoreAdvice.IsLoss(damage))
+        {
+            onLoss(KeyRange.All, "the write-ahead log has lost recent writes, whose keys are unknown");
+            return null;
+        }
+    }
+
+    private void Link(string table)
+    {
+        try
+        {
+            File.CreateSymbolicLink(CopyOf(table), table);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            // On Windows, links need a privilege.
+            File.Copy(table, CopyOf(table));
+        }
+    }
+
+    private string CopyOf(string file) => Path.Combine(_path, Path.GetFileName(file));
+}
