@@ -41,7 +41,10 @@ internal sealed partial class StateWriter
         var isScalar = place.In(shapes) is ScalarShape;
         // The reader warns of it.
         _isUncertain |= value is null && member.Required is Required.Always;
-        if (member.IsComputed && (member.IsDefault(value) || (!isScalar && !HasContent(owner, shape, member, value!))))
+        if (
+            member.IsComputed
+            && (member.IsDefault(value) ? !ShowsDefault(shape, member, place) : !isScalar && !HasContent(owner, shape, member, value!))
+        )
             return;
         if (member.IsDefault(value) && !member.IsPopulated && WriteDefault(shape, member, place, filled))
             return;
@@ -55,6 +58,10 @@ internal sealed partial class StateWriter
         Write(value, place, initial, mayBeSkipped);
         _objects.IsInSkipped = wasInSkipped;
     }
+
+    /// <summary>No reader needs a computed zero or false, but SQL would take a missing one for null.</summary>
+    private bool ShowsDefault(ObjectShape shape, Member member, Place place) =>
+        member is { Default: IConvertible, OmitsDefault: false } && !form.IsShort && !shape.IsProtobuf && !place.IsForeignIn(shapes);
 
     /// <summary>Writes a default that needs a form of its own, or leaves it out. Returns false if it is written like any value.</summary>
     private bool WriteDefault(ObjectShape shape, Member member, Place place, Initial? filled)

@@ -18,6 +18,7 @@ public sealed class PlainQueryTests(PostgresServer server)
         ("s -> 'ShipTo' ->> 'City' = 'Paris'", o => o.ShipTo?.City == "Paris" ? 1 : 0),
         ("s -> 'ShipTo' = s -> 'Billing'", o => o.ShipTo == o.Billing ? 1 : 0),
         ("s -> 'Tags' ? 'book'", o => o.Tags.Contains("book") ? 1 : 0),
+        ("(s ->> 'Total')::numeric < 100", o => o.Total < 100 ? 1 : 0),
         ("jsonb_array_length(s -> 'Tags')", o => o.Tags.Count),
         ("s -> 'Extra' = '7'", o => o.Extra is 7 or 7m or 7L ? 1 : 0),
         ("select count(*) from jsonb_array_elements(s -> 'Lines') l where l -> 'Order' ? '$cycle'", o =>
@@ -117,5 +118,7 @@ public sealed class PlainQueryTests(PostgresServer server)
         public IReadOnlyDictionary<string, int> Reserved { get; set; } = null!;
         public IReadOnlyDictionary<string, Line> ByName { get; set; } = null!;
         public object? Extra { get; set; }
+
+        public decimal Total => Lines.Sum(line => line.Euros);
     }
 }

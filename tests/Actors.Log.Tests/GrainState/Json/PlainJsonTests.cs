@@ -30,6 +30,10 @@ public sealed class PlainJsonTests(StateReleases releases) : IClassFixture<State
         Assert.Equal("{'a':2}", PlainOf(releases.Of03.Serialize(new Stock { ["a"] = 2 })));
     }
 
+    [Fact]
+    public void A_computed_zero_or_false_is_there_for_queries() =>
+        Assert.Equal("{'Lines':[],'Total':0,'IsDue':false}", PlainOf(releases.Writer.Serialize(new Bill([]))));
+
     [Theory]
     [InlineData(60, 2)]
     [InlineData(5000, 1)]
@@ -56,6 +60,13 @@ public sealed class PlainJsonTests(StateReleases releases) : IClassFixture<State
     private static string PlainOf(ReadOnlyMemory<byte> stored) => Encoding.UTF8.GetString(PlainJson.Of(stored)!).Replace('"', '\'');
 
     private sealed class Stock : Dictionary<string, int>;
+
+    private sealed record Bill(List<int> Lines)
+    {
+        public int Total => Lines.Sum();
+
+        public bool IsDue => Total > 0;
+    }
 
     private sealed record Link(List<Link> To);
 }
