@@ -19,7 +19,7 @@ internal static class StateReplacement
             (latest, var state) = await log.LoadAsync(latest).ConfigureAwait(false);
             isSame = state is { } stored
                 ? change.Bytes is { } bytes && stored.Span.SequenceEqual(bytes)
-                : change.Bytes is null && latest.IsClear;
+                : change.Bytes is null && (change.IsRevert ? latest.IsClear : latest.IsErased);
         }
         catch (InvalidDataException)
         {
@@ -46,7 +46,7 @@ internal static class StateReplacement
         var position = log.PositionAt(latest, etag);
         try
         {
-            await (change.Bytes is null ? log.ClearAsync(position) : log.WriteAsync(position, change.Bytes)).ConfigureAwait(false);
+            await WriteAsync(log, position, change).ConfigureAwait(false);
             return new(outcome, position.ETag);
         }
         catch (InconsistentStateException)
@@ -61,7 +61,7 @@ internal static class StateReplacement
         try
         {
             var position = log.PositionAt(await log.FindAsync(change.ETag!).ConfigureAwait(false), change.ETag);
-            await (change.Bytes is null ? log.ClearAsync(position) : log.WriteAsync(position, change.Bytes)).ConfigureAwait(false);
+            await WriteAsync(log, position, change).ConfigureAwait(false);
             return new(change.Effect, position.ETag);
         }
         catch (InconsistentStateException)
@@ -69,6 +69,9 @@ internal static class StateReplacement
             return null;
         }
     }
+
+    private static Task WriteAsync(StateLog log, StatePosition position, StateChange change) =>
+        change.Bytes is null ? log.ClearAsync(position, change.IsRevert) : log.WriteAsync(position, change.Bytes);
 
     private static StateChangeResult Conflict(StateChange change, string? etag) =>
         new(

@@ -152,7 +152,7 @@ internal sealed class WriteOnceGrainStorage(
             var isClear =
                 position is { ETag: null, Open.Count: 0 }
                 && stateName != SubscriptionLists.StateName
-                && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsClear;
+                && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsErased;
             if (!isClear)
                 await log.ClearAsync(position).ConfigureAwait(false);
         }

@@ -128,9 +128,14 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
 
     /// <summary>Notes that the state was cleared.</summary>
     /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
-    public async Task ClearAsync(StatePosition position)
+    public Task ClearAsync(StatePosition position) => ClearAsync(position, isRevert: false);
+
+    /// <summary>The same. The tombstone of a revert gets an <see cref="UndoMark"/>.</summary>
+    public async Task ClearAsync(StatePosition position, bool isRevert)
     {
-        await new StateWrite(this, position, state: null).RunAsync().ConfigureAwait(false);
+        await new StateWrite(this, position, state: null) { IsRevert = isRevert }
+            .RunAsync()
+            .ConfigureAwait(false);
         position.Life.Trims.Trim(position.Version);
     }
 

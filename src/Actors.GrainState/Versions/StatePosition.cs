@@ -93,6 +93,9 @@ internal sealed record StateVersion(LogLife Life, long Slot, Proposal? Record, l
 
     /// <summary>Whether a clear has nothing to remove: no state, and no parts of an unfinished write.</summary>
     public bool IsClear => !StateRecord.IsState(Record) && End == Slot + 1;
+
+    /// <summary>Whether the state is clear, and no undo of a revert would bring it back.</summary>
+    public bool IsErased => IsClear && !UndoMark.IsOn(Record);
 }
 
 /// <summary>

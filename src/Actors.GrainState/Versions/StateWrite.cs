@@ -21,7 +21,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
     private static readonly TimeSpan AbsentMax = PurgeList.Interval / 2;
 
     // That of the version. It stays the same while an attempt may still win.
-    private ProposalId _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
+    private ProposalId _id;
 
     // Null while a large state has no list of its parts.
     private RegisterValue? _record;
@@ -29,12 +29,16 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
     // Whether a refused proposal may have got a vote.
     private bool _wentOn;
 
+    /// <summary>Whether the tombstone gets an <see cref="UndoMark"/>.</summary>
+    public bool IsRevert { get; init; }
+
     private bool HasWon => position.VersionId == _id;
 
     /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
     /// <exception cref="RegisterException">The outcome is unknown. The next write at this position finds it out.</exception>
     public async Task RunAsync()
     {
+        DrawId();
         if (position.IsAbsent && position.Life.Time.GetElapsedTime(position.Since) > AbsentMax)
             await ReadAgainAsync().ConfigureAwait(false);
         (long Slot, long? FirstSlot) before;
@@ -46,6 +50,13 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
         } while (!HasWon);
         position.ETag = state is null ? null : StateETag.Of(position.Version, _id);
         position.Life.Trims.OnVersion(before.Slot, position.Version, _record!, before.FirstSlot);
+    }
+
+    private void DrawId()
+    {
+        _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
+        if (IsRevert)
+            _id = UndoMark.Add(_id, position.Life.Time.GetUtcNow());
     }
 
     private async Task<bool> TryWriteAsync()
@@ -145,7 +156,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
     {
         position.OnVersion(position.Next, own);
         if (!HasWon)
-            _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
+            DrawId();
     }
 
     /// <summary>Moves the position to the present generation: to this write's version if that has won, or else to where it may be
@@ -173,7 +184,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
                 position.MoveTo(latest);
                 // An earlier write has cleared or created the state, so no attempt of this one can win any more.
                 if (position.IsAbsent != wasAbsent)
-                    _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
+                    DrawId();
                 break;
             case WriteVerdict.Conflict:
                 throw log.Stale(position.ETag, latest.Slot, latest.Record);

@@ -36,8 +36,7 @@ internal static class OperatorChecks
         await CartsAreAsync(-31, -1);
         await cluster.ActorsAsync("state", "revert", "cart/bad-", "--to", good, "--backup", Cluster.Backups, "--undo-file=undo", "--yes");
         await CartsAreAsync(31, 0);
-        // A sweep may have purged the cleared cart, and then an erasure cannot be ruled out.
-        await cluster.ActorsAsync("state", "undo", "undo", "--bring-back", "--yes");
+        await cluster.ActorsAsync("state", "undo", "undo", "--yes");
         await CartsAreAsync(-31, -1);
 
         Task CartsAreAsync(int changed, int created) =>

@@ -45,7 +45,12 @@ internal sealed class Sweeper(
         try
         {
             var pass = new Pass(options.Value, isUrgent: true, time, cancellationToken);
-            return await health.Failures.WatchAsync(Subject, () => SweepAsync(pass, onLogs), _ => pass.Failure, cancellationToken);
+            return await health.Failures.WatchAsync(
+                Subject,
+                () => SweepAsync(pass, onLogs, keepsForUndo: false),
+                _ => pass.Failure,
+                cancellationToken
+            );
         }
         finally
         {
@@ -93,7 +98,7 @@ internal sealed class Sweeper(
         {
             using var either = CancellationTokenSource.CreateLinkedTokenSource(displaced.Token, stopping);
             var pass = new Pass(options.Value, isUrgent: false, time, either.Token) { IsPatient = true };
-            var result = await SweepAsync(pass, onLogs: null);
+            var result = await SweepAsync(pass, onLogs: null, keepsForUndo: true);
             if (result.Failed > 0)
                 return pass.Result;
             var rest = Max(Interval, Min(PauseFactor * pass.TimeOf(result.LiveBytes), PauseMax));
@@ -109,10 +114,13 @@ internal sealed class Sweeper(
         }
     }
 
-    private async Task<SweepResult> SweepAsync(Pass pass, Action<long>? onLogs)
+    private async Task<SweepResult> SweepAsync(Pass pass, Action<long>? onLogs, bool keepsForUndo)
     {
         var timeout = options.Value.OperationTimeout;
-        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger.Begin(), pass, grace: timeout, onLogs);
+        var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger.Begin(), pass, grace: timeout, onLogs)
+        {
+            KeepsForUndoAt = keepsForUndo ? time.GetUtcNow() : null,
+        };
         var result = await health.MeasureAsync(Subject, pass, trims.RunAsync);
         health.Count("trimmed", result.Trimmed);
         return result;

@@ -40,6 +40,9 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     /// <summary>The most states that wait in memory. If there are more, their part of the stores is read again.</summary>
     public int WaitingMax { get; init; } = 100_000;
 
+    /// <summary>The time for <see cref="UndoMark.Keeps"/>; null for an erasure, which keeps no tombstone.</summary>
+    public DateTimeOffset? KeepsForUndoAt { get; init; }
+
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
     public async Task<SweepResult> RunAsync()
     {
@@ -58,7 +61,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         {
             _logs++;
             onLogs?.Invoke(_logs);
-            if (log.Cleared is null)
+            if (log.Cleared is null || (KeepsForUndoAt is { } now && UndoMark.Keeps(log.Cleared.Record, now)))
             {
                 _liveBytes += log.Bytes;
                 Remember(log);
