@@ -1,22 +1,35 @@
+using System.Collections.Concurrent;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace Actors.Server.Reminders;
 
 /// <summary>
 /// Brings the ticks of reminders to their grains. Orleans sends a tick once: if the silo of the grain has just died, the tick is lost, and
 /// the next one may be a day away. So a tick that was rejected is sent again until the grain has another silo. The table notes each first
-/// tick.
+/// tick. A timeout does not tell whether the grain has got that tick, so the grain's silo notes a slow one.
 /// </summary>
 internal sealed partial class TickDelivery(
     WriteOnceReminderTable table,
     IHostApplicationLifetime process,
+    IOptions<SiloMessagingOptions> messaging,
     [OwnClock] TimeProvider time,
     ILogger<TickDelivery> logger
 ) : IOutgoingGrainCallFilter, IIncomingGrainCallFilter
 {
+    /// <summary>The key of the reminder's ETag in the request context of a first tick.</summary>
+    private const string FirstKey = "Actors.FirstTick";
+
+    private const int TimedOutMax = 100_000;
+
     /// <summary>The last pause. With those before it, the other silos have a minute to find a dead one.</summary>
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(32);
+
+    /// <summary>The ETags of first ticks that have timed out. A second timeout counts as delivery, because silos of 0.6 and silos
+    /// without reminders note nothing, and their slow handlers would run again and again.</summary>
+    private readonly ConcurrentDictionary<string, bool> _timedOut = [];
 
     public Task Invoke(IOutgoingGrainCallContext context) =>
         context.Request.GetInterfaceType() == typeof(IRemindable) ? SendAsync(context) : context.Invoke();
@@ -29,6 +42,8 @@ internal sealed partial class TickDelivery(
         var (grain, reminder) = (context.TargetId, (string)context.Request.GetArgument(0)!);
         // Before the call, because the grain may set the reminder again while it runs.
         var first = table.TakeFirst(grain, reminder);
+        if (first is not null)
+            RequestContext.Set(FirstKey, first);
         try
         {
             await SendUntilReceivedAsync(context);
@@ -37,6 +52,13 @@ internal sealed partial class TickDelivery(
         {
             // The grain has not got it. If it was the first tick, the next silo that reads the table repeats it.
             first = null;
+            throw;
+        }
+        catch (TimeoutException) when (first is not null)
+        {
+            if (_timedOut.Count >= TimedOutMax)
+                _timedOut.Clear();
+            first = _timedOut.TryAdd(first, true) ? null : first;
             throw;
         }
         finally
@@ -66,11 +88,11 @@ internal sealed partial class TickDelivery(
     }
 
     /// <summary>If a call that the grain makes is rejected, the tick is not: it was received, and must not come again.</summary>
-    private static async Task ReceiveAsync(IIncomingGrainCallContext context)
+    private async Task ReceiveAsync(IIncomingGrainCallContext context)
     {
         try
         {
-            await context.Invoke();
+            await (RequestContext.Get(FirstKey) is string eTag ? ReceiveFirstAsync(context, eTag) : context.Invoke());
         }
         catch (Exception exception) when (IsRejection(exception))
         {
@@ -79,6 +101,18 @@ internal sealed partial class TickDelivery(
                 new AggregateException(exception)
             );
         }
+    }
+
+    private async Task ReceiveFirstAsync(IIncomingGrainCallContext context, string eTag)
+    {
+        RequestContext.Remove(FirstKey);
+        var (reminder, tick) = ((string)context.Request.GetArgument(0)!, (TickStatus)context.Request.GetArgument(1)!);
+        var (call, timeout) = (context.Invoke(), messaging.Value.ResponseTimeout);
+        await call.WaitAsync(timeout < PauseMax ? timeout : PauseMax, time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        if (!call.IsCompleted || time.GetUtcNow().UtcDateTime - tick.CurrentTickTime > timeout / 2)
+            await NoteAsync(context.TargetId, reminder, eTag);
+        await call;
     }
 
     /// <summary>Also if the activation has failed, because its fence or the read of its state was shed.</summary>

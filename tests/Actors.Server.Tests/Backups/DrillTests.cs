@@ -32,10 +32,14 @@ public sealed class DrillTests
             await Record.ExceptionAsync(() => cluster.RestoreMomentAsync(backups.Path, new() { Drill = true }, null, Token)) is null
         );
         await started;
+        // The table takes these rules some seconds after the first start of a cluster.
+        await Eventually.IsAsync("the table records first ticks", async () =>
+            (await Get<Reminders.WriteOnceReminderTable>(drill).ReadAsync(Token)).Version >= 2
+        );
+        await Get<IGrainFactory>(drill).GetGrain<IAlarmGrain>(alarm).SetAsync(TimeSpan.Zero, TimeSpan.FromDays(1));
         await drill.StopAsync();
         await drill.StartAsync(_ => Build(drill, trial, restore: true));
         Assert.Equal(3, await Get<IGrainFactory>(drill).GetGrain<ICartGrain>("ada").AddAsync(1));
-        await Get<IGrainFactory>(drill).GetGrain<IAlarmGrain>(alarm).SetAsync(TimeSpan.Zero, TimeSpan.FromDays(1));
         await FollowAsync(drill, backups.Path, each => each.Message.Contains("is a restore drill"));
         var before = real.Done.Count(kind => kind is "schedule");
         await Eventually.IsAsync("production goes on", () => Task.FromResult(real.Done.Count(kind => kind is "schedule") > before + 2));

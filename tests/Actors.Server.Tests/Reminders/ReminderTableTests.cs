@@ -147,7 +147,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
     {
         var process = new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance);
         var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) };
-        var delivery = new TickDelivery(_one, process, time, NullLogger<TickDelivery>.Instance);
+        var delivery = new TickDelivery(_one, process, Options.Create(new SiloMessagingOptions()), time, NullLogger<TickDelivery>.Instance);
         var tick = DispatchProxy.Create<IOutgoingGrainCallContext, Tick>();
         var sending = delivery.Invoke(tick);
         while (!sending.IsCompleted)

@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
 
 namespace Actors.Server.Tests;
 
@@ -7,6 +9,8 @@ namespace Actors.Server.Tests;
 public sealed class RemindersTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    private static CancellationToken End => TestContext.Current.CancellationToken;
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_reminder_ticks_in_time_and_goes_on_after_its_silo_died_and_after_all_have_stopped()
@@ -34,6 +38,64 @@ public sealed class RemindersTests
         Assert.All(ticked, alarm => Assert.Equal(1, AlarmGrain.Rung(alarm)));
     }
 
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task After_a_timeout_a_first_tick_comes_again_only_if_the_grain_has_not_got_it()
+    {
+        await using var nodes = new NodeSet(1);
+        var (timedOut, sent) = (new TaskCompletionSource(), new ConcurrentQueue<string>());
+        var (lost, slow) = ($"lost-{Guid.NewGuid()}", $"slow-{Guid.NewGuid()}");
+        await nodes.StartAsync(
+            (silo, node) =>
+                silo.UseWriteOnceLocalhost(FreePorts.Consecutive(4), nodes.DataOf(node))
+                    .UseWriteOnceReminders()
+                    .AddOutgoingGrainCallFilter(SendAsync)
+                    .AddIncomingGrainCallFilter(ReceiveAsync)
+                    .Configure<SiloMessagingOptions>(o => o.ResponseTimeout = TimeSpan.FromSeconds(10))
+        );
+        var services = nodes.Services("n1");
+        var table = services.GetRequiredService<WriteOnceReminderTable>();
+        await Eventually.IsAsync("the table records first ticks", async () => (await table.ReadAsync(End)).Version >= 2);
+
+        foreach (var alarm in (string[])[slow, lost])
+            await services.GetRequiredService<IGrainFactory>().GetGrain<IAlarmGrain>(alarm).SetAsync(TimeSpan.Zero, Hour);
+        await timedOut.Task;
+        await Eventually.IsAsync("the slow tick is recorded", async () =>
+            !IsNew((await table.ReadAsync(End)).State.Grains[$"alarm/{slow}"])
+        );
+        await Eventually.IsAsync("the lost tick is recorded", async () =>
+        {
+            // Has Orleans read the table now, instead of within five minutes.
+            table.Share!.OnWritten(null);
+            return !(await table.ReadAsync(End)).State.Grains.Values.Any(IsNew);
+        });
+
+        Assert.Equal((true, 1), (AlarmGrain.Rung(lost) > 0, sent.Count(alarm => alarm == slow)));
+
+        async Task SendAsync(IOutgoingGrainCallContext call)
+        {
+            var alarm = call.Request.GetInterfaceType() == typeof(IRemindable) ? $"{call.TargetId.Key}" : "";
+            sent.Enqueue(alarm);
+            if (alarm == lost && sent.Count(each => each == lost) == 1)
+                throw new TimeoutException();
+            try
+            {
+                await call.Invoke();
+            }
+            catch (TimeoutException) when (alarm == slow)
+            {
+                timedOut.TrySetResult();
+                throw;
+            }
+        }
+
+        async Task ReceiveAsync(IIncomingGrainCallContext call)
+        {
+            await call.Invoke();
+            if (call.Request.GetInterfaceType() == typeof(IRemindable) && $"{call.TargetId.Key}" == slow)
+                await timedOut.Task;
+        }
+    }
+
     private static bool IsNew(GrainReminders grain) => grain.Reminders.Values.Any(reminder => reminder.IsNew);
 
     private static async Task<IReadOnlyList<string>> SetAsync(NodeSet nodes, string node, TimeSpan dueTime, TimeSpan period, int count)
@@ -53,7 +115,7 @@ public sealed class RemindersTests
     }
 
     private static Task<Log.Machines.StateAt<ReminderState>> ReadAsync(NodeSet nodes) =>
-        nodes.Services("n2").GetRequiredService<WriteOnceReminderTable>().ReadAsync(TestContext.Current.CancellationToken);
+        nodes.Services("n2").GetRequiredService<WriteOnceReminderTable>().ReadAsync(End);
 
     private static Task StartAsync(NodeSet nodes) =>
         nodes.StartAsync(
