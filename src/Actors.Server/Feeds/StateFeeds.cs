@@ -14,9 +14,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Feeds;
 
-/// <inheritdoc cref="IStateFeeds"/>
+/// <summary>Carries out the calls of <see cref="IStateFeeds"/> and of the tool.</summary>
 internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloRegisters silo, GrainLogs logs, [OwnClock] TimeProvider time)
-    : IStateFeeds
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2),
         Pause = TimeSpan.FromMilliseconds(100);
@@ -37,7 +36,6 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
         );
         services.AddSingleton<RunningFeeds>();
         services.AddSingleton<StateFeeds>();
-        services.AddSingleton<IStateFeeds>(static services => services.GetRequiredService<StateFeeds>());
         services.AddSingleton<IProblemSource, FeedProblems>();
         services.Declare(static services =>
             [
@@ -50,11 +48,6 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
             ]
         );
     }
-
-    public Task WaitAsync(string feed, CancellationToken cancellationToken = default) => WaitForAsync(feed, grain: null, cancellationToken);
-
-    public Task WaitAsync(string feed, GrainId grain, CancellationToken cancellationToken = default) =>
-        WaitForAsync(feed, grain.ToString(), cancellationToken);
 
     public async Task<IReadOnlyList<FeedStatus>> ListAsync(CancellationToken cancellationToken = default)
     {
@@ -127,7 +120,7 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
     private static ArgumentException Unknown(string feed) =>
         new ArgumentException($"The cluster has no feed '{feed}'. 'actors feed list' shows its feeds.").Expected();
 
-    private async Task WaitForAsync(string feed, string? grain, CancellationToken cancellationToken)
+    public async Task WaitAsync(string feed, string? grain, CancellationToken cancellationToken)
     {
         var began = time.GetTimestamp();
         while (

@@ -87,7 +87,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.AddSingleton<IProblemSource, DifferenceProblems>();
         builder.Services.AddSingleton<NodeReports>();
         ApplicationMap.Add(builder.Services);
-        builder.Services.AddSingleton<OperationPipeline>();
+        builder.Services.TryAddSingleton<OperationPipeline>();
         builder.Services.AddSingleton<OperatorPort>();
         builder.Services.AddSingleton<ShownLocks>();
         // By a factory: without AddWriteOnce, a host that validates its services would miss their parts.

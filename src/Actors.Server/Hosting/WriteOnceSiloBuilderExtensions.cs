@@ -19,6 +19,7 @@ using Actors.Server.Health;
 using Actors.Server.Hosting;
 using Actors.Server.Maps;
 using Actors.Server.Node;
+using Actors.Server.Operator;
 using Actors.Server.Overload;
 using Actors.Server.Reminders;
 using Actors.Server.Scrubbing;
@@ -117,6 +118,8 @@ public static class WriteOnceSiloBuilderExtensions
         FeatureSilos.Add(builder.Services);
         StoredData.Add(builder.Services);
         StateFeeds.Add(builder.Services);
+        builder.Services.TryAddSingleton<OperationPipeline>();
+        builder.Services.AddSingleton<IStateFeeds, FeedOperator>();
         MapExpiry.Add(builder.Services);
         SweepService.Add(builder.Services);
         Scrubber.Add(builder.Services);

@@ -169,5 +169,5 @@ internal sealed class ClusterOperator(
         Guarded(Target is GuestTarget guest ? await guest.FindVoterAsync(token) : Target);
 
     private OperationTarget Guarded(OperationTarget target) =>
-        pipeline.For(new(OperationRole.Editor, silo.Value.SiloName, null, "CALL", nameof(IClusterOperator)), target);
+        pipeline.For(OperationCaller.InCode(silo.Value.SiloName, nameof(IClusterOperator)), target);
 }

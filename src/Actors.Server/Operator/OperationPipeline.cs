@@ -71,6 +71,9 @@ internal sealed class OperationPipeline(ILoggerFactory loggers, [OwnClock] TimeP
 /// <summary>Who calls through which entrance, and the role in which the entrance has admitted the caller.</summary>
 internal sealed record OperationCaller(OperationRole Role, string? Name, string? Address, string Method, string Path)
 {
+    /// <summary>The application's own code, which has every role.</summary>
+    public static OperationCaller InCode(string? silo, string service) => new(OperationRole.Editor, silo, null, "CALL", service);
+
     /// <summary>The caller with the name in its login, or else with the given name.</summary>
     public static OperationCaller Of(HttpContext context, OperationRole role, string? name = null) =>
         new(

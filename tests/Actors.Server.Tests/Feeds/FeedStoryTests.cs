@@ -5,6 +5,7 @@ using Actors.Server.Feeds;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Tests;
@@ -52,6 +53,31 @@ public sealed class FeedStoryTests
         );
         await feeds.RemoveAsync(_mirror.Name, End);
         Assert.Empty(await feeds.ListAsync(End));
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task The_audit_log_has_each_change_from_code()
+    {
+        await using var nodes = new NodeSet(1);
+        var log = new LogLines();
+        await nodes.StartAsync(
+            (silo, node) =>
+                _mirror.AddTo(
+                    silo.UseWriteOnceLocalhost(FreePorts.Consecutive(4), nodes.DataOf(node)).ConfigureLogging(all => all.AddProvider(log))
+                )
+        );
+        await _mirror.HasAsync(nodes.Services("n1"), "");
+        var feeds = nodes.Services("n1").GetRequiredService<IStateFeeds>();
+
+        await feeds.PauseAsync("story", End);
+        await feeds.AdoptAsync("story", End);
+        await feeds.RebuildAsync("story", End);
+        await feeds.ResumeAsync("story", End);
+        await Assert.ThrowsAsync<InvalidOperationException>(() => feeds.RemoveAsync("story", End));
+
+        Assert.All(["pause", "adopt", "rebuild", "resume", "remove"], change =>
+            Assert.Single(log.All, line => line.Text.Contains($"{change} feed ") && line.Text.Contains(nameof(IStateFeeds)))
+        );
     }
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
