@@ -46,6 +46,18 @@ internal static class NodeCalls
         }
     }
 
+    /// <summary>Makes a call without a result, and returns whether the node has confirmed it.</summary>
+    public static async Task<bool> TellAsync(string node, Func<CancellationToken, Task> tell, TimeSpan timeout, TimeProvider time)
+    {
+        return (await AskAsync(node, ConfirmAsync, timeout, time, CancellationToken.None).ConfigureAwait(false)).Value;
+
+        async Task<bool> ConfirmAsync(CancellationToken token)
+        {
+            await tell(token).ConfigureAwait(false);
+            return true;
+        }
+    }
+
     /// <summary>The answers by node, without the failures.</summary>
     public static Dictionary<string, T> Answers<T>(this IEnumerable<Reply<T>> replies) =>
         replies.Where(reply => reply.Failure is null).ToDictionary(reply => reply.Node, reply => reply.Value!);

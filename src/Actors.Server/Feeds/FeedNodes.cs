@@ -73,14 +73,8 @@ internal sealed class FeedNodes(SiloService<IFeedService> service, SiloRegisters
     public Task DropAsync(IEnumerable<string> nodes, string reader) =>
         Task.WhenAll(nodes.Select(name => TryAsync(name, node => node.DropAsync(reader))));
 
-    private async Task TryAsync(string node, Func<IFeedService, Task> call)
-    {
-        if (live.Find(node) is not { } address)
-            return;
-        var answer = call(At(address));
-        answer.Ignore();
-        await answer.WaitAsync(2 * FeedService.LongPollMax, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
+    private Task<bool> TryAsync(string node, Func<IFeedService, Task> call) =>
+        NodeCalls.TellAsync(node, _ => call(At(node)), 2 * FeedService.LongPollMax, time);
 
     private async Task<T> AskAsync<T>(Func<IFeedService, Task<T>> call, CancellationToken cancellationToken)
     {

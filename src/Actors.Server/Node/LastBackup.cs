@@ -3,6 +3,7 @@ using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Calls;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
 
@@ -83,17 +84,15 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
     private async Task<int> SpreadAsync(BackupRecord record)
     {
         var body = JsonSerializer.SerializeToUtf8Bytes(record, WireJson.Default.BackupRecord);
-        using var late = new CancellationTokenSource(settings.Options.MessageTimeout, settings.Time);
-        Task[] told = [.. cluster.Nodes.Select(TellAsync)];
-        await Task.WhenAll(told).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return told.Count(node => node.IsCompletedSuccessfully);
+        var told = await Task.WhenAll(
+            cluster.Nodes.Select(node =>
+                NodeCalls.TellAsync(node, token => SendAsync(node, token), settings.Options.MessageTimeout, settings.Time)
+            )
+        );
+        return told.Count(isStored => isStored);
 
-        async Task TellAsync(string node) =>
-            await (
-                node == settings.Node
-                    ? TakeAsync(record).WaitAsync(late.Token)
-                    : cluster.Peers.PostAsync(node, Wire.LastBackup, body, late.Token)
-            );
+        Task SendAsync(string node, CancellationToken token) =>
+            node == settings.Node ? TakeAsync(record) : cluster.Peers.PostAsync(node, Wire.LastBackup, body, token);
     }
 
     private BackupRecord ReadStored() =>
