@@ -14,6 +14,7 @@ internal sealed class FeedTables
         HasKey = $"({Key}) in (select * from unnest({KeyArrays}))",
         Values = "version, etag, state, exact_state, exact_grain",
         Columns = "pg_attribute where attrelid = $1::regclass and attnum > 0 and not attisdropped",
+        HasTriggers = "exists (select from pg_trigger where tgrelid = $1::regclass and not tgisinternal)",
         File = "pg_relation_filenode($1::regclass)";
 
     /// <exception cref="ArgumentException">PostgreSQL cannot have such a name.</exception>
@@ -45,13 +46,21 @@ internal sealed class FeedTables
             """;
 
     /// <summary>Adds what the tables of release 0.6 lack. That release still writes them afterwards.</summary>
-    public string[] Upgrade =>
-        [
-            $"alter table {Mark} add if not exists owner text, add if not exists plain_version bigint, "
-                + "add if not exists version_sum numeric",
-            $"alter table {States} add if not exists plain_state jsonb",
-            $"update {Mark} set plain_version = null",
-        ];
+    public string[] Upgrade => [UpgradeMark, .. UpgradeStates];
+
+    public string UpgradeMark =>
+        $"alter table {Mark} add if not exists owner text, add if not exists plain_version bigint, add if not exists version_sum numeric";
+
+    public string[] UpgradeStates =>
+        [$"alter table {States} add if not exists plain_state jsonb", $"update {Mark} set plain_version = null"];
+
+    /// <summary>Takes a table, and returns whether a trigger or a subscriber may copy whole rows, which a new column breaks.</summary>
+    public static string MayBeCopied =>
+        $"""
+            select {HasTriggers}
+                or exists (select from pg_publication_tables p, pg_class c join pg_namespace n on n.oid = relnamespace
+                    where c.oid = $1::regclass and (p.schemaname, p.tablename) = (nspname, relname))
+            """;
 
     /// <summary>Takes the name of a feed, and returns that of the owner.</summary>
     public string Claim => $"insert into {Mark} (feed) values ($1) on conflict (single) do update set single = true returning feed";
@@ -65,7 +74,8 @@ internal sealed class FeedTables
     /// <summary>Takes <see cref="States"/>, and returns what <see cref="TableMark"/> needs. JSON hides missing columns.</summary>
     public string ReadMark =>
         $"""
-            select version, j ->> 'owner', j ? 'version_sum' and exists (select from {Columns} and attname = 'plain_state'),
+            select version, j ->> 'owner', j ? 'owner',
+                j ? 'version_sum' and exists (select from {Columns} and attname = 'plain_state'),
                 (j ->> 'plain_version')::bigint is not distinct from version, file is not distinct from {File},
                 has_rows is not distinct from ({HasRows})
             from {Mark} m, to_jsonb(m) j
@@ -74,9 +84,11 @@ internal sealed class FeedTables
     /// <summary>Takes <see cref="States"/> and a version.</summary>
     public string WriteMark => $"update {Mark} set (file, has_rows, version) = ({File}, {HasRows}, $2)";
 
-    /// <summary>Takes the owner, and the number of rows that have got the mark's version.</summary>
-    public string WriteOwner =>
-        $"update {Mark} set (owner, plain_version, version_sum) = ($1, version, version_sum + $2 * version::numeric)";
+    /// <summary>Takes the owner.</summary>
+    public string WriteOwner => $"update {Mark} set owner = $1 where owner is distinct from $1";
+
+    /// <summary>Takes the number of rows that have got the mark's version.</summary>
+    public string AddVersions => $"update {Mark} set (plain_version, version_sum) = (version, version_sum + $1 * version::numeric)";
 
     /// <summary>Takes the <see cref="StateColumns.KeysOf"/> of rows that are about to change.</summary>
     public string SubtractVersions => $"update {Mark} set version_sum = version_sum - ({VersionSum} where {HasKey})";
@@ -99,7 +111,7 @@ internal sealed class FeedTables
     public static string HasDependents =>
         $$"""
             select exists (select from pg_constraint where confrelid = $1::regclass)
-                or exists (select from pg_trigger where tgrelid = $1::regclass and not tgisinternal)
+                or {{HasTriggers}}
                 or exists (select from {{Columns}} and attgenerated = '' and attname <> all ('{{{Key}}, {{Values}}, plain_state}'))
             """;
 

@@ -9,6 +9,7 @@ internal sealed class OldRows(RowRemoval removal, FeedTables tables)
     private static readonly RowKey First = new("", "", "", "");
 
     private readonly HashSet<RowKey> _kept = [.. removal.Kept.Select(StateColumns.KeyOf)];
+    private readonly List<GrainStateId?> _left = [];
     private RowKey? _next = First;
     private int _size = PageMax;
     private StateRefusedException? _refusal;
@@ -37,8 +38,15 @@ internal sealed class OldRows(RowRemoval removal, FeedTables tables)
             if (Math.Min(_size, rows.Count) is > 1 and var size)
                 (_next, _size) = (from, size / 2);
             else
+            {
                 (_next, _refusal) = (next, refusal);
+                _left.Add(StateColumns.IdOf(RowKey.Of(rows[0])));
+            }
         }
-        return _next is null && (Interlocked.Exchange(ref _refusal, null) is { } left ? throw left : true);
+        if (_next is not null || Interlocked.Exchange(ref _refusal, null) is not { } last)
+            return _next is null;
+        GrainStateId[] left = _left.Contains(null) ? [] : [.. _left.OfType<GrainStateId>()];
+        _left.Clear();
+        throw new StateRefusedException(last.Message, last.InnerException) { States = left };
     }
 }

@@ -19,7 +19,10 @@ internal sealed class PostgreSqlTarget(string feed, FeedTables tables, NpgsqlDat
     public TargetMark Mark =>
         new(_seen.Version, _seen.Owner)
         {
-            Upgrade = _seen.IsUpgraded ? null : $"To add plain JSON, run as the owner of the tables: {string.Join("; ", tables.Upgrade)};",
+            Upgrade = _seen.IsUpgraded
+                ? null
+                : "To add plain JSON, first prepare triggers and replication subscribers that copy whole rows for new columns. "
+                    + $"Then run as the owner of the tables: {string.Join("; ", tables.Upgrade)};",
         };
 
     public async Task<long?> GetVersionAsync(CancellationToken cancellationToken)
@@ -95,16 +98,21 @@ internal sealed class PostgreSqlTarget(string feed, FeedTables tables, NpgsqlDat
         _upgradeAt = Environment.TickCount64 + UpgradeIntervalMs;
         try
         {
-            await FeedTransaction.RunAsync(
-                source,
-                sql => tables.Upgrade.Aggregate(sql.WithShortLockTimeout(), (all, each) => all.Add(each)).CommitAsync(true),
-                cancellationToken
-            );
+            if (_seen.StoresOwner || await AlterAsync(tables.Mark, [tables.UpgradeMark]))
+                await AlterAsync(tables.States, tables.UpgradeStates);
         }
         catch (PostgresException)
         {
             // The role may not alter the tables, or a query holds them. The mark gives operators the statements.
         }
+
+        async Task<bool> AlterAsync(string table, string[] statements) =>
+            await ReadAsync(FeedTables.MayBeCopied, [table], cancellationToken) is [[false]]
+            && await FeedTransaction.RunAsync(
+                source,
+                sql => statements.Aggregate(sql.WithShortLockTimeout(), (all, each) => all.Add(each)).CommitAsync(true),
+                cancellationToken
+            );
     }
 
     /// <param name="batch">Has the new version and owner; null keeps both.</param>
@@ -135,7 +143,7 @@ internal sealed class PostgreSqlTarget(string feed, FeedTables tables, NpgsqlDat
             var next = mark with
             {
                 Version = batch?.Version ?? mark.Version,
-                Owner = (mark.IsUpgraded ? batch?.Owner : null) ?? mark.Owner,
+                Owner = (mark.StoresOwner ? batch?.Owner : null) ?? mark.Owner,
                 IsIntact = true,
             };
             isAtRows = change is not { Deleted: [], Written: [] };

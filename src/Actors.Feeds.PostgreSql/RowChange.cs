@@ -53,7 +53,9 @@ internal sealed record RowChange(FeedTables Tables, RowKey[] Deleted, ChangedSta
         await InsertAsync(sql, Written, next, skips: false);
         sql.Add(Tables.WriteMark, Tables.States, next.Version);
         if (next.IsUpgraded)
-            sql.Add(Tables.WriteOwner, next.Owner, Written.Length);
+            sql.Add(Tables.AddVersions, Written.Length);
+        if (next.Owner is not null)
+            sql.Add(Tables.WriteOwner, next.Owner);
     }
 
     /// <summary>The states that conflict even without the old values, so that they keep no others from swapping. The caller rolls

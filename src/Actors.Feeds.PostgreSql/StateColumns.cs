@@ -26,6 +26,14 @@ internal static class StateColumns
         return new(Fit(parts[0]), Fit(parts[1]), Fit(id.State), Fit(id.Storage));
     }
 
+    /// <summary>The state of a row; null if the key has only a hash of a name, or names no grain.</summary>
+    public static GrainStateId? IdOf(RowKey key) =>
+        GrainId.TryParse($"{key.Type}/{key.Id}", out var grain)
+        && new GrainStateId(grain, key.State, key.Storage) is var id
+        && KeyOf(id) == key
+            ? id
+            : null;
+
     /// <summary><c>type</c>, <c>id</c>, <c>state_name</c> and <c>storage</c>.</summary>
     public static object[] KeysOf(IEnumerable<RowKey> keys)
     {

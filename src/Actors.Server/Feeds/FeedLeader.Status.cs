@@ -77,7 +77,7 @@ internal sealed partial class FeedLeader
         var passed = _loop.PassAsync(waited.Value);
         await passed.WaitAsync(_run is null ? Pause : WaitMax, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // In this order: the status must have what that round has set aside.
-        return passed.IsCompleted && _delivery?.Aside is { HasForgotten: false } aside && _run is not { IsListing: true }
+        return passed.IsCompleted && _delivery?.Aside is { HasForgotten: false } aside && _run?.Owes(grain) != true
             ? new(grain is null ? Status : Status with { SetAside = aside.Of(grain) }, HasPassed: true) { OwesRemoval = aside.OwesRemoval }
             : new(Status, HasPassed: false);
     }

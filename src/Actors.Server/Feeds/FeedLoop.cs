@@ -47,7 +47,7 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
         var (noted, retriedAt, checkedAt) = (Task.CompletedTask, (long?)null, startedAt);
         while (!run.DoubtsHandler || time.GetElapsedTime(startedAt) < HandlerLifeMin)
         {
-            _taken ??= run.IsListing ? null : TakeWaiting();
+            _taken ??= run.OwesAny ? null : TakeWaiting();
             if (_taken is not null || time.GetElapsedTime(checkedAt) >= CheckInterval)
             {
                 await check();
@@ -58,7 +58,7 @@ internal sealed class FeedLoop(FeedNodes nodes, TimeProvider time)
                 retriedAt = await run.RetryAsync(cancellationToken) ? null : time.GetTimestamp();
             var began = time.GetTimestamp();
             var notes = await run.FollowAsync(isThorough: retries || _taken is not null, cancellationToken);
-            var (took, isCurrent) = (time.GetElapsedTime(began), notes.IsComplete && !run.IsListing);
+            var (took, isCurrent) = (time.GetElapsedTime(began), notes.IsComplete && !run.OwesAny);
             var isBusy = await CatchUpAsync(run, took + Slice, cancellationToken) || retriedAt is null;
             isBusy |= await run.FillGapAsync(notes, cancellationToken);
             await run.StoreIfDueAsync(isCurrent && _taken is not null).WaitAsync(cancellationToken);

@@ -44,6 +44,9 @@ internal sealed class FeedRun(
 
     public bool IsListing => _place.List is not null;
 
+    /// <summary>Whether a backfill may still owe the target a change of any grain.</summary>
+    public bool OwesAny => _place.List is { } list && end.GrainsLeftBy(list.Since) is null;
+
     /// <summary>Whether the list may go on. It waits for the search among failed states, which would otherwise fall behind.</summary>
     public bool CanList => IsListing && !Aside.HasSuspects && !end.IsWaiting;
 
@@ -54,7 +57,7 @@ internal sealed class FeedRun(
     public bool DoubtsHandler => delivery.Failing is not null && (!IsListing || Aside.HasSuspects || end.IsWaiting);
 
     /// <summary>Whether it has work that no note announces.</summary>
-    public bool HasWork => _isOwed || !_place.Open.IsEmpty || Aside.Count > 0 || Aside.ExceedsRecord;
+    public bool HasWork => _isOwed || IsListing || !_place.Open.IsEmpty || Aside.Count > 0 || Aside.ExceedsRecord;
 
     /// <summary>The logs of a batch that may have reached the target after one of the next leader.</summary>
     public IReadOnlyList<string> Unconfirmed { get; private set; } = [];
@@ -67,6 +70,9 @@ internal sealed class FeedRun(
     private bool HasOtherIds =>
         (_place.Open, _place.List, _place.Gaps, Aside.Named)
         != (log.Record.Place!.Open, log.Record.Place.List, log.Record.Place.Gaps, log.Record.Aside);
+
+    /// <summary>Whether a backfill may still owe the target a change of a grain; null stands for all grains.</summary>
+    public bool Owes(string? grain) => _place.List is { } list && (grain is null || end.GrainsLeftBy(list.Since)?.Contains(grain) != false);
 
     /// <summary>Passes on the states that the next notes name.</summary>
     /// <param name="isThorough">Whether to read all open logs now. Otherwise a write that is under way gets until the next call: a read

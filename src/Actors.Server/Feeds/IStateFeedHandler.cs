@@ -34,6 +34,8 @@ public interface IStateFeedHandler
     /// <param name="batch">An empty batch to store in the same transaction, so that the feed notices if the target loses the step.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>Whether this was the last step.</returns>
+    /// <exception cref="StateRefusedException">The feed repeats the step. If the exception names states, they must be all whose old rows
+    /// are left: waits for other grains then end.</exception>
     async Task<bool> RemoveStepAsync(RowRemoval removal, StateBatch batch, CancellationToken cancellationToken)
     {
         removal.IsPostponed = removal.Kept.Count > AsideStates.NamedMax;

@@ -5,6 +5,7 @@ namespace Actors.Server.Feeds;
 internal sealed class ListEnd(FeedTarget target, FeedDelivery delivery, Func<Task<SelectionView>> compare)
 {
     private RowRemoval? _removal;
+    private volatile LeftRows? _left;
 
     /// <summary>Why the last removal has failed; null if it has not.</summary>
     public string? Failure { get; private set; }
@@ -13,6 +14,9 @@ internal sealed class ListEnd(FeedTarget target, FeedDelivery delivery, Func<Tas
     public bool IsWaiting { get; set; }
 
     private AsideStates Aside => delivery.Aside;
+
+    /// <summary>The grains whose old rows are all that keeps a backfill from ending; null if that is unknown.</summary>
+    public IReadOnlySet<string>? GrainsLeftBy(long since) => _left is { } left && left.Since == since ? left.Grains : null;
 
     /// <returns>Whether the list is over.</returns>
     public async Task<bool> StepAsync(long since, CancellationToken cancellationToken)
@@ -32,9 +36,11 @@ internal sealed class ListEnd(FeedTarget target, FeedDelivery delivery, Func<Tas
         catch (Exception failure) when (failure is not FeedChangedException && !cancellationToken.IsCancellationRequested)
         {
             await target.RequireUpAsync();
+            if (failure is StateRefusedException { States: { Count: > 0 } states })
+                _left = new(since, states.Select(state => $"{state.Grain}").ToHashSet());
             return Wait(failure.Message);
         }
-        (Aside.OwesRemoval, _removal, Failure) = (_removal.IsPostponed, null, null);
+        (Aside.OwesRemoval, _removal, _left, Failure) = (_removal.IsPostponed, null, null, null);
         return true;
     }
 
@@ -49,4 +55,6 @@ internal sealed class ListEnd(FeedTarget target, FeedDelivery delivery, Func<Tas
         (Failure, IsWaiting) = ($"The feed cannot remove the rows of states that are gone. {reason}", true);
         return false;
     }
+
+    private sealed record LeftRows(long Since, IReadOnlySet<string> Grains);
 }

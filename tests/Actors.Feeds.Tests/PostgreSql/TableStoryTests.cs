@@ -8,6 +8,8 @@ public sealed class TableStoryTests(PostgresServer server) : IAsyncLifetime
 {
     private const string Feed = "items";
 
+    private static readonly PostgreSql.FeedTables Tables = new(null, Feed);
+
     private Database _database = null!;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -62,26 +64,79 @@ public sealed class TableStoryTests(PostgresServer server) : IAsyncLifetime
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_role_that_may_not_alter_the_tables_goes_on_and_a_notice_has_the_SQL()
     {
-        var tables = new PostgreSql.FeedTables(null, Feed);
-        await _database.QueryAsync(
-            $"""
-            {tables.CreateStates}; {tables.CreateMark};
-            alter table items drop plain_state; alter table items_feed drop owner, drop plain_version, drop version_sum;
-            create user feeder; grant select, insert, update, delete on items, items_feed to feeder
-            """
-        );
+        await CreateEarlierAsync("create user feeder; grant select, insert, update, delete on items, items_feed to feeder");
         await using var cluster = await DeployAsync(";Username=feeder");
         await SetAsync(cluster, "a=1");
         await HasAsync(cluster, "a=1");
         await using (var stranger = await DeployAsync())
             await stranger.HasProblemAsync("feed-foreign", "names no owner");
         Assert.Equal(["False"], await _database.QueryAsync("select to_jsonb(items) ? 'plain_state' from items"));
-        var upgrade = string.Join("; ", tables.Upgrade);
+        var upgrade = string.Join("; ", Tables.Upgrade);
         await cluster.HasProblemAsync("feed-target-outdated", upgrade);
         await _database.QueryAsync(upgrade);
         await HasAsync(cluster, "a=1");
         Assert.Equal(["\"1\""], await _database.QueryAsync("select plain_state from items"));
     }
+
+    [Theory(Explicit = true, Timeout = Hang.AfterMs)]
+    [InlineData(
+        """
+            create table history (like items);
+            create function keep() returns trigger language plpgsql as 'begin insert into history select new.*; return null; end';
+            create trigger keep after insert or update on items for each row execute function keep()
+            """
+    )]
+    [InlineData("create publication reports for table items")]
+    [InlineData("create publication reports for all tables", "False")]
+    public async Task A_table_whose_rows_are_copied_gets_no_column_unasked(string copy, string hasOwner = "True")
+    {
+        await CreateEarlierAsync(copy);
+        await using var cluster = await DeployAsync();
+        await HasAsync(cluster, "");
+        Assert.Empty(await _database.QueryAsync("select attname from pg_attribute where attname = 'plain_state'"));
+
+        await SetAsync(cluster, "a=1");
+        await HasAsync(cluster, "a=1");
+        await cluster.HasProblemAsync("feed-target-outdated", "triggers");
+        Assert.Equal([hasOwner], await _database.QueryAsync("select to_jsonb(items_feed) ->> 'owner' is not null from items_feed"));
+    }
+
+    [Fact(Explicit = true, Timeout = Hang.AfterMs)]
+    public async Task An_old_row_that_cannot_be_deleted_holds_up_no_wait_for_another_grain()
+    {
+        await using var cluster = await DeployAsync();
+        await SetAsync(cluster, "a=1");
+        await HasAsync(cluster, "a=1");
+        await _database.QueryAsync(
+            """
+            insert into items values ('Default', 'item', 'old', 'state', 1, null, '0');
+            create table holder as select * from items where id = 'old';
+            alter table holder add foreign key (type, id, state_name, storage) references items
+            """
+        );
+        await cluster.Feeds().RebuildAsync(Feed, Token);
+        await cluster.HasProblemAsync("feed-behind", "SQLSTATE 23503");
+        Task[] held = [cluster.Feeds().WaitAsync(Feed, Token), cluster.Feeds().WaitAsync(Feed, GrainId.Parse("item/old"), Token)];
+
+        foreach (var row in (string[])["a=2", "a=3"])
+        {
+            await SetAsync(cluster, row);
+            await HasAsync(cluster, $"{row} old=0", "a");
+        }
+        Assert.DoesNotContain(held, wait => wait.IsCompleted);
+
+        await _database.QueryAsync("drop table holder");
+        await Task.WhenAll(held);
+        Assert.Equal("a=3", await RowsAsync());
+    }
+
+    private async Task CreateEarlierAsync(string setup) =>
+        await _database.QueryAsync(
+            $"""
+            {Tables.CreateStates}; {Tables.CreateMark};
+            alter table items drop plain_state; alter table items_feed drop owner, drop plain_version, drop version_sum; {setup}
+            """
+        );
 
     private static async Task SetAsync(InProcessTestCluster cluster, string rows)
     {
