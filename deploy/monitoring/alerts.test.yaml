@@ -1,6 +1,6 @@
 # For "promtool test rules".
 rule_files: [alerts.yaml]
-evaluation_interval: 5m
+evaluation_interval: 1m
 tests:
   - name: backups that never ran
     interval: 5m
