@@ -32,6 +32,7 @@ internal sealed class RegisterDatabase : IDisposable
         Database? database = null;
         try
         {
+            SalvageCopy.Delete(directory);
             DamageMark.RequireMendedManifest(directory);
             WriteAheadLog.EndAtHole(directory);
             database = new Database(
@@ -118,7 +119,7 @@ internal sealed class RegisterDatabase : IDisposable
     /// if there is none.</summary>
     internal Exception? Failure => Volatile.Read(ref _failure);
 
-    /// <summary>Ends all use of the database because a file cannot be read, and leaves a <see cref="DamageMark"/>.</summary>
+    /// <summary>Ends all use of the database because a file cannot be read. Lost data leaves a <see cref="DamageMark"/>.</summary>
     /// <param name="cause">What the reader has met.</param>
     /// <param name="file">The name of the file; null for the table that the cause names.</param>
     internal StoreException FailUnreadable(IOException cause, string? file = null)
@@ -127,7 +128,8 @@ internal sealed class RegisterDatabase : IDisposable
             $"The store at '{_directory.Path}' cannot be read: {cause.Message.TrimEnd('.')}. {StoreAdvice.For(cause)}",
             cause
         );
-        DamageMark.Write(_directory, DamageMark.PlaceOf(file ?? Table.NameIn(cause.Message)));
+        if (StoreAdvice.IsLoss(cause))
+            DamageMark.Write(_directory, DamageMark.PlaceOf(file ?? Table.NameIn(cause.Message)));
         Fail(failure);
         return failure;
     }

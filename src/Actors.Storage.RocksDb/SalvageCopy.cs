@@ -8,7 +8,7 @@ namespace Actors.Storage.RocksDb;
 /// <remarks>It lies within the store, so that no data leaves that private directory.</remarks>
 internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string> onLoss) : IDisposable
 {
-    private readonly string _path = Path.Combine(store.Database, "salvage");
+    private readonly string _path = PathIn(store);
 
     /// <summary>Makes the copy, and opens it for reading.</summary>
     /// <exception cref="IOException">The store is not accessible.</exception>
@@ -35,11 +35,13 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
         }
     }
 
-    /// <summary>Deletes the copy, also one that an interrupted salvage has left.</summary>
-    public void Dispose()
+    public void Dispose() => Delete(store);
+
+    /// <summary>Deletes the copy. One that an interrupted salvage has left would keep erased data.</summary>
+    public static void Delete(StoreDirectory store)
     {
-        if (Directory.Exists(_path))
-            Directory.Delete(_path, recursive: true);
+        if (Directory.Exists(PathIn(store)))
+            Directory.Delete(PathIn(store), recursive: true);
     }
 
     /// <summary>Data must not be skipped if the operator can still make it readable.</summary>
@@ -49,6 +51,8 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
         if (new IOException(error) is var failure && error.StartsWith("IO error", StringComparison.Ordinal) && !StoreAdvice.IsLoss(failure))
             throw failure;
     }
+
+    private static string PathIn(StoreDirectory store) => Path.Combine(store.Database, "salvage");
 
     private Database OpenReadOnly() =>
         new(DatabaseSettings.Lenient(), _path, (DatabaseSettings.Plain(), DatabaseSettings.Plain()), isReadOnly: true);

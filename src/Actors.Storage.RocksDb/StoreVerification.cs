@@ -123,19 +123,30 @@ internal sealed class StoreVerification : IDisposable
         foreach (var log in WriteAheadLog.Logs(_directory.Database))
             await VerifyAsync(Path.GetFileName(log), () => _database.WrittenPartOf(log), () => File.Exists(log), permit)
                 .ConfigureAwait(false);
-        try
-        {
-            _database.Files.CurrentLog();
-        }
-        catch (IOException missing) when (StoreAdvice.IsLoss(missing))
+        if (FindMissingLog() is not null)
         {
             await AwaitAsync(permit, closesStore: true).ConfigureAwait(false);
-            throw _database.FailUnreadable(missing);
+            // Again, because RocksDB may have been replacing the log.
+            if (FindMissingLog() is { } missing)
+                throw _database.FailUnreadable(missing);
         }
         foreach (var file in Files())
             await VerifyAsync(file.Name, () => file, () => Files().Exists(used => used.Name == file.Name), permit).ConfigureAwait(false);
 
         List<StoreFile> Files() => _database.Files.ListFiles(_directory.Database);
+    }
+
+    private IOException? FindMissingLog()
+    {
+        try
+        {
+            _database.Files.CurrentLog();
+            return null;
+        }
+        catch (IOException missing) when (StoreAdvice.IsLoss(missing))
+        {
+            return missing;
+        }
     }
 
     /// <summary>A file that RocksDB has replaced meanwhile does not count: a compaction verifies what it reads.</summary>
@@ -166,7 +177,8 @@ internal sealed class StoreVerification : IDisposable
 
     private async Task AwaitAsync(ScrubPermit permit, bool closesStore)
     {
-        await permit(closesStore, _stopping.Token).WaitAsync(_stopping.Token).ConfigureAwait(false);
+        // In another thread: the permit may read the store, whose closing holds its lock and waits for this scrub.
+        await Task.Run(() => permit(closesStore, _stopping.Token)).WaitAsync(_stopping.Token).ConfigureAwait(false);
         _stopping.Token.ThrowIfCancellationRequested();
         // A failed write may leave half a record, which is no damage.
         if (_database.Failure is { } failure)

@@ -41,7 +41,7 @@ public sealed class PageTests : IDisposable
     [Fact]
     public void A_list_passes_no_deleted_keys_beyond_its_prefix()
     {
-        using var store = _directory.Open(options: new() { CollectStatistics = true });
+        using var store = _directory.Open(options: new() { CollectStatistics = true, VerifyOnOpen = false });
         string[] logs = [.. Enumerable.Range(0, 2000).Select(number => $"grains/s/s/b{number}"), "grains/s/s/a"];
         store.Write([.. logs.Select(log => KeyValuePair.Create(new SlotKey(log, 1).Key, Accepted(1)))], durable: false);
         Array.ForEach(logs, log => store.Trim(new(log, 1)));

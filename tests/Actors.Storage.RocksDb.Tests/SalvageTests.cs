@@ -28,6 +28,15 @@ public sealed class SalvageTests : IDisposable
 
     public void Dispose() => _directory.Dispose();
 
+    [Fact]
+    public void Opening_the_store_deletes_the_copy_of_an_interrupted_salvage()
+    {
+        var copy = Directory.CreateDirectory(Path.Combine(_directory.Path, "rocksdb", "salvage")).FullName;
+        File.WriteAllText(Path.Combine(copy, "000004.log"), "an erased cart");
+        using var store = _directory.Open();
+        Assert.False(Directory.Exists(copy));
+    }
+
     /// <summary>A block has about 80 registers, and 1,335 registers are only in the old table.</summary>
     [Theory]
     [InlineData("first block", 1, 100)]
