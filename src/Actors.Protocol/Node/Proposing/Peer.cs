@@ -87,9 +87,10 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         // In a large batch, or behind one, the renewal of a lease would wait at the acceptor for the batches of all other senders.
         if (_express is null && IsCongested(now) && Outbox.Take(expressOnly: true) is [_, ..] express)
             return _express = Send(express, now);
-        if (!_isUrgent || _underWay.Count >= (Suspected ? 1 : options.BatchesUnderWayMax))
+        var underWay = _underWay.Count - (_express is null ? 0 : 1);
+        if (!_isUrgent || underWay >= (Suspected ? 1 : options.BatchesUnderWayMax))
             return null;
-        if (_underWay.Count > 0 && !_isPressing && !_limits.AreWorthAnother(Outbox.Count, Outbox.Bytes))
+        if (underWay > 0 && !_isPressing && !_limits.AreWorthAnother(Outbox.Count, Outbox.Bytes))
             return null;
         var envelopes = Outbox.Take();
         _isUrgent = Outbox.Count > 0;
