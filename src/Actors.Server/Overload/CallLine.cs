@@ -10,15 +10,20 @@ namespace Actors.Server.Overload;
 /// <remarks>Only calls to grains with state in the registers are shed. Any other call that cannot wait is sent, and left to
 /// Orleans.</remarks>
 /// <param name="timeout">The response timeout of the method, which includes the wait.</param>
-internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission admission, AdmissionCounts counts, TimeProvider time)
-    : IThreadPoolWorkItem
+internal sealed class CallLine(
+    GrainType type,
+    TimeSpan timeout,
+    CallPace pace,
+    StateAdmission admission,
+    AdmissionCounts counts,
+    TimeProvider time
+) : IThreadPoolWorkItem
 {
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50),
         Day = TimeSpan.FromDays(1);
 
     private readonly Lock _lock = new();
     private readonly AdmissionFlow _flow = new();
-    private readonly CallPace _pace = new();
     private readonly long _started = time.GetTimestamp();
     private ITimer? _timer;
     private bool _isScheduled;
@@ -34,8 +39,6 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
 
     private AdmissionLane? States => field ??= admission.Find(type);
 
-    private int Backlog => States?.Flow.Waiting.Calls ?? 0;
-
     private int Outages => States?.Flow.Outages ?? 0;
 
     private TimeSpan Now => time.GetElapsedTime(_started);
@@ -46,7 +49,7 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
 
     public Task SendAsync(IOutgoingGrainCallContext context)
     {
-        if (Volatile.Read(ref _unsent) == 0 && CallPace.Passes(_running, Backlog))
+        if (Volatile.Read(ref _unsent) == 0 && pace.Passes(_running, States?.Flow))
             return RunAsync(context);
         // Orleans does not repeat the tick of a reminder, and counts failed deliveries against a subscriber.
         var isOfRuntime = context.SourceContext?.GrainId.IsSystemTarget() == true;
@@ -139,7 +142,7 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
     {
         lock (_lock)
         {
-            _pace.OnProgress();
+            pace.OnProgress();
             Schedule();
         }
     }
@@ -162,7 +165,7 @@ internal sealed class CallLine(GrainType type, TimeSpan timeout, StateAdmission 
             else if (next.Outages != Outages && !next.FinishesWork)
                 return Leave(next, Turn.NoQuorum);
             // A grain sends in its own turn, so its calls would pile up there, and leave together.
-            else if (_unsent - _flow.Waiting.Calls < CallPace.AtOnce && _pace.TryBegin(_running, Backlog, now))
+            else if (_unsent - _flow.Waiting.Calls < CallPace.AtOnce && pace.TryBegin(_running, States?.Flow, now))
             {
                 _flow.OnAdmitted(next, now);
                 return Leave(next, Turn.Send);

@@ -40,6 +40,7 @@ internal sealed class PacedCalls(
             : new(
                 call.TargetId.Type,
                 call.Request.GetDefaultResponseTimeout() ?? messaging.Value.ResponseTimeout,
+                new(isTick: call.Request.GetInterfaceType() == typeof(IRemindable)),
                 states,
                 watch.Counts,
                 time

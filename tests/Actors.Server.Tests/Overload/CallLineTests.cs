@@ -14,6 +14,9 @@ namespace Actors.Server.Tests;
 
 public sealed class CallLineTests
 {
+    /// <summary>So many states of 60 KB fit into 1 MiB.</summary>
+    private const int Few = 17;
+
     private static readonly GrainType Cart = GrainType.Create("cart");
 
     private readonly FakeTimeProvider _time = new();
@@ -26,7 +29,7 @@ public sealed class CallLineTests
     public CallLineTests()
     {
         _states = new(() => new AdmissionGate(new FakeTimeProvider()), new(TimeSpan.FromSeconds(10), IsDefault: true));
-        _line = new(Cart, TimeSpan.FromSeconds(30), _states, new AdmissionCounts(Options.Create(new SiloOptions()), _time), _time);
+        _line = new(Cart, TimeSpan.FromSeconds(30), new(), _states, new AdmissionCounts(Options.Create(new SiloOptions()), _time), _time);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -46,7 +49,7 @@ public sealed class CallLineTests
         Assert.True(
             (await Assert.ThrowsAsync<OrleansException>(() => held)).InnerException is UnknownOutcomeException { IsOverloaded: true }
         );
-        Assert.Equal(CallPace.Few, _sent.Count);
+        Assert.Equal(Few, _sent.Count);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -71,14 +74,25 @@ public sealed class CallLineTests
         Assert.IsType<NoQuorumException>((await Assert.ThrowsAsync<OrleansException>(() => held)).InnerException);
     }
 
+    [Fact]
+    public void Unanswered_ticks_slow_the_next_ones_down_and_never_stop_them()
+    {
+        var (pace, running) = (new CallPace(isTick: true), 0);
+        for (var ms = 0; ms <= 10_000; ms += 50)
+            while (running < 20_000 && pace.TryBegin(running, states: null, TimeSpan.FromMilliseconds(ms)))
+                running++;
+        Assert.InRange(running, 2700, 2800);
+        Assert.False(pace.Passes(256, states: null));
+    }
+
     /// <summary>Makes a backlog of states, and the first call that must wait for it.</summary>
     private Task HoldAsync()
     {
-        for (var lane = _states.LaneOf(Cart); lane.Flow.Waiting.Calls < CallPace.Few; )
+        for (var lane = _states.LaneOf(Cart); lane.Flow.Waiting.Calls < Few; )
             lane.RunAsync(60_000, _ => _disk.Task, finishesWork: false).Ignore();
-        for (var number = 0; number < CallPace.Few; number++)
+        for (var number = 0; number < Few; number++)
             _ = CallAsync(number);
-        return CallAsync(CallPace.Few);
+        return CallAsync(Few);
     }
 
     private Task CallAsync(int number, IGrainContext? source = null)
