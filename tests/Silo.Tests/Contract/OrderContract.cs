@@ -62,7 +62,7 @@ public abstract class OrderContract
         }
     }
 
-    [Fact(Explicit = true)]
+    [Fact]
     public async Task Of_200_orders_cancelled_and_shipped_at_once_by_8_callers_each_ends_in_one_way()
     {
         const int orders = 200,
