@@ -110,10 +110,11 @@ internal sealed class AdmissionFlow
         var (moved, age) = (_admitted + _admittedBefore, now - _backloggedAt);
         if (Waiting.Calls <= moved || !(now - _fresh.First?.Value.ArrivedAt > Period / 2))
             return false;
-        var keepsGrowing = age > 2 * BurstMax && Waiting.Calls > 1.25 * _burstCalls;
-        var wouldExpire = age > BurstMax && Waiting.Calls > moved * ((call.ExpiresAt - now) / Period);
-        // A line that stands still waits for nodes that restart. Its speed tells nothing.
-        return now - _shedAt < 2 * Period || (moved > 0 && (keepsGrowing || wouldExpire));
+        var keepsGrowing = Waiting.Calls > 1.25 * _burstCalls;
+        var wouldExpire = Waiting.Calls > moved * ((call.ExpiresAt - now) / Period);
+        // A line that stands still waits for nodes that restart. Its speed tells nothing, nor does that of a young line, whose
+        // callers may still take the processor.
+        return now - _shedAt < 2 * Period || (moved > 0 && age > 2 * BurstMax && (keepsGrowing || wouldExpire));
     }
 
     private void Turn(TimeSpan now)

@@ -28,6 +28,13 @@ public sealed class AdmissionQueueTests
         Assert.InRange(_done.Max(each => each.At - each.Call.AdmittedAt).TotalSeconds, 0, 1);
     }
 
+    [Fact]
+    public void A_burst_that_takes_seconds_to_arrive_is_not_judged_by_a_slow_start()
+    {
+        Run(seconds: 8, everyMs: 100, () => Offer(_flood, 100 * Large));
+        Assert.Empty(_shed);
+    }
+
     [Theory]
     [InlineData(2)]
     [InlineData(8)]
