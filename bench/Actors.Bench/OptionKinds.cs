@@ -21,6 +21,7 @@ internal static class OptionKinds
             Description = $"{description} [default: all]",
             HelpName = string.Join('|', names),
             Arity = arity ?? ArgumentArity.OneOrMore,
+            AllowMultipleArgumentsPerToken = true,
         };
         option.AcceptOnlyFromAmong([.. names]);
         return option;

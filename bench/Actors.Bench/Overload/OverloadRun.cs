@@ -17,6 +17,9 @@ internal enum OverloadPart
 
     /// <summary>Steady loads on slow disks.</summary>
     Disk,
+
+    /// <summary>The same with states of several parts.</summary>
+    Large,
 }
 
 /// <summary>Offers more calls than a cluster can take, and compares the goodput with the capacity in the same run.</summary>
@@ -62,7 +65,9 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
             Layout = _system == OverloadResult.Guests ? Layout.Guests : Layout.Nodes,
             HasRedis = redis is not null,
             Postgres = postgres is null ? [] : [_system],
-            NarrowDisks = part == OverloadPart.Disk ? await SlowDisk.BuildAsync(settings.EmptyPlace("slow-disk"), token) : null,
+            NarrowDisks = part is OverloadPart.Disk or OverloadPart.Large
+                ? await SlowDisk.BuildAsync(settings.EmptyPlace("slow-disk"), token)
+                : null,
         };
         await using var running = _running = await silos.StartAsync(settings.EmptyPlace("silos"), token);
         await SiloCluster.AwaitFormatAsync(token);
@@ -72,7 +77,8 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
                 OverloadPart.Bursts => BurstsAsync(),
                 OverloadPart.Features => FeaturesAsync(),
                 OverloadPart.Processor => ProcessorAsync(),
-                _ => silos.NarrowDisks!.SlowWhileAsync(DiskAsync),
+                OverloadPart.Disk => silos.NarrowDisks!.SlowWhileAsync(DiskAsync),
+                _ => silos.NarrowDisks!.SlowWhileAsync(LargeAsync),
             }
         );
     }
@@ -87,7 +93,7 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
     private async Task FeaturesAsync()
     {
         foreach (var kind in Features)
-            await OfferAsync(await SaturateAsync(kind, Small, 256, 1, 2) with { Calls = 50_000 });
+            await OfferAsync(await SaturateAsync(kind, Small, 256, kind == CallKind.Stream ? 5 : 1, 2) with { Calls = 50_000 });
         await OfferAsync(await SaturateAsync(CallKind.State, Large, 16, 1, 2) with { Calls = 500 });
         await OfferAsync(new(_system, CallKind.Reminder, Small, Capacity: null) { Calls = 20_000 });
     }
@@ -107,9 +113,10 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
         await OfferAsync(calls.At(2, seconds: 60));
         await OfferAsync(calls.At(10, seconds: 60));
         foreach (var kind in Features)
-            await OfferAsync((await SaturateAsync(kind, Medium, 16, 2, 8)).At(10, seconds: 60));
-        await OfferAsync((await SaturateAsync(CallKind.State, Large, 2, 2, 8)).At(10, seconds: 60));
+            await OfferAsync((await SaturateAsync(kind, Medium, 16, 4, 12)).At(10, seconds: 60));
     }
+
+    private async Task LargeAsync() => await OfferAsync((await SaturateAsync(CallKind.State, Large, 2, 4, 12)).At(10, seconds: 60));
 
     /// <summary>Measures the capacity in a closed loop.</summary>
     private async Task<OverloadRow> SaturateAsync(CallKind kind, int bytes, int callers, double warmUp, double seconds)
@@ -137,11 +144,13 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
         progress.Say($"{string.Join(" | ", _rows[^1].Cells())} {string.Join(" ", _rows[^1].Result?.Failures.ToArray() ?? [])}");
     }
 
-    private static async Task<bool> StatusAnswersAsync(int afterSeconds, CancellationToken token)
+    private async Task<bool> StatusAnswersAsync(int afterSeconds, CancellationToken token)
     {
         await Task.Delay(TimeSpan.FromSeconds(afterSeconds), token);
         Task status = Tool.MeasureAsync([BenchOptions.Tool, "status", "--node", SiloSettings.LoopbackOf(0)], token);
         await status.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (status.Exception?.InnerException is { } failure)
+            progress.Say(failure.Message);
         return status.IsCompletedSuccessfully;
     }
 }

@@ -48,7 +48,7 @@ internal sealed class SiloOverload(IServiceProvider services)
 
     public static void Add(ISiloBuilder silo, SiloSettings settings)
     {
-        silo.AddWriteOnceStreams(Name).Services.AddSingleton(settings).AddSingleton<SiloOverload>();
+        silo.UseWriteOnceReminders().AddWriteOnceStreams(Name).Services.AddSingleton(settings).AddSingleton<SiloOverload>();
         if (settings.Node % SiloSettings.Count == 0)
             silo.Services.AddClusterSingleton<Leader>(Name);
         // A database is measured as its users have it.
@@ -104,16 +104,22 @@ internal sealed class SiloOverload(IServiceProvider services)
     /// <returns>Waits for the tick of the next reminder.</returns>
     private async Task<Func<Task>> SetRemindersAsync(int count, CancellationToken token)
     {
-        var (at, next) = (DateTime.UtcNow.AddMilliseconds(1.5 * count), 0L);
-        await Parallel.ForAsync(
-            0,
-            count,
-            new ParallelOptions { MaxDegreeOfParallelism = 256, CancellationToken = token },
-            async (index, _) => await _grains.GetGrain<IRemindedGrain>(index * SiloSettings.Count).RemindAsync(at)
-        );
+        // A tenth shows how long all will take.
+        var began = DateTime.UtcNow;
+        await SetAsync(count / 10, began.AddHours(1));
+        var (at, next) = (began + (13 * (DateTime.UtcNow - began)), 0L);
+        await SetAsync(count, at);
         var left = at - DateTime.UtcNow;
         await Task.Delay(left > TimeSpan.Zero ? left : throw new BenchException("The reminders fell due before all were set."), token);
         return () => TickOf(next++ * SiloSettings.Count).Task;
+
+        Task SetAsync(int grains, DateTime due) =>
+            Parallel.ForAsync(
+                0,
+                grains,
+                new ParallelOptions { MaxDegreeOfParallelism = 256, CancellationToken = token },
+                async (index, _) => await _grains.GetGrain<IRemindedGrain>(index * SiloSettings.Count).RemindAsync(due)
+            );
     }
 
     private sealed class Leader(SiloOverload load) : IClusterSingleton

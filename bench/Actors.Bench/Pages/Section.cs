@@ -61,6 +61,10 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Sized<SoakResult>("soak", 1_000_000, result => Table(result.Figures(), result.Rows())),
         Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
         Sized<FeedResult>("feed", 1_000_000, result => Table(result.Figures(), result.Rows())),
+        Overload("bursts", "--on", OverloadResult.Nodes, OverloadResult.Guests, StoringGrains.Redis),
+        Overload("features"),
+        Overload("disk"),
+        Overload("large"),
         Overload("processor") with
         {
             Picture = lines => (GoodputPlot.Title, $"{GoodputPlot.Draw(OverloadOf(lines))}"),
@@ -83,8 +87,8 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
     private static Section Sized<T>(string name, int size, Func<T, string> figures) =>
         new(name, [$"--{name}", $"{size}"], lines => figures(JsonSerializer.Deserialize<T>(lines.Single())!));
 
-    private static Section Overload(string part) =>
-        new($"overload-{part}", ["--overload", part], lines =>
+    private static Section Overload(string part, params string[] more) =>
+        new($"overload-{part}", ["--overload", part, .. more], lines =>
             Table(OverloadResult.Columns, OverloadOf(lines).Rows.Select(row => row.Cells()))
         );
 
