@@ -252,6 +252,7 @@ public sealed partial class ConfigurationTests
             TimeSpan { TotalMinutes: < 1 } time => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds} s"),
             TimeSpan { TotalMinutes: 1 } => "1 minute",
             TimeSpan { TotalDays: 1 } => "1 day",
+            TimeSpan { TotalDays: > 1 } time => $"{time.TotalDays} days",
             TimeSpan time => $"{time.TotalMinutes} minutes",
             _ => null,
         };

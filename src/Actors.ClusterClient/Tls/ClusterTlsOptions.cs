@@ -16,7 +16,7 @@ public sealed class ClusterTlsOptions
     /// <summary>The certificate of this process. Required.</summary>
     public string CertificateFile { get; set; } = "";
 
-    /// <summary>Its private key, without a password. Required.</summary>
+    /// <summary>The certificate's private key, without a password. Required.</summary>
     public string KeyFile { get; set; } = "";
 
     /// <summary>Tells the role of a certificate that an authority of <see cref="CaFile"/> has signed; null refuses it. Default: the one in
