@@ -101,7 +101,7 @@ public sealed class MembersTests
         Assert.Contains("There is no node 'n9'", await nodes["n1"].Changes.RemoveAsync("n9"));
         Assert.Contains("Start it with an empty data directory and --join first", await nodes["n1"].Changes.AddAsync("n4", "127.0.0.1:1"));
         Assert.Contains("is not host:port", await nodes["n1"].Changes.AddAsync("n4", "n4"));
-        Assert.Contains("no node name", await nodes["n1"].Changes.AddAsync("n/4", "127.0.0.1:1"));
+        Assert.Contains("not a valid node name", await nodes["n1"].Changes.AddAsync("n/4", "127.0.0.1:1"));
         Assert.Null(await nodes["n1"].Changes.AddAsync("n3", $"{nodes.AddressOf("n3")}"));
         Assert.Equal(1, nodes["n1"].Configuration.Epoch);
     }
