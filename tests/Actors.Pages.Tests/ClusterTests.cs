@@ -27,7 +27,7 @@ public sealed partial class ClusterTests(Browser browser, SharedSilo silo)
                 await http.PutAsync($"/registers/plots/{node}/{i}", new StringContent("x"));
             await Expect(fsync.Locator(".now")).ToHaveTextAsync(new System.Text.RegularExpressions.Regex("s$|–"));
             await Expect(fsync.Locator("path.line")).ToHaveAttributeAsync("d", new System.Text.RegularExpressions.Regex("^M"));
-            await Expect(Card(visitor, node).Locator("[data-plot=store] .now")).ToContainTextAsync("iB");
+            await Expect(Card(visitor, node).Locator("[data-plot=store] .now")).ToContainTextAsync(new Regex(@"\d [kM]B"));
         }
         visitor.AssertQuiet();
     }

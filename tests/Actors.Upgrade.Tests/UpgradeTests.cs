@@ -26,6 +26,7 @@ public sealed class UpgradeTests
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
 
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
+            await GreetAsync(client);
             await WorksAsync(nodes, client, "n1");
             await HungJob.CancelBesideAsync(nodes);
             await Eventually.IsAsync("both releases have the problems of all silos, and wait only for n3", async () =>
@@ -85,9 +86,13 @@ public sealed class UpgradeTests
 
         await nodes.StartAsync("n3", Build.Present);
         using var client = await ConnectAsync(nodes.Addresses);
-        await Eventually.IsAsync("the nodes greet the client", async () => await Record.ExceptionAsync(() => DecideAsync(client)) is null);
+        await GreetAsync(client);
         await WorksAsync(nodes, client, "n3");
     }
+
+    /// <summary>On a busy machine, the first handshake of a client takes longer than the 2 s that its call waits.</summary>
+    private static Task GreetAsync(IHost client) =>
+        Eventually.IsAsync("the nodes greet the client", async () => await Record.ExceptionAsync(() => DecideAsync(client)) is null);
 
     private static async Task<ClusterStatus> StatusAsync(UpgradeCluster nodes, string name) =>
         (await nodes.Clients[name].GetFromJsonAsync<ClusterStatus>("/status"))!;
