@@ -8,12 +8,12 @@ internal sealed class FeedMemory
 {
     private const int LogsMax = 100_000;
 
-    private readonly Dictionary<string, string?> _etags = [];
+    private readonly Dictionary<string, (string? ETag, long Slot)> _versions = [];
 
     // The hashed logs of which the target has no state. Their purge comes long after their last change.
     private readonly HashSet<string> _cleared = [];
 
-    public bool IsRepeat(FoundState state) => _etags.TryGetValue(state.Head.Log, out var etag) && etag == state.Change?.ETag;
+    public bool IsRepeat(FoundState state) => _versions.TryGetValue(state.Head.Log, out var known) && known == VersionOf(state);
 
     /// <summary>Whether a purge has taken the long name of a state that the target may still have. Only a list removes its row.</summary>
     public bool HasMissedPurge(FoundState state) =>
@@ -24,19 +24,22 @@ internal sealed class FeedMemory
     public void Add(FoundState state, bool isListed)
     {
         var log = state.Head.Log;
-        if (_etags.Count == LogsMax)
-            _etags.Clear();
+        if (_versions.Count == LogsMax)
+            _versions.Clear();
         if (_cleared.Count == LogsMax)
             _cleared.Clear();
         if (isListed || state.Change is null)
-            _etags.Remove(log);
+            _versions.Remove(log);
         else
-            _etags[log] = state.Change.ETag;
+            _versions[log] = VersionOf(state);
         if (state.Exists)
             _cleared.Remove(log);
         else if (IsHashed(state) && (state.Change is not null || HasMissedPurge(state)))
             _cleared.Add(log);
     }
+
+    /// <summary>A second deletion is news: a handler that reads the latest state may have kept a version from between the two.</summary>
+    private static (string? ETag, long Slot) VersionOf(FoundState state) => (state.Change?.ETag, state.Exists ? 0 : state.Decided);
 
     private static bool IsHashed(FoundState state) => GrainLogNames.NameLogOf(state.Head.Log) is not null;
 }
