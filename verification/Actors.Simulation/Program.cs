@@ -14,6 +14,7 @@ return await new RootCommand("Consensus in made-up worlds: the product's own cla
     SchedulesCommand.Make(),
     MapsCommand.Make(),
     FeedsCommand.Make(),
+    RepairsCommand.Make(),
     HeirsCommand.Make(),
     WorldsCommands.Purges(),
     WorldsCommands.Zones(),

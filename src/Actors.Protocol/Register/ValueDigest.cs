@@ -20,7 +20,7 @@ internal static class ValueDigest
     /// <summary>Whether a reply shows a proposal, whole or as its digest.</summary>
     public static bool Shows(Proposal? shown, Proposal whole) => shown?.Id == whole.Id && shown == (Is(shown) ? Of(whole) : whole);
 
-    private static Proposal Of(Proposal proposal)
+    public static Proposal Of(Proposal proposal)
     {
         var seed = (long)XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(proposal.Value.ContentType));
         return proposal with { Value = new RegisterValue(XxHash128.Hash(proposal.Value.Bytes.Span, seed), ContentType) };

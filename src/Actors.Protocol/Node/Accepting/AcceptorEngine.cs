@@ -32,7 +32,9 @@ internal sealed class AcceptorEngine
         (_start, _memory, Epoch) = (start, new AcceptorMemory(store), epoch);
         (Inheritance, Restore) = (new StoreInheritance(this, _memory, awaited), new StoreRestore(this, _memory));
         (Purges, Cleanup) = (new StorePurges(_memory), new StoreCleanup(this, _memory));
+        Repairs = new StoreRepairs(this, _memory);
         _memory.Notes.Load();
+        _memory.Journal.Load(store, epoch);
     }
 
     /// <summary>With other rules than <see cref="Acceptor"/>'s: for the simulation, which shows what goes wrong.</summary>
@@ -63,6 +65,9 @@ internal sealed class AcceptorEngine
 
     /// <summary>Deletes the registers that the node no longer accepts.</summary>
     public StoreCleanup Cleanup { get; }
+
+    /// <summary>Takes the decisions that the node has missed.</summary>
+    public StoreRepairs Repairs { get; }
 
     /// <summary>Takes a backup.</summary>
     public StoreRestore Restore { get; }
@@ -149,6 +154,7 @@ internal sealed class AcceptorEngine
                 throw new StoreException(conflict);
         });
         (Epoch, _isRenewed) = (next.Epoch, false);
+        _memory.Journal.End();
         Inheritance.Begin(awaited);
     }
 
@@ -205,6 +211,9 @@ internal sealed class AcceptorEngine
                 replies[i] = Learned.Instance;
                 if (SlotKey.TryParse(key, out var below))
                     trims.Add(below);
+                // The floor of a state travels with its versions, and the sweep repeats its lost trims.
+                if (below != default && !PurgeList.Covers(key))
+                    _memory.Journal.Add(below.FloorKey, null);
                 KeepDecisionAtFloor(key);
                 continue;
             }
@@ -223,6 +232,8 @@ internal sealed class AcceptorEngine
             _touched[key] = next;
             if (isAwaited || !IsKept(key, state, next))
                 _changes[key] = next;
+            if (next.Chosen is null ? next.Accepted != state.Accepted : next.Chosen != state.Held)
+                _memory.Journal.Add(key, next);
             durable |= step.MustBeDurable;
             decided += CountsAsDecided(key, next) && !CountsAsDecided(key, state) ? 1 : 0;
             if (next.Chosen is { } value)

@@ -25,12 +25,15 @@ internal sealed class AcceptorMemory(IRegisterStore store)
 
     private readonly RecentMap<AcceptorState> _recent = new(BytesMax, PaxosCodec.Write, PaxosCodec.ReadState);
     private readonly Dictionary<string, SlotKey> _raised = [];
-    private bool _isUncertain;
+    private bool _isUncertain,
+        _isUnsynced;
 
     public IRegisterStore Store => store;
 
     /// <summary>Each write of registers or floors passes through these.</summary>
     public ChangeNotes Notes => field ??= new(this);
+
+    public VoteJournal Journal { get; } = new();
 
     /// <summary>How often the store was read back. Writes that were not synced may have been lost each time.</summary>
     public int Reopened { get; private set; }
@@ -45,6 +48,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     public void Reopen()
     {
         Clear();
+        Journal.End();
         Reopened++;
         store.Reopen();
         Notes.Load();
@@ -126,16 +130,36 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     public void Trim(SlotKey below) => Write([], durable: false, [below]);
 
     /// <summary>Stores changes of registers, and then forgets the slots of logs below the given ones, unless more is forgotten.</summary>
-    public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> changes, bool durable, List<SlotKey> trims)
+    /// <param name="isRepair">Whether a quorum has noted these decisions before. Further notes could overflow, and drop their readers.
+    /// Floors need notes, except those of states, whose logs a reader takes as a whole.</param>
+    public void Write(
+        IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> changes,
+        bool durable,
+        List<SlotKey> trims,
+        bool isRepair = false
+    )
     {
         _raised.Clear();
         foreach (var below in trims)
             if (below.Slot > (_raised.TryGetValue(below.Log, out var floor) ? floor.Slot : FloorOf(below.Log)))
                 _raised[below.Log] = below;
-        if (changes.Count + _raised.Count > 0)
-            store.WriteAndTrim(Notes.With(changes, durable, _raised.Values), durable, _raised.Values);
+        if (changes.Count + _raised.Count == 0)
+            return;
+        var rows = isRepair
+            ? [.. changes, .. Notes.With([], durable, _raised.Values.Where(floor => !PurgeList.Covers(floor.Key)))]
+            : Notes.With(changes, durable, _raised.Values);
+        store.WriteAndTrim(rows, durable, _raised.Values);
+        _isUnsynced = !durable || _raised.Count > 0;
         foreach (var (log, floor) in _raised)
             _floors[log] = floor.Slot;
+    }
+
+    /// <inheritdoc cref="VoteJournal.Sync"/>
+    public void Sync()
+    {
+        if (_isUnsynced)
+            Keep(VoteJournal.Sync);
+        _isUnsynced = false;
     }
 
     private AcceptorState? Remembered(RegisterKey key, Proposal? expected = null) =>

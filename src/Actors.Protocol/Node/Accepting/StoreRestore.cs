@@ -56,6 +56,7 @@ internal sealed class StoreRestore
             );
         Note(new RestoreRecord(backup, attempt, RestoreStage.Begun, isDrill));
         Silence(true);
+        _memory.Journal.End();
         _attempt = (attempt, _memory.Reopened);
     }
 

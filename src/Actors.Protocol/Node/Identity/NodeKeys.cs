@@ -78,6 +78,9 @@ internal static class NodeKeys
     /// <summary>A local record of each store: the readers of its notes of changes, whose keys begin with this one.</summary>
     public static RegisterKey OwnChanges { get; } = new($"{Node}/changes");
 
+    /// <summary>A local record of a stopped store: its journal of votes, whose keys begin with this one.</summary>
+    public static RegisterKey OwnJournal { get; } = new($"{Node}/journal");
+
     /// <summary>A local record of the clustering's store: the time of the cluster's last backup.</summary>
     public static RegisterKey OwnBackup { get; } = new($"{Node}/backup");
 

@@ -1,0 +1,221 @@
+using System.Text.Json;
+using Actors.Protocol.Node.Accepting;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+using Row = System.Collections.Generic.KeyValuePair<Actors.Protocol.Register.RegisterKey, Actors.Protocol.Register.AcceptorState>;
+
+namespace Actors.Protocol.Node.Repairing;
+
+/// <summary>
+/// Compares the replicas in one kind of store, and gives each acceptor the decisions that it lacks. A vote leaves its journal only when all
+/// acceptors have the decision durably. So a complete journal names each vote of its store whose decision may lack a copy.
+/// </summary>
+/// <remarks>Without clock or thread: each method yields its I/O. Rounds may overlap, and may be abandoned at any step.</remarks>
+/// <param name="opened">The answers to <see cref="Opening"/>, by the index of their node.</param>
+internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int, byte[]> opened)
+{
+    /// <summary>Storing so many units holds the acceptors for about a millisecond.</summary>
+    private const int UnitsMax = 128;
+
+    private const int AttemptsMax = 32;
+
+    private readonly int[] _nodes = [.. opened.Keys.Order()];
+
+    private readonly Dictionary<int, JournalHead> _heads = opened.ToDictionary(
+        answer => answer.Key,
+        answer => JsonSerializer.Deserialize(answer.Value, JournalJson.Default.JournalHead)!
+    );
+
+    public ClusterLayout Layout => layout;
+
+    public bool HasAllNodes => _nodes.Length == layout.Nodes.Count;
+
+    /// <summary>Whether each decision has a voter with a complete journal. Only then does a catch-up find every gap.</summary>
+    public bool JournalsSuffice => layout.Covers(from node in _nodes where _heads[node].IsComplete select layout.Nodes[node]);
+
+    /// <summary>Whether a journal lacks the votes from before a crash, an overflow or a change of the epoch.</summary>
+    public bool WantsScan => _heads.Values.Any(head => !head.IsComplete);
+
+    /// <summary>The entries of the longest journal.</summary>
+    public long Backlog => _heads.Values.Select(head => head.Entries - head.Dropped).DefaultIfEmpty().Max();
+
+    /// <summary>The units that wait for their comparison.</summary>
+    public int Left { get; private set; }
+
+    /// <summary>The rows that the stores have shown.</summary>
+    public long Rows { get; private set; }
+
+    /// <summary>The bytes that a scan has read from one store.</summary>
+    public long Scanned { get; private set; }
+
+    /// <summary>How many values each node has got.</summary>
+    public Dictionary<string, long> Copied { get; } = [];
+
+    /// <inheritdoc cref="RepairPlan.Conflict"/>
+    public string? Conflict { get; private set; }
+
+    /// <summary>The first request to all nodes. Only from <see cref="FormatRange.Fourth"/> on.</summary>
+    public static RepairRequest Opening(ClusterLayout layout, Guid newId) => new(RepairKind.Open, layout.Epoch, new(newId), []);
+
+    /// <summary>Repairs what the journals name, and empties them. Needs <see cref="HasAllNodes"/>.</summary>
+    public IEnumerable<RepairStep> CatchUp()
+    {
+        InvariantException.ThrowUnless(HasAllNodes, $"A catch-up with {_nodes.Length} nodes would drop the votes that the others lack.");
+        if (Backlog == 0)
+            yield break;
+        var match = new JournalMatch(layout.Quorums);
+        foreach (var node in _nodes)
+            for (var chunk = _heads[node].First; chunk < _heads[node].End; chunk++)
+            {
+                var step = Ask([node], _ => Request(node, RepairKind.Journal, []) with { Chunk = chunk });
+                yield return step;
+                match.Add(node, step.Answers[node]);
+            }
+        foreach (var step in Repair(match.Unmatched))
+            yield return step;
+        yield return AskAll(RepairKind.Sync);
+        yield return AskAll(RepairKind.Drop);
+    }
+
+    /// <summary>Compares the digests of all rows. With <see cref="HasAllNodes"/>, the journals are complete afterwards.</summary>
+    public IEnumerable<RepairStep> Scan()
+    {
+        RegisterKey? after = null;
+        do
+        {
+            var scan = AskAll(RepairKind.Scan, after is { } key ? [key] : []);
+            yield return scan;
+            var pages = PagesOf(scan);
+            Scanned += pages.Max(page => page.Total);
+            foreach (var step in Repair(from row in StorePage.ByKey(pages) where !AreEqual(row.Key, row.States) select row.Key))
+                yield return step;
+            after = StorePage.EndOf(pages);
+        } while (after is not null);
+        yield return AskAll(RepairKind.Sync);
+        if (HasAllNodes)
+            yield return AskAll(RepairKind.Complete);
+    }
+
+    /// <summary>Compares and repairs the units of some keys, without a sync.</summary>
+    /// <exception cref="OtherConfigurationException">The nodes do not reach one generation.</exception>
+    public IEnumerable<RepairStep> Repair(IEnumerable<RegisterKey> keys)
+    {
+        RegisterKey[] units = [.. keys.Where(ReplicaPages.IsCompared).Select(ChangeNote.UnitOf).Distinct().Order()];
+        var batch = new Batch { Size = UnitsMax };
+        for (Left = units.Length; Left > 0; )
+        {
+            if (++batch.Attempts > AttemptsMax)
+                throw new OtherConfigurationException("The nodes have not applied the same purges of cleared states yet.");
+            batch.Size = Math.Min(batch.Size, Left);
+            foreach (var step in Attempt(batch, units.AsSpan(units.Length - Left, batch.Size).ToArray()))
+                yield return step;
+            if (batch.IsDone)
+                (Left, batch) = (Left - batch.Size, new Batch { Size = Math.Min(UnitsMax, batch.Size + (batch.Size / 4) + 1) });
+        }
+    }
+
+    private IEnumerable<RepairStep> Attempt(Batch batch, RegisterKey[] units)
+    {
+        var digests = AskAll(RepairKind.Digests, units);
+        yield return digests;
+        var pages = PagesOf(digests);
+        var generation = pages.Min(page => page.Generation);
+        if (pages.Any(page => page.Generation != generation))
+        {
+            // The pages may show two lives of a log. A proposer that reads the list passes it on.
+            yield return Read([PurgeList.KeyOf(generation + 1)]);
+            yield break;
+        }
+        if ((batch.Size = (int)pages.Min(page => page.Total)) < units.Length)
+            yield break;
+        // A read counts if the nodes were in this generation before and after it. What is doubtful only now was decided during the round.
+        var known = batch.Known?.Generation == generation ? batch.Known.Value.Decisions : null;
+        var plan = new RepairPlan(layout, _nodes, pages, known ?? []);
+        if (known is null && plan.Doubtful.Count > 0)
+        {
+            var reads = Read(plan.Doubtful);
+            yield return reads;
+            foreach (var (key, winner) in reads.Winners)
+                plan.Decisions[key] = ValueDigest.Of(winner);
+            batch.Known = (generation, plan.Decisions);
+            yield break;
+        }
+        Conflict ??= plan.Conflict;
+        foreach (var step in CarryOut(plan, generation).Where(step => step.Requests.Count > 0))
+        {
+            yield return step;
+            if (step.Answers.Values.Any(answer => answer is []))
+                yield break;
+        }
+        batch.IsDone = true;
+    }
+
+    private IEnumerable<RepairStep> CarryOut(RepairPlan plan, long generation)
+    {
+        var overtaken = new HashSet<RegisterKey>();
+        foreach (var source in plan.Transfers.GroupBy(transfer => transfer.Source))
+            for (var waiting = new Queue<Transfer>(source); waiting.Count > 0; )
+            {
+                var fetch = Ask([source.Key], node => Request(node, RepairKind.Values, waiting.Take(UnitsMax).Select(each => each.Key)));
+                yield return fetch;
+                var copies = new List<(int Node, Row Row)>();
+                foreach (var (key, row) in PagesOf(fetch)[0].Registers)
+                    if (waiting.Dequeue() is var transfer && row.Held is { } value && ValueDigest.Shows(transfer.Digest, value))
+                        copies.AddRange(
+                            transfer.Targets.Select(node => (node, new Row(key, AcceptorState.Initial with { Chosen = value })))
+                        );
+                    else
+                        // The source has trimmed or purged the value since.
+                        overtaken.Add(ChangeNote.UnitOf(key));
+                yield return Store(copies, [], generation);
+                foreach (var (node, count) in copies.CountBy(copy => layout.Nodes[copy.Node]))
+                    Copied[node] = Copied.GetValueOrDefault(node) + count;
+            }
+        yield return Store(plan.Rest.Where(each => !overtaken.Contains(each.Row.Key)), [.. plan.Open.Union(overtaken)], generation);
+    }
+
+    private bool AreEqual(RegisterKey key, AcceptorState?[] states) =>
+        SlotKey.IsFloor(key)
+            ? states.Min(RepairPlan.FloorOf) == states.Max(RepairPlan.FloorOf)
+            : new Replicas(layout, key, _nodes, states).AreEqual;
+
+    private RepairStep Store(IEnumerable<(int Node, Row Row)> repairs, RegisterKey[] open, long generation)
+    {
+        var rows = repairs.ToLookup(each => each.Node, each => each.Row);
+        return Ask(_nodes.Where(node => open.Length > 0 || rows.Contains(node)), node =>
+            Request(node, RepairKind.Store, open) with
+            {
+                Page = PageCodec.Encode(new([.. rows[node]], null) { Generation = generation }),
+            }
+        );
+    }
+
+    private StorePage[] PagesOf(RepairStep step)
+    {
+        StorePage[] pages = [.. step.Requests.Keys.Order().Select(node => PageCodec.Decode(step.Answers[node]))];
+        Rows += pages.Sum(page => page.Registers.Count);
+        return pages;
+    }
+
+    private RepairRequest Request(int node, RepairKind kind, IEnumerable<RegisterKey> keys) =>
+        new(kind, layout.Epoch, _heads[node], [.. keys.Select(key => key.Value)]);
+
+    private RepairStep AskAll(RepairKind kind, params RegisterKey[] keys) => Ask(_nodes, node => Request(node, kind, keys));
+
+    private static RepairStep Ask(IEnumerable<int> nodes, Func<int, RepairRequest> request) =>
+        new(nodes.ToDictionary(node => node, request), []);
+
+    private static RepairStep Read(IReadOnlyList<RegisterKey> keys) => new(new Dictionary<int, RepairRequest>(), keys);
+
+    /// <summary>The next units. Their attempts repeat until one is done.</summary>
+    private sealed class Batch
+    {
+        public int Size { get; set; }
+
+        public int Attempts { get; set; }
+
+        public (long Generation, Dictionary<RegisterKey, Proposal> Decisions)? Known { get; set; }
+
+        public bool IsDone { get; set; }
+    }
+}
