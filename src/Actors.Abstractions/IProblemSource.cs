@@ -52,6 +52,8 @@ internal static class ProblemNames
         ScrubOverdue = "scrub-overdue",
         StateRefused = "state-refused",
         StateUnreadable = "state-unreadable",
+        UnderReplicated = "under-replicated",
+        ReplicasDiffer = "replicas-differ",
         SweepBehind = "sweep-behind",
         BackgroundStopped = "background-stopped",
         MachineStopped = "machine-stopped",

@@ -101,6 +101,12 @@ internal static class NodeOperations
         IfUnknown = "This node runs 0.4, which cannot compact its files. Upgrade all nodes to 0.5 or later.",
     };
 
+    public static readonly Operation<Comparison, SyncStatus> Sync = new("GET cluster/sync")
+    {
+        HasProgress = true,
+        IfUnknown = "This node runs 0.6 or earlier, which does not repair replicas. Upgrade all nodes first.",
+    };
+
     private static IEnumerable<string> OutcomesOf(CompactionStatus status) =>
         status
             .Nodes.Select(node => $"{node.Name} {node.State.ToString().ToLowerInvariant()}")
@@ -126,6 +132,8 @@ internal static class NodeOperations
     public sealed record Placement(
         [Description("As in n1=a,n2=b,n3=c. Default: the zones in the nodes' settings.")] IReadOnlyDictionary<string, string>? Zones = null
     );
+
+    public sealed record Comparison(bool Full = false);
 
     public sealed record NextFormat(bool DespiteClients = false);
 }

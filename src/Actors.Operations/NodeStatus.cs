@@ -39,6 +39,9 @@ public sealed record NodeStatus
     /// <summary>How far it has come with what it inherits from the other nodes; null if it has everything.</summary>
     public InheritanceProgress? Inherits { get; init; }
 
+    /// <summary>Whether the node has all its copies. Null in a cluster of one, before format 15, and before the first comparison.</summary>
+    public NodeSync? Sync { get; init; }
+
     /// <summary>The latest format that its version reads: the cluster goes on to it when all nodes do. Null if it did not
     /// answer.</summary>
     public int? LatestFormat { get; init; }

@@ -110,6 +110,7 @@ internal sealed class AcceptorLoop : IDisposable
         if (wakes)
             _alarm.Set();
         _thread.Join();
+        _engine.Repairs.Stop();
         _alarm.Dispose();
     }
 

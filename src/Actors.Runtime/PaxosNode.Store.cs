@@ -2,6 +2,7 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
+using Actors.Protocol.Node.Repairing;
 using Actors.Protocol.Register;
 using Actors.Runtime.Tracing;
 
@@ -46,6 +47,11 @@ internal sealed partial class PaxosNode
             await DoAsync(acceptors => acceptors.Cleanup.Take(step)).ConfigureAwait(false);
         return pass.ProgressOf(CleanupRecord.Of(_store.Read));
     }
+
+    /// <summary>Answers a request of a <see cref="RepairRound"/>. The caller's thread reads the store.</summary>
+    /// <inheritdoc cref="StoreRepairs.Require" path="/exception"/>
+    public Task<byte[]> RepairAsync(RepairRequest request) =>
+        NotVotingReason is { } reason ? throw new NotVotingException(Name, reason) : AskAcceptorsAsync(request.Prepare(_store));
 
     /// <summary>Keeps the acceptors from answering until the result is released, and no longer than a while.</summary>
     /// <exception cref="StoreException">The store cannot be read, or is behind.</exception>

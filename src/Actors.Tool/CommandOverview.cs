@@ -18,6 +18,7 @@ internal static class CommandOverview
             ("replace", "Rebuild a node that has lost its disk."),
             ("acceptors", "Set the replication factor: 3 or 5."),
             ("zones", "Assign the nodes to availability zones."),
+            ("sync", "Wait until every write has all its replicas."),
             ("format", "Keep rollback possible, or finalize an upgrade.")
         ),
         new(

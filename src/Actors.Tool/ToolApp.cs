@@ -64,6 +64,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
         )
         {
             operations,
+            SyncCommand.Create(runner, program),
             FormatCommands.Create(runner, program),
             StateCommand(data),
             UsageCommands.Usage(data),

@@ -25,6 +25,7 @@ namespace Actors.Operations;
 [JsonSerializable(typeof(RenameStep))]
 [JsonSerializable(typeof(Usage))]
 [JsonSerializable(typeof(CompactionStatus))]
+[JsonSerializable(typeof(SyncStatus))]
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(JsonElement))]
 internal sealed partial class OperatorJson : JsonSerializerContext

@@ -5,6 +5,7 @@ using Actors.Operations;
 using Actors.Server.Calls;
 using Actors.Server.Feeds;
 using Actors.Server.Node;
+using Actors.Server.Repairs;
 using Actors.Server.Sweeps;
 using Actors.Server.Transport;
 using Microsoft.Extensions.DependencyInjection;
@@ -18,6 +19,7 @@ internal sealed class ClusterCompaction(
     MembershipHost membership,
     CompactionJobs own,
     Sweeper sweeper,
+    ClusterRepair repair,
     IServiceProvider services,
     [OwnClock] TimeProvider time
 )
@@ -72,6 +74,8 @@ internal sealed class ClusterCompaction(
         try
         {
             var result = await sweeper.RunAsync(onLogs, cancellationToken);
+            // A node that stops saves its journal, which may still name the purged states. After a failure, the next catch-up empties it.
+            await repair.CatchUpAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             // A node that is missed is named anyway.
             var names = result.Missed.Count == 0 ? result.NamesStayBecause : null;
             var kept = await ActivatorUtilities.CreateInstance<KeptIds>(services).FindAsync(cancellationToken);

@@ -18,6 +18,7 @@ using Actors.Server.Node;
 using Actors.Server.Node.Start;
 using Actors.Server.Operator;
 using Actors.Server.Problems;
+using Actors.Server.Repairs;
 using Actors.Server.Scrubbing;
 using Actors.Server.Singletons;
 using Actors.Settings;
@@ -80,6 +81,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetRequiredService<OwnAddress>()
         ));
         Scrubber.Add(builder.Services);
+        builder.Services.AddSingleton<SyncHealth>();
+        builder.Services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<SyncHealth>());
         RecentLines.Add(builder.Services);
         builder.Services.AddDeclarations();
         builder.Services.Declare(static _ => [Feature.Of(FeatureKinds.Clustering)]);
@@ -92,6 +95,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.AddSingleton<ShownLocks>();
         // By a factory: without AddWriteOnce, a host that validates its services would miss their parts.
         builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterCompaction>(services));
+        builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<RepairCalls>(services));
+        builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterRepair>(services));
         builder.Services.AddSingleton(services => new MembershipGuest(
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId,
@@ -162,6 +167,8 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             Operators = context => services.GetRequiredService<OperatorPort>().HandleAsync(context),
             Applicant = () => services.GetService<Admission>()?.Applicant,
             Compact = asked => services.GetRequiredService<CompactionJobs>().Answer(asked),
+            RepairAsync = call => services.GetRequiredService<RepairCalls>().AnswerAsync(call),
+            FindBehind = services.GetRequiredService<SyncHealth>().FindBehind,
             FindFormatAsync = (silo, token) => FindFormatAsync(services, silo, token),
         };
 

@@ -22,6 +22,7 @@ using Actors.Server.Node;
 using Actors.Server.Operator;
 using Actors.Server.Overload;
 using Actors.Server.Reminders;
+using Actors.Server.Repairs;
 using Actors.Server.Scrubbing;
 using Actors.Server.Sharing;
 using Actors.Server.Sweeps;
@@ -123,6 +124,7 @@ public static class WriteOnceSiloBuilderExtensions
         MapExpiry.Add(builder.Services);
         SweepService.Add(builder.Services);
         Scrubber.Add(builder.Services);
+        builder.Services.AddHostedService<RepairService>();
         Compactor.Add(builder.Services);
         CleanupService.Add(builder.Services);
         builder.Services.AddSingleton<CompactionJobs>();

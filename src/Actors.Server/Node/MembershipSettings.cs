@@ -1,9 +1,11 @@
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
+using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node;
 using Actors.Runtime;
 using Actors.Server.Clustering.Hosting;
+using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
@@ -49,8 +51,14 @@ internal sealed record MembershipSettings(
     /// <summary>Answers the requests of operators; null if the node takes none.</summary>
     public RequestDelegate? Operators { get; init; }
 
-    /// <summary>Answers <see cref="Transport.Wire.Compact"/> while the application's registers run; null if the node does not.</summary>
+    /// <summary>Answers <see cref="Wire.Compact"/> while the application's registers run; null if the node does not.</summary>
     public Func<byte[], byte[]>? Compact { get; init; }
+
+    /// <summary>Answers <see cref="Wire.Repair"/> while the application's registers run; null if the node does not.</summary>
+    public Func<RepairCall, Task<byte[]>>? RepairAsync { get; init; }
+
+    /// <inheritdoc cref="NodeDetails.Behind"/>
+    public Func<IReadOnlyDictionary<string, NodeSync>?> FindBehind { get; init; } = () => null;
 
     /// <summary>Finds the latest format that a guest declares: 0 if it declares none or does not answer, and null while this node's silo
     /// cannot ask.</summary>

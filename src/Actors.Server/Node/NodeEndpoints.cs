@@ -75,6 +75,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
             ("POST", Wire.Configuration) => IfOfOneClusterAsync(context, AnswerConfigurationAsync),
             ("POST", Wire.LastBackup) => IfOfOneClusterAsync(context, AnswerLastBackupAsync),
             ("POST", Wire.Page) => IfOfOneClusterAsync(context, AnswerPageAsync),
+            ("POST", Wire.Repair) => IfOfOneClusterAsync(context, AnswerRepairAsync),
             ("POST", Wire.Compact) => IfOfOneClusterAsync(context, AnswerCompactAsync),
             ("POST", { } path) when BackupNode.Answers(path) => IfOfOneClusterAsync(context, request => AnswerBackupAsync(request, path)),
             (_, { } path) when path.StartsWith(Wire.Operator, StringComparison.Ordinal) && node.Settings.Operators is { } answer => answer(
@@ -189,6 +190,15 @@ internal sealed class NodeEndpoints(MembershipHost node)
             throw node.Settings.NotRunning();
         using var share = _bodies.Open();
         await WriteAsync(context, compact(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share)), "application/json");
+    }
+
+    private async Task AnswerRepairAsync(HttpContext context)
+    {
+        if (!node.HasApplicationRegisters || node.Settings.RepairAsync is not { } repair)
+            throw node.Settings.NotRunning();
+        using var share = _bodies.Open();
+        var call = WireJson.Read(await RequestBody.ReadAsync(context, Wire.BodyBytesMax, share), WireJson.Default.RepairCall);
+        await WriteAsync(context, await repair(call), "application/octet-stream");
     }
 
     private async Task AnswerDescribeAsync(HttpContext context)

@@ -49,7 +49,7 @@ internal sealed class NodeReporter(
             cluster.Configuration,
             cluster.Reconfiguration.Formats,
             voting.InheritedIn == cluster.Configuration.Epoch,
-            asker is null ? FindDetails() : null,
+            asker is null ? FindDetails() with { Behind = settings.FindBehind() } : null,
             paxos.IsPaused,
             settings.Options.NamedZone,
             store.Names

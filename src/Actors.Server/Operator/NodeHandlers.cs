@@ -2,6 +2,7 @@ using System.Text.Json;
 using Actors.Operations;
 using Actors.Server.Compaction;
 using Actors.Server.Http;
+using Actors.Server.Repairs;
 
 namespace Actors.Server.Operator;
 
@@ -29,6 +30,7 @@ internal static class NodeHandlers
         handlers.OnChange(NodeOperations.HoldFormat, (_, silo) => silo.Node.Hold.HoldAsync(silo.Ended));
         handlers.OnChange(NodeOperations.BeginFormat, (asked, silo) => silo.Node.Hold.BeginAsync(asked.DespiteClients, silo.Ended));
         handlers.On(NodeOperations.Compact, CompactAsync);
+        handlers.On(NodeOperations.Sync, SyncAsync);
     }
 
     /// <summary>The refusal of a replacement, which tells an unknown name from other reasons.</summary>
@@ -43,6 +45,15 @@ internal static class NodeHandlers
             ? await silo.Node.Changes.ReplaceAsync(node.Name, node.OthersMayBeDown, silo.Ended)
             : await silo.Node.Changes.ReplaceAtAsync(node.Name, node.Address, node.OthersMayBeDown, silo.Ended);
         return reason is null ? null : NotReplaced(node.Name, reason, await silo.Get<NodeReports>().AskNodesAsync(silo.Ended));
+    }
+
+    private static async Task<SyncStatus> SyncAsync(NodeOperations.Comparison asked, SiloCall silo)
+    {
+        var status = silo.Node.HasApplicationRegisters
+            ? await silo.Get<ClusterRepair>().SyncAsync(asked.Full, silo.Call.Progress, silo.Ended)
+            : new(Refusal: silo.Node.Store.Others.Count == 0 ? "Repair needs AddWriteOnce or UseWriteOnce on the nodes." : null);
+        await silo.Call.Progress(status);
+        return status;
     }
 
     private static async Task<CompactionStatus> CompactAsync(Nothing request, SiloCall silo)

@@ -1,6 +1,7 @@
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Problems;
+using Actors.Server.Repairs;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Operator;
@@ -116,10 +117,23 @@ internal static class StatusView
     private static NodeStatus Placed(NodeStatus node, ClusterSurvey survey) =>
         node with
         {
+            Sync = SyncOf(node, survey),
             Zone = survey.Layout.ZoneOf(node.Name),
             PlannedZone = survey.PlannedZones?.GetValueOrDefault(node.Name),
             Share = survey.ShareByNode.TryGetValue(node.Name, out var share) ? Math.Round(share, 3) : null,
         };
+
+    /// <summary>A node that was cut off has an old report, and a restarted node has none. So all nodes must agree.</summary>
+    private static NodeSync? SyncOf(NodeStatus node, ClusterSurvey survey)
+    {
+        var reports = survey.Layout.Nodes.Select(BehindAt).OfType<IReadOnlyDictionary<string, NodeSync>>().ToList();
+        if (reports is [] || survey.Layout.IndexOf(node.Name) < 0)
+            return null;
+        return reports.Find(report => report.ContainsKey(node.Name))?[node.Name]
+            ?? (node.Votes && BehindAt(node.Name) is not null ? new() { InSync = true, WritesBehind = 0 } : SyncHealth.NotCompared);
+
+        IReadOnlyDictionary<string, NodeSync>? BehindAt(string name) => survey.Statuses.GetValueOrDefault(name)?.Details?.Behind;
+    }
 
     /// <summary>A node has two stores, and votes with both: for the registers and for the membership.</summary>
     private static string? ProblemOf(NodeView view, MembershipNodeStatus status) =>

@@ -152,6 +152,10 @@ internal sealed record NodeDetails(
     public static string? ThisVersion { get; } =
         typeof(NodeDetails).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion;
 
+    /// <summary>The nodes that this node knows to be out of sync; null if the node takes no part in repairs.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, NodeSync>? Behind { get; init; }
+
     /// <summary>What the disk with a directory can still take; null if the system does not tell.</summary>
     public static long? FreeAt(string directory)
     {

@@ -22,6 +22,7 @@ namespace Actors.Server.Transport;
 [JsonSerializable(typeof(RestoreRecord))]
 [JsonSerializable(typeof(FormatOrder))]
 [JsonSerializable(typeof(BackupRecord))]
+[JsonSerializable(typeof(RepairCall))]
 [JsonSerializable(typeof(Guid))]
 [JsonSerializable(typeof(string[]))]
 [JsonSerializable(typeof(GuestGreeting))]

@@ -25,6 +25,9 @@ internal static class StatusTable
         if (ZoneText.MoveOf(status) is { } move)
             lines.Add(Line(move));
         lines.Add(Table(status.Nodes, decisions));
+        lines.AddRange(
+            SyncCommand.LinesOf(from node in status.Nodes where node.Sync is not null select (node.Name, node.Sync!)).Select(Line)
+        );
         lines.AddRange(ZoneLines(status).Select(Line));
         lines.AddRange(
             from node in status.Nodes

@@ -2,6 +2,7 @@ using System.Text;
 using Actors.GrainState.Versions;
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
@@ -50,15 +51,8 @@ public sealed class ErasureTests : IAsyncDisposable
             for (var version = 0; version < 3; version++)
                 await Storage.WriteStateAsync("notes", GrainId.Create("erased", key), state);
         }
-        // A node that is late is skipped, and nothing gives it the value afterwards.
-        foreach (var ((key, value), marker) in cleared.Append(("stays", "an-earlier-value")).Zip(values))
-            await Eventually.IsAsync($"each node has {marker}", async () =>
-            {
-                if (_nodes.Nodes.Keys.All(node => Files.With(_nodes.DataOf(node), marker).Length > 0))
-                    return true;
-                await ChangeAsync(key, value);
-                return false;
-            });
+        using (var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"])))
+            Assert.True((await node.CallAsync(NodeOperations.Sync, new(), Token)).InSync);
         Assert.Equal(all, await FindInBackupAsync(all));
 
         await _nodes.StopAsync("n3");
@@ -79,6 +73,23 @@ public sealed class ErasureTests : IAsyncDisposable
         Assert.Equal(Kept, Assert.Single(await FindInBackupAsync([.. all, Kept])));
         Assert.NotEmpty(FindOn("n1", [Kept]));
         await _log.WaitAsync("compact: n1 done, n2 done, n3 done");
+    }
+
+    [Fact]
+    public async Task The_lone_vote_of_a_failed_first_write_is_erased()
+    {
+        await _nodes.StartAsync(Build);
+        _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
+        var slot = new SlotKey(GrainLogNames.Of(new(GrainId.Create("erased", "ada-the-customer"), "notes")), 0);
+        var vote = new Accept(Ballot.Fast, new(ProposalId.New(), StateRecord.Whole("a-lone-secret"u8.ToArray())!));
+        await _nodes.Services("n2").GetRequiredService<RegisterHost>().Node.DoAsync(own => own.Process([new(slot.Key, vote)], default));
+        string[] texts = ["a-lone-secret", "ada-the-customer"];
+        Assert.Equal(texts, FindOn("n2", texts));
+
+        await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Done);
+
+        await _nodes.StopAsync();
+        Assert.All(_nodes.Nodes.Keys, node => Assert.Empty(FindOn(node, texts)));
     }
 
     [Fact]

@@ -29,6 +29,8 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
 
     public CancellationToken Token => token;
 
+    public bool IsUrgent => isUrgent;
+
     /// <summary>Whether it waits for answers without a limit. A pass that fails begins again from the start.</summary>
     public bool IsPatient { get; init; }
 

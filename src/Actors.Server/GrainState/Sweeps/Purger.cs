@@ -57,7 +57,8 @@ internal sealed class Purger(
         CancellationToken cancellationToken
     )
     {
-        List<string> names = [.. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
+        List<string> failed = [.. cleared.Where(log => StateRecord.IsState(log.Record)).Select(log => log.Log)];
+        List<string> names = [.. failed, .. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
         // Before the generations: a node of 0.6 may purge until the format changes.
         var format = host.Format;
         if (format < FormatRange.Second)
@@ -75,6 +76,9 @@ internal sealed class Purger(
                 waits[type] = PurgeConsent.WaitForClass(type);
             if (waits.Count > 0)
                 hindrance = string.Join(' ', waits.Values.Select(wait => wait.Message));
+            // Only with consent: a tombstone would hide a state that has yet to move in from another storage.
+            foreach (var log in failed.Intersect(allowed))
+                hindrance = await OutvoteAsync(log).WaitAsync(cancellationToken) ?? hindrance;
             var canBegin = format >= FormatRange.Fourth && generations.Values.All(generation => generation == 0);
             await new PurgeFilter(Logs.Of(PurgeList.Log)).AddAsync(allowed, canBegin).WaitAsync(cancellationToken);
             await Purges.TakeAsync(allowed, isLast, cancellationToken);
@@ -94,6 +98,18 @@ internal sealed class Purger(
         if (isLast)
             Report(waits);
         return hindrance;
+    }
+
+    /// <summary>Proposes a tombstone in the place of a failed first write.</summary>
+    /// <returns>Why the value stays; null if the tombstone has won.</returns>
+    private async Task<string?> OutvoteAsync(string log)
+    {
+        // The lower id wins a tie between fast votes.
+        var tombstone = new Proposal(new(new Guid([0, 0, 0, 0, .. Guid.NewGuid().ToByteArray().AsSpan(4)])), StateRecord.Cleared);
+        var latest = await Logs.StateOf(log).FindAsync(0);
+        return StateRecord.IsState(latest.End == 0 ? await latest.Life.DecideAsync(0, tombstone) : latest.Record)
+            ? $"A write with an unknown outcome has created the state in log '{log}'. To erase that state, clear it, and compact again."
+            : null;
     }
 
     private void Report(Dictionary<string, PurgeWaitsException> waits)

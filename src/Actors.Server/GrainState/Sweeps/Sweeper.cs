@@ -2,6 +2,7 @@ using Actors.GrainState.Versions;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Server.Repairs;
 using Actors.Server.Sharing;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Options;
@@ -17,7 +18,8 @@ internal sealed class Sweeper(
     SweepHealth health,
     IOptions<WriteOnceOptions> options,
     [OwnClock] TimeProvider time,
-    Purger purger
+    Purger purger,
+    ClusterRepair? repair = null
 )
 {
     private const string Subject = "trims";
@@ -120,6 +122,7 @@ internal sealed class Sweeper(
         var trims = new TrimPass(host, new GrainLogs(() => host, timeout, time), purger.Begin(), pass, grace: timeout, onLogs)
         {
             KeepsForUndoAt = keepsForUndo ? time.GetUtcNow() : null,
+            Repair = repair,
         };
         var result = await health.MeasureAsync(Subject, pass, trims.RunAsync);
         health.Count("trimmed", result.Trimmed);

@@ -1,9 +1,11 @@
+using System.Collections.Concurrent;
 using Actors.GrainState.Versions;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
+using Actors.Server.Repairs;
 
 namespace Actors.Server.Sweeps;
 
@@ -25,7 +27,8 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     private const string States = KeySpace.Log + GrainLogNames.States,
         FloorsOfStates = KeySpace.LogFloor + GrainLogNames.States;
 
-    private const int ClearedMax = 4096;
+    private const int ClearedMax = 4096,
+        RepairedMax = 1024;
 
     private readonly SortedSet<string> _missed = new(StringComparer.Ordinal);
 
@@ -43,6 +46,9 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     /// <summary>The time for <see cref="UndoMark.Keeps"/>; null for an erasure, which keeps no tombstone.</summary>
     public DateTimeOffset? KeepsForUndoAt { get; init; }
 
+    /// <summary>Null without our membership.</summary>
+    public ClusterRepair? Repair { get; init; }
+
     /// <exception cref="RegisterException">Too few nodes answer.</exception>
     public async Task<SweepResult> RunAsync()
     {
@@ -56,13 +62,15 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
 
     private async Task TrimClearedAsync()
     {
-        var cleared = new List<HeldLog>();
+        var (cleared, undecided) = (new List<HeldLog>(), new List<ClearedLog>());
         await foreach (var log in ReadStatesAsync(after: null))
         {
             _logs++;
             onLogs?.Invoke(_logs);
             if (log.Cleared is null || (KeepsForUndoAt is { } now && UndoMark.Keeps(log.Cleared.Record, now)))
             {
+                if (pass.IsUrgent && _missed.Count == 0 && log.Undecided is { } vote)
+                    undecided.Add(vote);
                 _liveBytes += log.Bytes;
                 Remember(log);
                 continue;
@@ -78,8 +86,10 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             await pass.ForEachAsync(cleared.Where(log => log.HasOldSlots), log => TrimStateAsync(log.Name, log.Needed));
             try
             {
+                var failed = isLast ? await FindFailedAsync(undecided) : [];
                 if (collector is not null)
-                    _namesStayBecause = await collector([.. cleared.Select(log => log.Cleared!)], isLast, pass.Token) ?? _namesStayBecause;
+                    _namesStayBecause = await collector([.. cleared.Select(log => log.Cleared!), .. failed], isLast, pass.Token)
+                        ?? _namesStayBecause;
             }
             catch (Exception exception) when (!pass.Token.IsCancellationRequested)
             {
@@ -88,6 +98,25 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             }
             cleared.Clear();
         }
+    }
+
+    /// <summary>The first writes that stay undecided for longer than a writer waits. No list shows their values, so no operator can clear
+    /// them.</summary>
+    private async Task<IReadOnlyCollection<ClearedLog>> FindFailedAsync(IReadOnlyCollection<ClearedLog> votes)
+    {
+        foreach (var at in (TimeSpan[])[pass.Elapsed, pass.Elapsed + grace])
+        {
+            if (votes.Count > 0)
+                await pass.WaitUntilAsync(at);
+            var open = new ConcurrentQueue<ClearedLog>();
+            await pass.ForEachAsync(votes, async vote =>
+            {
+                if (await logs.StateOf(vote.Log).FindAsync(0) is { End: 0 })
+                    open.Enqueue(vote);
+            });
+            votes = open;
+        }
+        return votes;
     }
 
     private void Remember(HeldLog log)
@@ -104,7 +133,9 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         {
             // A writer whose version is trimmed while it asks cannot learn that it has won.
             await pass.WaitUntilAsync(_seenAt + grace);
-            await pass.ForEachAsync(_overwritten, each => TrimStateAsync(each.Log, each.Needed));
+            foreach (var some in _overwritten.Chunk(RepairedMax))
+                if (await TryRepairAsync(some.Select(each => each.Log)))
+                    await pass.ForEachAsync(some, each => TrimStateAsync(each.Log, each.Needed));
             if (_overwritten.Count < WaitingMax)
                 return;
             _overwritten.Clear();
@@ -114,6 +145,21 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
                 if (_overwritten.Count == WaitingMax)
                     break;
             }
+        }
+    }
+
+    /// <summary>A node that has missed the last version gets it first. Otherwise the trim would leave that node no version.</summary>
+    private async Task<bool> TryRepairAsync(IEnumerable<string> names)
+    {
+        try
+        {
+            await (Repair?.RepairAsync(names, pass.Token) ?? Task.CompletedTask);
+            return true;
+        }
+        catch (Exception exception) when (!pass.Token.IsCancellationRequested)
+        {
+            pass.Fail(exception.Message, exception);
+            return false;
         }
     }
 

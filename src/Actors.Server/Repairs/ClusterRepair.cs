@@ -1,0 +1,106 @@
+using Actors.Operations;
+using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Register;
+using Actors.Server.Background;
+using Actors.Server.Hosting;
+using Microsoft.Extensions.Options;
+
+namespace Actors.Server.Repairs;
+
+/// <summary>Decides when the replicas are compared: in the background, for the sweep, and for an operator.</summary>
+internal sealed class ClusterRepair(RepairCalls calls, SyncHealth health, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
+{
+    /// <summary>The pause after a scan is so many times as long as the scan, from an hour to a day.</summary>
+    private const int PauseFactor = 10;
+
+    private static readonly TimeSpan SyncPause = TimeSpan.FromMilliseconds(250);
+
+    private readonly StoreRepairer _registers = new(StoreIds.Registers, calls, health, options.Value, time),
+        _clustering = new(StoreIds.Clustering, calls, health, options.Value, time);
+
+    private ClusterLayout Layout => calls.StoreOf(StoreIds.Registers).Layout;
+
+    private bool IsOn => Layout is { Format: >= FormatRange.Fourth, Nodes.Count: > 1 };
+
+    public Task RunAsync(CancellationToken stopping)
+    {
+        Routine[] routines = [CatchUps(_registers), CatchUps(_clustering), Scans(_registers), Scans(_clustering)];
+        return Task.WhenAll(routines.Select(routine => new Runner(time, stopping).RunAsync(routine)));
+    }
+
+    /// <summary>Gives the nodes that answer the last versions of some states.</summary>
+    public Task RepairAsync(IEnumerable<string> logs, CancellationToken cancellationToken) =>
+        IsOn ? _registers.RepairAsync(logs.Select(log => new SlotKey(log, 0).Key), cancellationToken) : Task.CompletedTask;
+
+    /// <summary>Empties the journals of the registers, if all nodes answer.</summary>
+    public Task CatchUpAsync(CancellationToken cancellationToken) => IsOn ? _registers.CatchUpAsync(cancellationToken) : Task.CompletedTask;
+
+    /// <summary>Waits until each acceptor has all that was decided before the call, durably.</summary>
+    /// <param name="scans">Whether to compare all rows even if the journals suffice.</param>
+    /// <param name="show">Gets the progress.</param>
+    public async Task<SyncStatus> SyncAsync(bool scans, Func<SyncStatus, Task> show, CancellationToken cancellationToken)
+    {
+        if (Layout.Nodes.Count == 1)
+            return new(InSync: true);
+        if (!IsOn)
+            return new(Refusal: $"Repair needs format {FormatRange.Fourth}. 'actors status' names what that format waits for.");
+        var syncing = Task.WhenAll(SyncAsync(_registers, scans, cancellationToken), SyncAsync(_clustering, scans, cancellationToken));
+        while (await Task.WhenAny(syncing, Task.Delay(SyncPause, time, CancellationToken.None)) != syncing)
+            await show(new(Behind: health.FindBehind()));
+        var refusal = Array.Find(await syncing, reason => reason is not null);
+        return new(InSync: refusal is null, refusal);
+    }
+
+    /// <returns>Why waiting does not help; null if the stores are in sync.</returns>
+    private async Task<string?> SyncAsync(StoreRepairer store, bool scans, CancellationToken cancellationToken)
+    {
+        for (; ; await Task.Delay(SyncPause, time, cancellationToken))
+            try
+            {
+                if (await store.CatchUpAsync(cancellationToken) is not { } round)
+                    return "A node's IRegisterStore does not implement ReadPage, so the replicas cannot be compared.";
+                if (round.HasAllNodes && round.JournalsSuffice && !scans)
+                    return round.Conflict;
+                if (round.HasAllNodes && await store.ScanAsync(isUrgent: true, cancellationToken))
+                    scans = false;
+            }
+            catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+            {
+                health.Failures.Bugs.Note("a sync", exception);
+            }
+    }
+
+    private Routine CatchUps(StoreRepairer store) =>
+        new($"catch-up of store '{store.Store}'", health.Failures, async token =>
+        {
+            await store.CatchUpAsync(token);
+            return new PassResult.Done();
+        })
+        {
+            First = StoreRepairer.Interval,
+            Interval = StoreRepairer.Interval,
+            Check = StoreRepairer.Interval,
+            Retry = failures => Math.Min(failures, 4) * StoreRepairer.Interval,
+            IsDue = (waited, pause) => waited >= pause && IsOn && calls.Coordinates,
+        };
+
+    private Routine Scans(StoreRepairer store) =>
+        new($"anti-entropy pass of store '{store.Store}'", health.Failures, async token =>
+        {
+            var began = time.GetTimestamp();
+            await store.ScanAsync(isUrgent: false, token);
+            return new PassResult.Done(TimeSpan.FromHours(Math.Clamp(PauseFactor * time.GetElapsedTime(began).TotalHours, 1, 24)));
+        })
+        {
+            First = TimeSpan.FromHours(1),
+            Retry = _ => options.Value.SweepInterval,
+            IsDue = (waited, pause) =>
+                store.Last switch
+                {
+                    null => false,
+                    { HasAllNodes: true, JournalsSuffice: false } => true,
+                    var last when (last.HasAllNodes ? last.WantsScan : store.IsHeldUp) => waited >= options.Value.SweepInterval,
+                    _ => waited >= pause,
+                } && calls.Coordinates,
+        };
+}

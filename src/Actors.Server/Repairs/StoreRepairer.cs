@@ -1,0 +1,162 @@
+using Actors.Operations;
+using Actors.Protocol.Node;
+using Actors.Protocol.Node.Repairing;
+using Actors.Protocol.Register;
+using Actors.Server.Background;
+using Actors.Server.Hosting;
+
+namespace Actors.Server.Repairs;
+
+/// <summary>Runs the rounds for one kind of store, and publishes which nodes are behind.</summary>
+internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth health, WriteOnceOptions options, TimeProvider time)
+{
+    /// <summary>The pause between two catch-ups, and between two reports of a long one.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    /// <summary>One round fails whenever a node restarts, which says nothing about the other nodes.</summary>
+    private const int FailuresMax = 3;
+
+    private static readonly NodeSync Scanning = new()
+    {
+        Detail = "An anti-entropy pass runs, as after an upgrade, a change of nodes, several crashes or a long absence.",
+    };
+
+    private readonly SemaphoreSlim _oneCatchUp = new(1);
+    private volatile RepairRound? _last;
+    private int _failures;
+
+    public string Store => store;
+
+    /// <summary>The round of the last catch-up; null if a scan has outdated that round.</summary>
+    public RepairRound? Last => _last;
+
+    /// <summary>Whether a node that answers is behind, and the catch-up waits for another node.</summary>
+    public bool IsHeldUp { get; private set; }
+
+    /// <summary>Repairs what the journals name, if all nodes answer.</summary>
+    /// <returns>Null if the stores cannot be compared.</returns>
+    public async Task<RepairRound?> CatchUpAsync(CancellationToken cancellationToken)
+    {
+        await _oneCatchUp.WaitAsync(cancellationToken);
+        try
+        {
+            var (round, absent) = await calls.OpenAsync(store, cancellationToken);
+            await (
+                round is null ? calls.PublishAsync(store, new(null), cancellationToken)
+                : round.HasAllNodes ? CatchUpAsync(round, cancellationToken)
+                : ReportAbsenceAsync(round, absent, cancellationToken)
+            );
+            _failures = 0;
+            return _last = round;
+        }
+        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            if (++_failures >= FailuresMax)
+                await PublishAsync(
+                    _ => new() { Detail = $"The comparison keeps failing. {exception.Message}" },
+                    KnownConflict,
+                    cancellationToken
+                );
+            throw;
+        }
+        finally
+        {
+            _oneCatchUp.Release();
+        }
+    }
+
+    /// <summary>Compares all rows of the nodes that answer.</summary>
+    /// <param name="isUrgent">Whether a person waits for the scan.</param>
+    /// <returns>Whether all nodes took part.</returns>
+    public async Task<bool> ScanAsync(bool isUrgent, CancellationToken cancellationToken)
+    {
+        var (round, absent) = await calls.OpenAsync(store, cancellationToken);
+        if (round is null || !round.Layout.Covers(round.Layout.Nodes.Except(absent.Keys)))
+            return false;
+        var pace = isUrgent ? FullPace() : new RepairPace(restFactor: 7, options.ListBytesPerSecond / 8, time);
+        // A scan without a node proves nothing, so it gives way when that node is back.
+        foreach (var step in round.Scan().TakeWhile(_ => round.HasAllNodes || _last is not { HasAllNodes: true }))
+        {
+            await TakePatientlyAsync(round, step, cancellationToken);
+            await pace.RestAsync(round.Scanned, cancellationToken);
+        }
+        health.Count(round);
+        // After any catch-up that began before the scan ended.
+        await _oneCatchUp.WaitAsync(cancellationToken);
+        _last = null;
+        _oneCatchUp.Release();
+        return round.HasAllNodes;
+    }
+
+    /// <summary>Repairs some keys on the nodes that answer.</summary>
+    public async Task RepairAsync(IEnumerable<RegisterKey> keys, CancellationToken cancellationToken)
+    {
+        if (await calls.OpenAsync(store, cancellationToken) is not ({ } round, var absent) || absent.Count == round.Layout.Nodes.Count)
+            return;
+        foreach (var step in round.Repair(keys))
+            await calls.TakeAsync(store, round.Layout, step, cancellationToken);
+        health.Count(round);
+    }
+
+    private string? KnownConflict => health.ReportOf(store)?.Conflict;
+
+    private async Task CatchUpAsync(RepairRound round, CancellationToken cancellationToken)
+    {
+        var (pace, reportedAt) = (FullPace(), time.GetTimestamp());
+        foreach (var step in round.CatchUp())
+        {
+            await calls.TakeAsync(store, round.Layout, step, cancellationToken);
+            await pace.RestAsync(0, cancellationToken);
+            if (round.Left == 0 || time.GetElapsedTime(reportedAt) < Interval)
+                continue;
+            var progress = new NodeSync { WritesBehind = round.Left, Detail = "The node is catching up." };
+            await PublishAsync(node => round.Copied.ContainsKey(node) ? progress : Known(node), KnownConflict, cancellationToken);
+            reportedAt = time.GetTimestamp();
+        }
+        health.Count(round);
+        var lag =
+            round.Conflict is not null ? new NodeSync { Detail = round.Conflict }
+            : round.JournalsSuffice ? null
+            : Scanning;
+        await PublishAsync(_ => lag, round.Conflict, cancellationToken);
+    }
+
+    private Task ReportAbsenceAsync(RepairRound round, Dictionary<string, string> absent, CancellationToken cancellationToken)
+    {
+        IsHeldUp = round.Layout.Nodes.Except(absent.Keys).Any(node => Known(node) is not null);
+        return PublishAsync(LagOf, KnownConflict, cancellationToken);
+
+        NodeSync? LagOf(string node) =>
+            absent.TryGetValue(node, out var reason)
+                ? new() { WritesBehind = round.JournalsSuffice ? round.Backlog : null, Detail = reason }
+            : Known(node) is { } lag ? lag with { Detail = $"The comparison waits for {string.Join(", ", absent.Keys)}." }
+            : null;
+    }
+
+    /// <summary>A scan may take hours, so it waits for a node that restarts. A crash ends the node's session, and so the scan.</summary>
+    private async Task TakePatientlyAsync(RepairRound round, RepairStep step, CancellationToken cancellationToken)
+    {
+        for (var began = time.GetTimestamp(); ; await Task.Delay(Interval, time, cancellationToken))
+            try
+            {
+                await calls.TakeAsync(store, round.Layout, step, cancellationToken);
+                return;
+            }
+            catch (Exception exception)
+                when (exception is StoreException or RegisterException && time.GetElapsedTime(began) < Failures.Patience)
+            {
+                // The catch-up reports the absent node meanwhile.
+            }
+    }
+
+    private RepairPace FullPace() => new(restFactor: 1, options.ListBytesPerSecond, time);
+
+    private NodeSync? Known(string node) =>
+        health.ReportOf(store)?.Behind is { } behind ? behind.GetValueOrDefault(node) : SyncHealth.NotCompared;
+
+    private Task PublishAsync(Func<string, NodeSync?> lagOf, string? conflict, CancellationToken cancellationToken)
+    {
+        var behind = from node in calls.StoreOf(store).Layout.Nodes let lag = lagOf(node) where lag is not null select (node, lag);
+        return calls.PublishAsync(store, new(behind.ToDictionary(), conflict), cancellationToken);
+    }
+}
