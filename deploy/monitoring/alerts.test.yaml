@@ -33,6 +33,20 @@ tests:
       - { alertname: WriteOnceNoBackup, eval_time: 3h10m, exp_alerts: *missing }
       - { alertname: WriteOnceNoBackup, eval_time: 4h10m, exp_alerts: [] }
 
+  - name: a restart of five minutes, and a node that stays behind
+    interval: 1m
+    input_series:
+      - { series: 'write_once_repair_behind{write_once_peer="n3"}', values: 900x4 0x14 1x20 }
+    alert_rule_test:
+      - { alertname: WriteOnceUnderReplicated, eval_time: 30m, exp_alerts: [] }
+      - alertname: WriteOnceUnderReplicated
+        eval_time: 36m
+        exp_alerts:
+          - exp_labels: { severity: warning, write_once_peer: n3 }
+            exp_annotations:
+              summary: Node n3 may lack confirmed writes. Stop no other node until 'actors sync' has ended.
+              runbook: docs/recovery.md#alerts
+
   - name: an overload of one minute, and a lasting one
     interval: 1m
     input_series:

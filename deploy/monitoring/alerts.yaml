@@ -24,6 +24,13 @@ groups:
         annotations:
           summary: Other nodes get no votes from {{ $labels.write_once_peer }}. 'actors status' says what else may fail.
           runbook: docs/recovery.md#alerts
+      - alert: WriteOnceUnderReplicated
+        expr: max by (write_once_peer) (write_once_repair_behind) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.write_once_peer }} may lack confirmed writes. Stop no other node until 'actors sync' has ended.
+          runbook: docs/recovery.md#alerts
       - alert: WriteOnceProblem
         expr: max by (write_once_problem) (write_once_problems{write_once_severity="warning"}) > 0
         for: 5m
