@@ -128,6 +128,13 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
+    private readonly Option<int?> _repair = OptionKinds.Count(
+        "--repair",
+        "Instead: store so many states, and a tenth of them, and measure the catch-up of a node that has missed 10,000 writes.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<int?> _cold = OptionKinds.Count(
         "--cold",
         "Instead: store so many states, limit the memory to a quarter of them, and compare activations with PostgreSQL.",
@@ -210,6 +217,7 @@ internal sealed class InsteadOptions
             _stored,
             _heavy,
             _background,
+            _repair,
             _cold,
             _restart,
             _layout,
@@ -268,6 +276,7 @@ internal sealed class InsteadOptions
             ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), Layouts(parsed), settings, progress)
         : parsed.GetValue(_heavy) ? new HeavyRun(settings, progress)
         : parsed.GetValue(_background) is { } passing ? new BackgroundRun(passing, settings, progress)
+        : parsed.GetValue(_repair) is { } stored ? new RepairRun(stored, settings, progress)
         : parsed.GetValue(_cold) is { } cold ? new ColdRun(cold, settings, progress)
         : parsed.GetValue(_restart) ? new RestartRun(Layouts(parsed), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)

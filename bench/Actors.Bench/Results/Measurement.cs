@@ -37,6 +37,9 @@ internal sealed record Measurement(
     /// <summary>The answer to an order that measures nothing.</summary>
     public static readonly Measurement None = new(0, "", "", 0);
 
+    /// <summary>The rows that a repair has read.</summary>
+    public long? Rows { get; init; }
+
     public OpenLoopResult? OpenLoop { get; init; }
 
     /// <inheritdoc cref="OverloadRow.Lost"/>

@@ -51,6 +51,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.Scatter scatter => Cold.ScatterAsync(scatter, cancellationToken),
             SiloOrder.Begin begin => Open.BeginAsync(begin, cancellationToken),
             SiloOrder.End => Open.EndAsync(),
+            SiloOrder.Sync => SiloRepairs.SyncAsync(services, cancellationToken),
             SiloOrder.Work work => Work.RunAsync(work, cancellationToken),
             SiloOrder.Saturate closed => services.GetRequiredService<SiloOverload>().RunAsync(closed, cancellationToken),
             SiloOrder.Offer open => services.GetRequiredService<SiloOverload>().RunAsync(open, cancellationToken),

@@ -18,6 +18,7 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(Scatter), nameof(Scatter))]
 [JsonDerivedType(typeof(Begin), nameof(Begin))]
 [JsonDerivedType(typeof(End), nameof(End))]
+[JsonDerivedType(typeof(Sync), nameof(Sync))]
 [JsonDerivedType(typeof(Work), nameof(Work))]
 [JsonDerivedType(typeof(Saturate), nameof(Saturate))]
 [JsonDerivedType(typeof(Offer), nameof(Offer))]
@@ -64,6 +65,9 @@ internal abstract record SiloOrder
 
     /// <summary>Ends those writes, and measures them.</summary>
     public sealed record End : SiloOrder;
+
+    /// <summary>Waits until all nodes are in sync. Measures that time, and the rows read since the last such order.</summary>
+    public sealed record Sync : SiloOrder;
 
     /// <summary>Makes calls in a closed loop.</summary>
     public sealed record Saturate(CallKind Kind, int Bytes, int Callers, LoadTimes Times) : SiloOrder;
