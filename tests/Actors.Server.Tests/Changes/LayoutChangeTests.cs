@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Actors.Server.Clustering;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Orleans.Storage;
 
 namespace Actors.Server.Tests;
 
@@ -144,19 +145,21 @@ public sealed class LayoutChangeTests : IAsyncDisposable
         int[] Progress() => [.. _confirmed, .. Enumerable.Range(0, Carts).Select(cart => AlarmGrain.Rung($"{_run}/{cart}"))];
     }
 
-    /// <summary>Orleans may reject a call to a silo that stops. No call fails for the storage, and no confirmed write is lost.</summary>
+    /// <summary>Orleans may reject a call to a silo that stops, and may activate a grain twice while silos come and go. The
+    /// stale activation writes nothing. No other call fails, and no confirmed write is lost.</summary>
     private async Task EndAsync(string node)
     {
         await _ended.CancelAsync();
         await _load;
         TestContext.Current.TestOutputHelper?.WriteLine($"{_confirmed.Sum()} calls, and these failures: {string.Join("\n", _failures)}");
-        Assert.All(_failures, failure => Assert.True(failure is OrleansMessageRejectionException, $"{failure}"));
+        Exception[] unknown = [.. _failures.Where(failure => failure is not InconsistentStateException)];
+        Assert.All(unknown, failure => Assert.True(failure is OrleansMessageRejectionException, $"{failure}"));
         await _layout.Nodes.StopAsync("guest");
         foreach (var cart in Enumerable.Range(0, Carts))
             Assert.InRange(
                 await _layout.Get<IGrainFactory>(node).GetGrain<ICartGrain>($"{cart}").AddAsync(0),
                 _confirmed[cart],
-                _confirmed[cart] + _failures.Count
+                _confirmed[cart] + unknown.Length
             );
     }
 }
