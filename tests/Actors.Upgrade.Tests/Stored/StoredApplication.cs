@@ -26,6 +26,7 @@ internal sealed class StoredApplication : IAsyncDisposable
             var builder = Host.CreateApplicationBuilder();
             builder.Logging.ClearProviders();
             Configure(builder, release, node, nodes, Path.Combine(data, node));
+            builder.Services.AddSingleton<IFatalErrorHandler, SurvivedErrors>();
             if (restored)
                 builder.Services.Configure<Server.Hosting.WriteOnceNodeOptions>(options => options.Restore = true);
             return builder.Build();
