@@ -8,7 +8,13 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Repairs;
 
 /// <summary>Decides when the replicas are compared: in the background, for the sweep, and for an operator.</summary>
-internal sealed class ClusterRepair(RepairCalls calls, SyncHealth health, IOptions<WriteOnceOptions> options, [OwnClock] TimeProvider time)
+internal sealed class ClusterRepair(
+    RepairCalls calls,
+    SyncHealth health,
+    JobHost host,
+    IOptions<WriteOnceOptions> options,
+    [OwnClock] TimeProvider time
+)
 {
     /// <summary>The pause after a scan is so many times as long as the scan, from an hour to a day.</summary>
     private const int PauseFactor = 10;
@@ -54,15 +60,26 @@ internal sealed class ClusterRepair(RepairCalls calls, SyncHealth health, IOptio
     /// <returns>Why waiting does not help; null if the stores are in sync.</returns>
     private async Task<string?> SyncAsync(StoreRepairer store, bool scans, CancellationToken cancellationToken)
     {
+        Task<bool>? earlier = store.LatestScan,
+            scan = null;
         for (; ; await Task.Delay(SyncPause, time, cancellationToken))
             try
             {
+                if (scan is { IsCompleted: true } ended)
+                {
+                    scan = null;
+                    scans &= !await ended || ended == earlier;
+                }
                 if (await store.CatchUpAsync(cancellationToken) is not { } round)
                     return "A node's IRegisterStore does not implement ReadPage, so the replicas cannot be compared.";
                 if (round.HasAllNodes && round.JournalsSuffice && !scans)
                     return round.Conflict;
-                if (round.HasAllNodes && await store.ScanAsync(isUrgent: true, cancellationToken))
-                    scans = false;
+                // The scan outlasts a caller that gives up. The scan of another node may end first.
+                if (round.HasAllNodes)
+                    await Task.WhenAny(
+                        scan ??= store.ScanAsync(isUrgent: true, host.Stopping),
+                        Task.Delay(StoreRepairer.Interval, time, cancellationToken)
+                    );
             }
             catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
             {

@@ -1,9 +1,8 @@
 namespace Actors.Server.Repairs;
 
 /// <summary>Rests between the steps of a round. The rest follows the time of the steps, so repair yields when callers queue.</summary>
-/// <param name="restFactor">The rest is so many times as long as the work.</param>
 /// <param name="bytesPerSecond">The highest rate of a scan.</param>
-internal sealed class RepairPace(int restFactor, int bytesPerSecond, TimeProvider time)
+internal sealed class RepairPace(int bytesPerSecond, TimeProvider time)
 {
     /// <summary>In seconds. A longer step has waited for an outage.</summary>
     private const double RestMin = 0.005,
@@ -13,10 +12,12 @@ internal sealed class RepairPace(int restFactor, int bytesPerSecond, TimeProvide
         _scanned;
 
     /// <param name="scanned">The bytes that the round has scanned so far.</param>
-    public async Task RestAsync(long scanned, CancellationToken cancellationToken)
+    /// <param name="isUrgent">Whether the round takes half of the time and the whole rate, instead of an eighth of each.</param>
+    public async Task RestAsync(long scanned, bool isUrgent, CancellationToken cancellationToken)
     {
         var worked = Math.Min(StepMax, time.GetElapsedTime(_began).TotalSeconds);
-        var rest = Math.Max(restFactor * worked, ((double)(scanned - _scanned) / bytesPerSecond) - worked);
+        var (restFactor, rate) = isUrgent ? (1, bytesPerSecond) : (7, bytesPerSecond / 8.0);
+        var rest = Math.Max(restFactor * worked, ((scanned - _scanned) / rate) - worked);
         if (rest < RestMin)
             return;
         await Task.Delay(TimeSpan.FromSeconds(rest), time, cancellationToken);

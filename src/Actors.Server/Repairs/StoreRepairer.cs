@@ -22,13 +22,18 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
     };
 
     private readonly SemaphoreSlim _oneCatchUp = new(1);
+    private readonly Lock _lock = new();
     private volatile RepairRound? _last;
+    private volatile bool _isUrgent;
+    private RepairRound? _scanning;
     private int _failures;
 
     public string Store => store;
 
     /// <summary>The round of the last catch-up; null if a scan has outdated that round.</summary>
     public RepairRound? Last => _last;
+
+    public Task<bool>? LatestScan { get; private set; }
 
     /// <summary>Whether a node that answers is behind, and the catch-up waits for another node.</summary>
     public bool IsHeldUp { get; private set; }
@@ -65,20 +70,31 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
         }
     }
 
-    /// <summary>Compares all rows of the nodes that answer.</summary>
+    /// <summary>Compares all rows of the nodes that answer, or joins the scan that runs.</summary>
     /// <param name="isUrgent">Whether a person waits for the scan.</param>
     /// <returns>Whether all nodes took part.</returns>
-    public async Task<bool> ScanAsync(bool isUrgent, CancellationToken cancellationToken)
+    public Task<bool> ScanAsync(bool isUrgent, CancellationToken stopping)
+    {
+        lock (_lock)
+        {
+            var runs = LatestScan is { IsCompleted: false };
+            _isUrgent = isUrgent || (runs && _isUrgent);
+            return runs ? LatestScan! : LatestScan = Task.Run(() => RunScanAsync(stopping), stopping);
+        }
+    }
+
+    private async Task<bool> RunScanAsync(CancellationToken cancellationToken)
     {
         var (round, absent) = await calls.OpenAsync(store, cancellationToken);
         if (round is null || !round.Layout.Covers(round.Layout.Nodes.Except(absent.Keys)))
             return false;
-        var pace = isUrgent ? FullPace() : new RepairPace(restFactor: 7, options.ListBytesPerSecond / 8, time);
+        var (pace, steps) = (new RepairPace(options.ListBytesPerSecond, time), round.Scan(interrupted: _scanning));
+        _scanning = round;
         // A scan without a node proves nothing, so it gives way when that node is back.
-        foreach (var step in round.Scan().TakeWhile(_ => round.HasAllNodes || _last is not { HasAllNodes: true }))
+        foreach (var step in steps.TakeWhile(_ => round.HasAllNodes || _last is not { HasAllNodes: true }))
         {
             await TakePatientlyAsync(round, step, cancellationToken);
-            await pace.RestAsync(round.Scanned, cancellationToken);
+            await pace.RestAsync(round.Scanned, _isUrgent, cancellationToken);
         }
         health.Count(round);
         // After any catch-up that began before the scan ended.
@@ -102,11 +118,11 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
 
     private async Task CatchUpAsync(RepairRound round, CancellationToken cancellationToken)
     {
-        var (pace, reportedAt) = (FullPace(), time.GetTimestamp());
+        var (pace, reportedAt) = (new RepairPace(options.ListBytesPerSecond, time), time.GetTimestamp());
         foreach (var step in round.CatchUp())
         {
             await calls.TakeAsync(store, round.Layout, step, cancellationToken);
-            await pace.RestAsync(0, cancellationToken);
+            await pace.RestAsync(0, isUrgent: true, cancellationToken);
             if (round.Left == 0 || time.GetElapsedTime(reportedAt) < Interval)
                 continue;
             var progress = new NodeSync { WritesBehind = round.Left, Detail = "The node is catching up." };
@@ -148,8 +164,6 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
                 // The catch-up reports the absent node meanwhile.
             }
     }
-
-    private RepairPace FullPace() => new(restFactor: 1, options.ListBytesPerSecond, time);
 
     private NodeSync? Known(string node) =>
         health.ReportOf(store)?.Behind is { } behind ? behind.GetValueOrDefault(node) : SyncHealth.NotCompared;

@@ -26,6 +26,8 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
         answer => JsonSerializer.Deserialize(answer.Value, JournalJson.Default.JournalHead)!
     );
 
+    private RegisterKey? _scannedUpTo;
+
     public ClusterLayout Layout => layout;
 
     public bool HasAllNodes => _nodes.Length == layout.Nodes.Count;
@@ -78,19 +80,20 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
     }
 
     /// <summary>Compares the digests of all rows. With <see cref="HasAllNodes"/>, the journals are complete afterwards.</summary>
-    public IEnumerable<RepairStep> Scan()
+    /// <param name="interrupted">An earlier round. Only a scan that lacks a node, and so proves nothing, goes on where that one was.</param>
+    public IEnumerable<RepairStep> Scan(RepairRound? interrupted = null)
     {
-        RegisterKey? after = null;
+        _scannedUpTo = HasAllNodes ? null : interrupted?._scannedUpTo;
         do
         {
-            var scan = AskAll(RepairKind.Scan, after is { } key ? [key] : []);
+            var scan = AskAll(RepairKind.Scan, _scannedUpTo is { } key ? [key] : []);
             yield return scan;
             var pages = PagesOf(scan);
             Scanned += pages.Max(page => page.Total);
             foreach (var step in Repair(from row in StorePage.ByKey(pages) where !AreEqual(row.Key, row.States) select row.Key))
                 yield return step;
-            after = StorePage.EndOf(pages);
-        } while (after is not null);
+            _scannedUpTo = StorePage.EndOf(pages);
+        } while (_scannedUpTo is not null);
         yield return AskAll(RepairKind.Sync);
         if (HasAllNodes)
             yield return AskAll(RepairKind.Complete);
