@@ -43,7 +43,7 @@ internal sealed partial class PaxosNode : IDisposable
         var ids = new ProposerIds(Name, Incarnation, Random.Shared);
         _proposers = new NodeProposers(settings, _rules, ids, AskVotesAsync, VotesAsync, Metrics, _logger);
         _acceptors = new AcceptorLoop(
-            new AcceptorEngine(store, start, Layout.Epoch, AwaitedBy(settings.Succession)),
+            new AcceptorEngine(store, start, Layout.Epoch, AwaitedBy(settings.Succession)) { Repairs = { Brings = IsRepaired } },
             _proposers.OnChosen,
             OnViolated,
             OnVoting,
@@ -196,6 +196,9 @@ internal sealed partial class PaxosNode : IDisposable
     }
 
     private Predicate<RegisterKey>? AwaitedBy(Succession? succession) => succession?.AwaitedBy(Name, InheritanceRecord.Of(_store.Read));
+
+    private bool IsRepaired(RegisterKey key) =>
+        Layout is { Format: >= FormatRange.Fourth } layout && layout.Keeps(layout.IndexOf(Name), key);
 
     private void OnVoting(string? problem)
     {

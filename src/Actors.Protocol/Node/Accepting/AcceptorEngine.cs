@@ -208,13 +208,7 @@ internal sealed class AcceptorEngine
                 continue;
             if (message is Trim)
             {
-                replies[i] = Learned.Instance;
-                if (SlotKey.TryParse(key, out var below))
-                    trims.Add(below);
-                // The floor of a state travels with its versions, and the sweep repeats its lost trims.
-                if (below != default && !PurgeList.Covers(key))
-                    _memory.Journal.Add(below.FloorKey, null);
-                KeepDecisionAtFloor(key);
+                replies[i] = AnswerTrim(key, trims);
                 continue;
             }
             var state = _touched.GetValueOrDefault(key) ?? _memory.Read(key, (message as Learn)?.Proposal);
@@ -247,6 +241,24 @@ internal sealed class AcceptorEngine
             if (messages[i].Message is ReadLast read)
                 replies[i] ??= AnswerLast(messages[i].Key, read);
         return new AcceptorResult(replies, Mark, chosen, violations) { Decided = decided };
+    }
+
+    private AcceptorReply AnswerTrim(RegisterKey key, List<SlotKey> trims)
+    {
+        if (!SlotKey.TryParse(key, out var below))
+            return Learned.Instance;
+        var isOfState = PurgeList.Covers(key);
+        var state = SlotKey.IsOfGrain(key) ? _touched.GetValueOrDefault(key) ?? _memory.Read(key) : null;
+        var waits = isOfState && state is { Held: null } && Repairs.MustPrecede(below);
+        // The floor of a state travels with its versions, and the sweep repeats its lost trims.
+        if (waits || !isOfState)
+            _memory.Journal.Add(below.FloorKey, null);
+        if (waits)
+            return new NotReady();
+        trims.Add(below);
+        if (state is not null)
+            KeepDecisionAtFloor(key, state);
+        return Learned.Instance;
     }
 
     /// <summary>Comes first in a batch, so that all its messages meet one generation.</summary>
@@ -300,11 +312,8 @@ internal sealed class AcceptorEngine
         state.Chosen is not null || (state.Accepted?.Ballot == Ballot.Owner && SlotKey.IsOfGrain(key));
 
     /// <summary>Stores the decision of the version that a grain's trim leaves, if only the memory has it.</summary>
-    private void KeepDecisionAtFloor(RegisterKey key)
+    private void KeepDecisionAtFloor(RegisterKey key, AcceptorState state)
     {
-        if (!SlotKey.IsOfGrain(key))
-            return;
-        var state = _touched.GetValueOrDefault(key) ?? _memory.Read(key);
         if (state.Chosen is not null && state != TrimmedSlot.State && (_touched.ContainsKey(key) || _memory.Store.Read(key).Chosen is null))
             _changes[key] = state;
     }

@@ -8,6 +8,17 @@ internal sealed class StoreRepairs(AcceptorEngine acceptors, AcceptorMemory memo
 {
     public VoteJournal Journal => memory.Journal;
 
+    /// <summary>Whether repair brings this node the decision of a register.</summary>
+    public Predicate<RegisterKey> Brings { get; set; } = static _ => false;
+
+    /// <summary>Whether a trim would take the last version of a state, because the node has missed the next one. The repair then brings
+    /// that version, and the floor after it.</summary>
+    public bool MustPrecede(SlotKey below) =>
+        Brings(below.Key)
+        && memory.ReadLast(below.Log) is { State.Held: not null } last
+        && last.Slot < below.Slot
+        && last.State != TrimmedSlot.State;
+
     /// <summary>Refuses a request that was made before a crash, a failed write, a restore or a change of the epoch.</summary>
     /// <param name="epoch">The epoch of the request.</param>
     /// <param name="session">The session of the request; null if the request begins a round.</param>

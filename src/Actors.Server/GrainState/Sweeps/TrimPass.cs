@@ -83,7 +83,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
 
         async Task HandOverAsync(bool isLast)
         {
-            await pass.ForEachAsync(cleared.Where(log => log.HasOldSlots), log => TrimStateAsync(log.Name, log.Needed));
+            await TrimStatesAsync(from log in cleared where log.HasOldSlots select (log.Name, log.Needed));
             try
             {
                 var failed = isLast ? await FindFailedAsync(undecided) : [];
@@ -133,9 +133,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         {
             // A writer whose version is trimmed while it asks cannot learn that it has won.
             await pass.WaitUntilAsync(_seenAt + grace);
-            foreach (var some in _overwritten.Chunk(RepairedMax))
-                if (await TryRepairAsync(some.Select(each => each.Log)))
-                    await pass.ForEachAsync(some, each => TrimStateAsync(each.Log, each.Needed));
+            await TrimStatesAsync(_overwritten);
             if (_overwritten.Count < WaitingMax)
                 return;
             _overwritten.Clear();
@@ -148,18 +146,15 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         }
     }
 
-    /// <summary>A node that has missed the last version gets it first. Otherwise the trim would leave that node no version.</summary>
-    private async Task<bool> TryRepairAsync(IEnumerable<string> names)
+    /// <summary>A node that has missed the last version gets it first, because that node would refuse the trim.</summary>
+    private async Task TrimStatesAsync(IEnumerable<(string Log, long Needed)> states)
     {
-        try
+        foreach (var some in states.Chunk(RepairedMax))
         {
-            await (Repair?.RepairAsync(names, pass.Token) ?? Task.CompletedTask);
-            return true;
-        }
-        catch (Exception exception) when (!pass.Token.IsCancellationRequested)
-        {
-            pass.Fail(exception.Message, exception);
-            return false;
+            // After a failure, the refused trim is reported.
+            if (Repair is not null)
+                await Repair.RepairAsync(some.Select(each => each.Log), pass.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await pass.ForEachAsync(some, each => TrimStateAsync(each.Log, each.Needed));
         }
     }
 

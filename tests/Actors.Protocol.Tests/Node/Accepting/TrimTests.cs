@@ -35,6 +35,21 @@ public sealed class TrimTests
         Assert.IsType<Accepted>(Ask(To(5, new Accept(Ballot.Fast, Proposal()))));
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public void The_last_version_of_a_state_stays_until_the_next_one_has_come_if_repair_brings_that_one(bool isRepaired)
+    {
+        const string Log = "grains/Default/state/cart%2F1";
+        var old = Proposal();
+        _acceptors.Repairs.Brings = _ => isRepaired;
+        Ask(To(0, new Learn(old), Log));
+
+        Assert.Equal(isRepaired, Ask(To(1, new Trim(), Log)) is NotReady);
+        Assert.Equal(new Chosen(isRepaired ? old : TrimmedSlot.Proposal), Ask(To(0, new Read(), Log)));
+
+        _acceptors.Process([To(1, new Learn(Proposal()), Log), To(1, new Trim(), Log)], default);
+        Assert.Equal(new Chosen(TrimmedSlot.Proposal), Ask(To(0, new Read(), Log)));
+    }
+
     [Fact]
     public void What_others_still_know_of_it_is_not_taken_back()
     {
