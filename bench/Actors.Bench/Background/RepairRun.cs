@@ -4,7 +4,8 @@ using Actors.Bench.Systems;
 
 namespace Actors.Bench.Background;
 
-/// <summary>Measures the catch-up of a node that has missed writes, beside callers that use half the capacity.</summary>
+/// <summary>Measures the catch-up of a node that has missed writes, beside callers that use half the capacity; and what repair costs a
+/// healthy cluster.</summary>
 /// <param name="states">The states of the larger store. The smaller store has a tenth of them.</param>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
@@ -13,12 +14,16 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
     private const string Large = "large store",
         Small = "a tenth",
         Usual = "usual",
+        On = "with repair",
+        Off = "without",
+        Healthy = "healthy",
+        Pass = "pass",
         CatchUp = "catch-up";
 
     private const int MissedMax = 10_000,
         CallersMax = 64;
 
-    private static readonly SiloCluster s_silos = Silos with { Sweeps = false };
+    private static readonly SiloCluster s_silos = Silos with { Sweeps = false, RepairsOnOrder = true };
 
     public static Comparison Sizes { get; } =
         new(
@@ -27,7 +32,9 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
             [Small],
             [
                 new("rows read by the catch-up", CatchUp, CallersMax, one => one.Rows, 0, Target.AtMost(new Bound(2, Small))),
-                new("s from ready to in sync", CatchUp, CallersMax, one => one.ReadyS, 1),
+                new("s until in sync", CatchUp, CallersMax, one => one.ReadyS, 1),
+                new("s of a full pass", Pass, 0, one => one.ReadyS, 1),
+                new("bytes that a pass sends for a state of 1 KiB", Pass, 0, one => one.Bytes, 0),
             ]
         )
         {
@@ -42,30 +49,64 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
                         new("writes/s during the catch-up", CatchUp, CallersMax, one => one.OpsS, 0),
                     ]
                 ),
+                new(
+                    "repair",
+                    On,
+                    [Off],
+                    [new("writes/s of a healthy cluster", Healthy, CallersMax, one => one.OpsS, 0, Target.AtLeast(new Bound(0.95, Off)))]
+                ),
             ],
         };
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
+        await MeasureHealthyAsync(cancellationToken);
         foreach (var (system, stored) in new[] { (Small, (states + 9) / 10), (Large, states) })
         {
             var directory = Settings.EmptyPlace("silos");
             await s_silos.FillAsync(directory, new LargeStates(stored), cancellationToken);
             await using var running = await s_silos.StartAsync(directory, cancellationToken);
-            await SyncAsync(running);
+            var pass = await SiloCluster.OrderAsync(running, new SiloOrder.Sync(Scans: true));
+            Add(pass with { Round = 1, System = system, Workload = Pass, Bytes = pass.Bytes / stored });
             var callers = await FindHalfLoadAsync(running);
             await EachRoundAsync(() => MeasureAsync(running, system, stored, callers));
         }
         Settings.EmptyPlace("silos");
     }
 
+    /// <summary>On empty stores, because each return of the journals needs a pass.</summary>
+    private async Task MeasureHealthyAsync(CancellationToken cancellationToken)
+    {
+        await using var running = await s_silos.StartAsync(Settings.EmptyPlace("silos"), cancellationToken);
+        await SiloCluster.AwaitFormatAsync(cancellationToken);
+        await SwitchAsync(On);
+        await WriteAsync(running, CallersMax, Settings.FirstWarmUp);
+        await EachRoundAsync(async () =>
+        {
+            foreach (var system in Round % 2 == 0 ? (string[])[Off, On] : [On, Off])
+            {
+                await SwitchAsync(system);
+                Add(await WriteAsync(running, CallersMax) with { System = system }, Healthy);
+            }
+        });
+
+        async Task SwitchAsync(string system)
+        {
+            if (system == On)
+                await SyncAsync(running);
+            for (var node = 0; node < (system == On ? 1 : SiloSettings.Count); node++)
+                await SiloCluster.OrderAsync(running, new SiloOrder.Repair(system == On, KeepsJournal: system == On), node);
+        }
+    }
+
     /// <summary>The fewest callers that reach half the throughput of <see cref="CallersMax"/>.</summary>
     private async Task<int> FindHalfLoadAsync(RunningSystem running)
     {
-        var full = new SiloOrder.Write(StoringGrains.WriteOnce, CallersMax, Settings.Times with { WarmUp = Settings.FirstWarmUp });
-        var (capacity, callers) = ((await SiloCluster.OrderAsync(running, full)).OpsS, 4);
+        await SiloCluster.OrderAsync(running, new SiloOrder.Repair(IsOn: true));
+        var (capacity, callers) = ((await WriteAsync(running, CallersMax, Settings.FirstWarmUp)).OpsS, 8);
         while (callers < CallersMax && (await WriteAsync(running, callers)).OpsS < capacity / 2)
             callers *= 2;
+        await SiloCluster.OrderAsync(running, new SiloOrder.Repair(IsOn: false));
         Progress.Say(FormattableString.Invariant($"{callers} callers use half of {capacity:N0} writes/s"));
         return callers;
     }
@@ -78,6 +119,8 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
         await SiloCluster.OrderAsync(running, new SiloOrder.Change(Round, Math.Min(MissedMax, (states + 9) / 10), stored));
         running.StartAgain(SiloCluster.Faulty);
         await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, SiloSettings.Count);
+        // The new process compiles its code first, which is no cost of the catch-up.
+        await WriteAsync(running, callers);
         await SiloCluster.OrderAsync(running, new SiloOrder.Begin(callers));
         var sync = await SyncAsync(running);
         var beside = await SiloCluster.OrderAsync(running, new SiloOrder.End());
@@ -86,8 +129,11 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
             Add(await WriteAsync(running, callers) with { System = Usual, Callers = CallersMax }, CatchUp);
     }
 
-    private Task<Measurement> WriteAsync(RunningSystem running, int callers) =>
-        SiloCluster.OrderAsync(running, new SiloOrder.Write(StoringGrains.WriteOnce, callers, Settings.Times));
+    private Task<Measurement> WriteAsync(RunningSystem running, int callers, TimeSpan? warmUp = null) =>
+        SiloCluster.OrderAsync(
+            running,
+            new SiloOrder.Write(StoringGrains.WriteOnce, callers, Settings.Times with { WarmUp = warmUp ?? Settings.Times.WarmUp })
+        );
 
     private static Task<Measurement> SyncAsync(RunningSystem running) => SiloCluster.OrderAsync(running, new SiloOrder.Sync());
 }

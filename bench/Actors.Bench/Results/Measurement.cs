@@ -40,6 +40,9 @@ internal sealed record Measurement(
     /// <summary>The rows that a repair has read.</summary>
     public long? Rows { get; init; }
 
+    /// <summary>The bytes that the nodes have sent each other.</summary>
+    public long? Bytes { get; init; }
+
     public OpenLoopResult? OpenLoop { get; init; }
 
     /// <inheritdoc cref="OverloadRow.Lost"/>

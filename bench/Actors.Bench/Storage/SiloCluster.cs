@@ -33,6 +33,9 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.HasWork"/>
     public bool HasWork { get; init; }
 
+    /// <inheritdoc cref="SiloSettings.RepairsOnOrder"/>
+    public bool RepairsOnOrder { get; init; }
+
     /// <summary>That of each silo; null for none.</summary>
     public MemoryLimit? Limit { get; init; }
 
@@ -170,6 +173,7 @@ internal sealed record SiloCluster(string Program) : IServers
             Feeds = Feeds,
             HasTransactions = HasTransactions,
             HasWork = HasWork,
+            RepairsOnOrder = RepairsOnOrder,
             Joins = joins,
             Overloaded = Overloaded,
         };

@@ -19,6 +19,7 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(Begin), nameof(Begin))]
 [JsonDerivedType(typeof(End), nameof(End))]
 [JsonDerivedType(typeof(Sync), nameof(Sync))]
+[JsonDerivedType(typeof(Repair), nameof(Repair))]
 [JsonDerivedType(typeof(Work), nameof(Work))]
 [JsonDerivedType(typeof(Saturate), nameof(Saturate))]
 [JsonDerivedType(typeof(Offer), nameof(Offer))]
@@ -66,8 +67,11 @@ internal abstract record SiloOrder
     /// <summary>Ends those writes, and measures them.</summary>
     public sealed record End : SiloOrder;
 
-    /// <summary>Waits until all nodes are in sync. Measures that time, and the rows read since the last such order.</summary>
-    public sealed record Sync : SiloOrder;
+    /// <summary>Waits until all nodes are in sync. Measures that time, the rows read, and the bytes on loopback.</summary>
+    public sealed record Sync(bool Scans = false) : SiloOrder;
+
+    /// <summary>Begins to coordinate repairs in the background, or ends that.</summary>
+    public sealed record Repair(bool IsOn, bool KeepsJournal = true) : SiloOrder;
 
     /// <summary>Makes calls in a closed loop.</summary>
     public sealed record Saturate(CallKind Kind, int Bytes, int Callers, LoadTimes Times) : SiloOrder;

@@ -54,6 +54,8 @@ internal static class SiloProcess
                     silo.UseTransactions();
                 if (settings.Overloaded is not null)
                     SiloOverload.Add(silo, settings);
+                if (settings.RepairsOnOrder)
+                    SiloRepairs.Add(silo.Services);
                 if (!settings.Sweeps)
                     silo.Configure<WriteOnceOptions>(options => options.SweepInterval = TimeSpan.FromDays(1));
             }

@@ -24,6 +24,9 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
     /// <summary>Whether it also has the storage of <see cref="SiloWork"/>.</summary>
     public bool HasWork { get; init; }
 
+    /// <summary>Whether only <see cref="SiloRepairs"/> starts repairs.</summary>
+    public bool RepairsOnOrder { get; init; }
+
     /// <summary>Whether it is a fourth node, which waits to be added.</summary>
     public bool Joins { get; init; }
 
