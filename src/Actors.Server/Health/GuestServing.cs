@@ -43,7 +43,7 @@ internal sealed class GuestServing(
             return null;
         }
         // Orleans knows the class only from a node whose silo has started.
-        catch (ArgumentException)
+        catch (ArgumentException exception) when (exception.Source?.StartsWith(nameof(Orleans), StringComparison.Ordinal) == true)
         {
             return $"{Who} finds no node that serves: the nodes may be starting, or wait for a backup. 'actors status' shows the cause.";
         }

@@ -103,6 +103,18 @@ public sealed class HealthTests(ClusterFixture fixture)
     }
 
     [Fact]
+    public async Task A_guest_that_finds_no_register_grain_says_that_the_nodes_may_be_starting()
+    {
+        var grains = fixture.Cluster.Services("n1").GetRequiredService<IGrainFactory>();
+        var problem = await GuestProblemAsync(() => grains.GetGrain<IWriteOnceGrain>("key", "No.Such.Class"));
+        Assert.Contains("the nodes may be starting, or wait for a backup", problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_guest_reports_any_other_failure_with_its_own_message() =>
+        Assert.EndsWith(": A bug.", await GuestProblemAsync(() => throw new ArgumentException("A bug.")), StringComparison.Ordinal);
+
+    [Fact]
     public async Task The_quorum_is_asked_for_at_most_once_a_second()
     {
         await using var cluster = await StartAsync();
@@ -143,6 +155,14 @@ public sealed class HealthTests(ClusterFixture fixture)
         Assert.All(report.Entries.Values, entry =>
             Assert.Equal((HealthStatus.Unhealthy, "Node n1 has not started yet, or is stopping."), (entry.Status, entry.Description))
         );
+    }
+
+    private Task<string?> GuestProblemAsync(Action fail)
+    {
+        var services = fixture.Cluster.Services("n1");
+        var real = services.GetRequiredService<SiloRegisters>();
+        var failing = real with { Registers = new WrappedRegisters(real.Registers) { OnRead = fail } };
+        return ActivatorUtilities.CreateInstance<GuestServing>(services, failing).FindStartProblemAsync();
     }
 
     private static HealthCheckContext Context(IHealthCheck check) =>

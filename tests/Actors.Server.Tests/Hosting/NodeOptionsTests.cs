@@ -11,6 +11,14 @@ public sealed class NodeOptionsTests
     [Fact]
     public void One_node_with_one_acceptor_is_a_cluster() => Assert.Null(Problem(options => Keep(options, acceptors: 1, "n1")));
 
+    [Theory, InlineData("", ""), InlineData("web", ""), InlineData("web", "data")]
+    public void A_silo_that_lists_only_other_nodes_is_told_how_to_be_a_guest(string node, string directory) =>
+        Assert.EndsWith("sets Votes = false.", Problem(options => (options.Node, options.DataDirectory) = (node, directory)));
+
+    [Fact]
+    public void A_silo_without_nodes_is_told_how_to_run_alone() =>
+        Assert.Contains("UseWriteOnceLocalhost()", Problem(options => options.Nodes.Clear()));
+
     public static TheoryData<string, Action<WriteOnceNodeOptions>> Wrong =>
         new()
         {

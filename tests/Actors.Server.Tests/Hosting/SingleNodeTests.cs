@@ -108,6 +108,7 @@ public sealed class SingleNodeTests : IAsyncDisposable
         var refusal = await RefusalOfAsync(Build());
         Assert.Contains($"Port {_port + offset} of 127.0.0.1 is in use", refusal);
         Assert.Contains("UseWriteOnceLocalhost(port: ", refusal);
+        Assert.Contains("has not found its section Orleans:Clustering", refusal);
         Assert.False(Directory.Exists(_nodes.DataOf(Node)));
     }
 

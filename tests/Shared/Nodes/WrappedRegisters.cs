@@ -9,6 +9,8 @@ internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
 {
     public Action<SystemKey>? OnKey { get; init; }
 
+    public Action? OnRead { get; init; }
+
     /// <summary>By default that of a wrapper without this member.</summary>
     public int Format { get; set; } = 3;
 
@@ -25,7 +27,11 @@ internal sealed class WrappedRegisters(ILogRegisters real) : ILogRegisters
     public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) =>
         real.ProposeAsync(key, proposal, cancellationToken);
 
-    public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken) => real.ReadAsync(key, cancellationToken);
+    public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken)
+    {
+        OnRead?.Invoke();
+        return real.ReadAsync(key, cancellationToken);
+    }
 
     public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken) => real.WaitAsync(key, cancellationToken);
 
