@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Actors.Operations;
+using Actors.Protocol.Node.Identity;
 
 namespace Actors.Tool;
 
@@ -18,9 +19,13 @@ internal static class SyncCommand
             HelpName = "DURATION",
             CustomParser = result => Parsers.Duration(result),
         };
+        var ifSupported = new Option<bool>("--if-supported")
+        {
+            Description = $"Succeed at once if the cluster has not reached format {FormatRange.Fourth}, as during an upgrade from 0.6.",
+        };
         var command = new ToolCommand(
             "sync",
-            "Wait until every write that was confirmed before this command has all its copies. Run it between the steps of a rolling "
+            "Wait until every write that was confirmed before this command has all its replicas. Run it between the steps of a rolling "
                 + "restart. Exit code 3 after --wait, and 1 if the replicas cannot be repaired.",
             $"{program.Prefix}sync",
             $"{program.Prefix}sync --wait 10m {program.Elsewhere}"
@@ -28,6 +33,7 @@ internal static class SyncCommand
         {
             full,
             wait,
+            ifSupported,
         };
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
@@ -37,6 +43,17 @@ internal static class SyncCommand
             var status = new SyncStatus();
             try
             {
+                // A node without a quorum may not know the cluster's format.
+                if (
+                    parsed.GetValue(ifSupported)
+                    && await cluster.AskAsync(node => node.GetStatusAsync(either.Token), either.Token)
+                        is { Decides: true, Format: < FormatRange.Fourth and var format }
+                )
+                    return Answer.Line(
+                        ExitCode.Done,
+                        new { InSync = false },
+                        $"skipped: A cluster in format {format} repairs no replicas."
+                    );
                 await ProgressLine.ShowAsync(runner.Terminal.ErrorConsole, !runner.AsJson(parsed), Comparing, show =>
                     WaitAsync(
                         cluster,
@@ -53,7 +70,7 @@ internal static class SyncCommand
             }
             return status.Refusal is { } refusal
                 ? Answer.Failure(ExitCode.Lost, "refused", refusal)
-                : Answer.Line(ExitCode.Done, new { InSync = true }, "in sync: Every write before this command has all its copies.");
+                : Answer.Line(ExitCode.Done, new { InSync = true }, "in sync: Every write before this command has all its replicas.");
         });
         return command;
     }
