@@ -4,6 +4,11 @@ using Orleans.Configuration;
 // Three processes: dotnet run -- n1, dotnet run -- n2, dotnet run -- n3.
 var node = args.FirstOrDefault() ?? "n1";
 var builder = WebApplication.CreateBuilder();
+if (node is not ("n1" or "n2" or "n3") && builder.Configuration["Urls"] is null)
+{
+    Console.Error.WriteLine($"'{node}' is not a node's name. Give n1, n2 or n3.");
+    return 2;
+}
 builder.WebHost.UseUrls(builder.Configuration["Urls"] ?? $"http://127.0.0.1:{5130 + int.Parse(node[1..])}");
 builder.UseOrleans(silo =>
 {
@@ -41,3 +46,4 @@ if (app.Configuration.GetValue<bool>("AnonymousApi"))
     app.MapWriteOnceApi("/api").AllowAnonymous();
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 app.Run();
+return 0;

@@ -3,7 +3,11 @@ using Npgsql;
 
 // One silo, and a PostgreSQL: dotnet run -- --ConnectionStrings:shop "Host=localhost;Username=postgres;Password=..."
 var builder = WebApplication.CreateBuilder(args);
-var shop = builder.Configuration.GetConnectionString("shop") ?? throw new InvalidOperationException("Set ConnectionStrings:shop.");
+if (builder.Configuration.GetConnectionString("shop") is not { } shop)
+{
+    Console.Error.WriteLine("The connection string of PostgreSQL is missing. Give --ConnectionStrings:shop.");
+    return 2;
+}
 builder.WebHost.UseUrls("http://127.0.0.1:5151");
 builder.UseOrleans(silo => silo.UseWriteOnceLocalhost());
 
@@ -19,3 +23,4 @@ app.MapDelete("/carts/{id}", (string id, IGrainFactory grains) => grains.GetGrai
 app.MapPut("/index", (CartSearch search, CancellationToken aborted) => search.CreateIndexAsync(aborted));
 app.MapGet("/carts", (decimal over, CartSearch search, CancellationToken aborted) => search.OverAsync(over, aborted));
 app.Run();
+return 0;

@@ -6,7 +6,12 @@ using Counter;
 // Three processes are the nodes, which keep everything: dotnet run -- n1, dotnet run -- n2, dotnet run -- n3.
 // Any number of guests share the work, and may come and go: dotnet run -- g1, dotnet run -- g2, and so on.
 var name = args.FirstOrDefault() ?? "n1";
-var (votes, number) = (name[0] == 'n', int.Parse(name[1..]));
+if (name is not ("n1" or "n2" or "n3" or ['g', _, ..]) || !byte.TryParse(name[1..], out var number))
+{
+    Console.Error.WriteLine($"'{name}' is not a node's name. Give n1, n2 or n3, or a guest from g1 to g255.");
+    return 2;
+}
+var votes = name[0] == 'n';
 var builder = WebApplication.CreateBuilder();
 builder.WebHost.UseUrls($"http://127.0.0.1:{(votes ? 5100 : 5200) + number}");
 builder.UseOrleans(silo =>
@@ -43,3 +48,4 @@ app.MapWriteOnceApi("/api");
 app.MapWriteOnceDashboard("/cluster");
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 app.Run();
+return 0;

@@ -8,6 +8,11 @@ var builder = WebApplication.CreateBuilder();
 if (builder.Configuration["Orleans:Clustering:Node"] is null)
 {
     var node = args.FirstOrDefault(arg => arg.StartsWith('n')) ?? "n1";
+    if (node is not ("n1" or "n2" or "n3"))
+    {
+        Console.Error.WriteLine($"'{node}' is not a node's name. Give n1, n2 or n3.");
+        return 2;
+    }
     builder.WebHost.UseUrls($"http://127.0.0.1:{5110 + int.Parse(node[1..])}");
     builder.Configuration["Orleans:Clustering:Node"] = node;
     builder.Configuration["Orleans:Clustering:DataDirectory"] = $"data/{node}";
@@ -21,6 +26,7 @@ app.MapPost("/orders/{id}/ship", (string id, IGrainFactory grains) => SettleAsyn
 app.MapPost("/orders/{id}/cancel", (string id, IGrainFactory grains) => SettleAsync(grains, id, OrderOutcome.Cancelled));
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Name == "node" });
 app.Run();
+return 0;
 
 static async Task<IResult> SettleAsync(IGrainFactory grains, string id, OrderOutcome wanted)
 {
