@@ -86,7 +86,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _feed = OptionKinds.Count(
         "--feed",
-        "Instead: measure what a feed costs, how soon PostgreSQL has a write, and the first list of so many states.",
+        "Instead: measure what a feed costs, how soon PostgreSQL has a write, and the backfill of N states.",
         "no",
         GrowMax
     );

@@ -69,7 +69,7 @@ public sealed class ResultRowTests
     {
         var own = One with { Workload = "append", Callers = 256 };
         Measurement[] all = [own, own with { System = "etcd", OpsS = 3000 }, own with { System = "etcd", Workload = "cas", OpsS = 90 }];
-        Assert.Equal("90", Row("the same, etcd with compare-and-set", all).Numbers[2]);
+        Assert.Equal("90", Row("appends/s, 256 callers, etcd with CAS", all).Numbers[2]);
         Assert.Equal("3,000", Row("appends to one log/s, 256 callers", all).Numbers[2]);
     }
 

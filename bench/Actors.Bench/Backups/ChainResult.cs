@@ -16,7 +16,7 @@ internal enum ChainPart
 /// <summary>The figures of the measured parts.</summary>
 internal sealed record ChainResult([property: JsonPropertyName("figures")] IReadOnlyList<ChainFigure> Figures)
 {
-    public static string[] Columns => ["what", "measured", "compared with", "its figure", "ratio"];
+    public static string[] Columns => ["what", "measured", "compared with", "baseline", "ratio"];
 
     /// <summary>The <see cref="Columns"/>, the target of the ratio, and whether it is reached.</summary>
     public IEnumerable<string[]> Rows() =>

@@ -36,7 +36,7 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
                     small.Increment.Ms,
                     Level
                 ),
-                new("its size, KiB", large.Increment.KiB, fewer, small.Increment.KiB, Level)
+                new("size of the increment, KiB", large.Increment.KiB, fewer, small.Increment.KiB, Level)
             );
         if (parts.Contains(ChainPart.Full))
         {

@@ -80,7 +80,7 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
             return
             [
                 Compare($"writes/s of {load}, a cut every 5 s", one => one.OpsS!.Value, 0.95),
-                Compare("their p99, ms", one => one.P99Ms!.Value, 1.2),
+                Compare("p99 of the writes, ms", one => one.P99Ms!.Value, 1.2),
             ];
 
             ChainFigure Compare(string what, Func<Measurement, double> of, double bound) =>
@@ -116,7 +116,7 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
                 writing.OpsS!.Value,
                 0.5
             ),
-            new("the same", states / seconds, "the calls that changed them", spoiling.OpsS!.Value, 0.5),
+            new("revert, states/s", states / seconds, "the corrupting grain calls", spoiling.OpsS!.Value, 0.5),
         ];
     }
 

@@ -18,9 +18,9 @@ internal static class ColdComparison
             [Postgres],
             [
                 new("cold activations/s", Activate, Callers, one => one.OpsS, 0, Target.AtLeast(new Bound(1, Postgres))),
-                new("their p99 ms", Activate, Callers, one => one.P99Ms, 1),
+                new("p99 ms, activation", Activate, Callers, one => one.P99Ms, 1),
                 new("activations that write/s", Write, Callers, one => one.OpsS, 0, Target.AtLeast(new Bound(1, Postgres))),
-                new("their p99 ms", Write, Callers, one => one.P99Ms, 1),
+                new("p99 ms, with a write", Write, Callers, one => one.P99Ms, 1),
             ]
         );
 }

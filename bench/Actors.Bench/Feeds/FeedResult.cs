@@ -27,24 +27,24 @@ internal sealed record FeedResult(
         MiBMax = 200e6 / (1024 * 1024);
 
     /// <summary>The headings of the columns before the target.</summary>
-    public string[] Figures() => [string.Create(CultureInfo.InvariantCulture, $"lists of {Lists.States:N0} states"), "measured"];
+    public string[] Figures() => [string.Create(CultureInfo.InvariantCulture, $"backfill of {Lists.States:N0} states"), "measured"];
 
     /// <summary>Name, number, target, and whether it is reached.</summary>
     public IReadOnlyList<string[]> Rows() =>
         [
             ["writes/s without a feed", Number(Without.PerSecond, 0), "", ""],
-            Row("with a handler that does nothing", With.PerSecond, 0, SpeedMin * Without.PerSecond, atLeast: true),
+            Row("writes/s with a no-op handler", With.PerSecond, 0, SpeedMin * Without.PerSecond, atLeast: true),
             [$"writes/s of {FeedLoad.BusyGrains} grains without a feed", Number(Without.BusyPerSecond, 0), "", ""],
-            Row("with a handler that does nothing", With.BusyPerSecond, 0, SpeedMin * Without.BusyPerSecond, atLeast: true),
+            Row("these grains with a no-op handler", With.BusyPerSecond, 0, SpeedMin * Without.BusyPerSecond, atLeast: true),
             ["paced writes/s with PostgreSQL", Number(PacedPerSecond, 0), "", ""],
-            Row("from a write to its row, p50 ms", P50Ms, 0, P50MsMax, atLeast: false),
-            Row("from a write to its row, p99 ms", P99Ms, 0, P99MsMax, atLeast: false),
+            Row("lag from write to row, p50 ms", P50Ms, 0, P50MsMax, atLeast: false),
+            Row("lag from write to row, p99 ms", P99Ms, 0, P99MsMax, atLeast: false),
             ["export, states/s", Number(Lists.ExportPerSecond, 0), "", ""],
-            Row("first list, states/s", Lists.PerSecond, 0, Lists.ExportPerSecond, atLeast: true),
-            ["first list into PostgreSQL, states/s", Number(Lists.RowsPerSecond, 0), "", ""],
-            Row("memory that the lists add to a node, MiB", Lists.AddedMiB, 0, MiBMax, atLeast: false),
+            Row("backfill, states/s", Lists.PerSecond, 0, Lists.ExportPerSecond, atLeast: true),
+            ["backfill into PostgreSQL, states/s", Number(Lists.RowsPerSecond, 0), "", ""],
+            Row("extra memory of a node in a backfill, MiB", Lists.AddedMiB, 0, MiBMax, atLeast: false),
             ["three idle nodes, % of a core", Number(Without.IdlePercent, 1), "", ""],
-            Row("with an idle feed", With.IdlePercent, 1, Without.IdlePercent + IdlePercentMax, atLeast: false),
+            Row("with an idle feed, % of a core", With.IdlePercent, 1, Without.IdlePercent + IdlePercentMax, atLeast: false),
         ];
 }
 

@@ -79,7 +79,7 @@ internal sealed class FeedRun(int states, BenchSettings settings, Progress progr
         // Otherwise PostgreSQL would vacuum it during the next measurements.
         await EachAsync("pause", [SiloFeeds.Table], cancellationToken);
         await PostgresServers.AskAsync($"drop table {SiloFeeds.Table}", cancellationToken);
-        progress.Say($"states/s: {exported:#,0} exported, {listed:#,0} listed, {written:#,0} into PostgreSQL");
+        progress.Say($"states/s: {exported:#,0} exported, {listed:#,0} backfilled, {written:#,0} into PostgreSQL");
         return new(states, exported, listed, written, added);
 
         async Task<double> PerSecondAsync(string feed) =>

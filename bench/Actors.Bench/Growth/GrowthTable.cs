@@ -24,9 +24,9 @@ internal static class GrowthTable
         return
         [
             ["decisions/s, 64 callers, empty store", Number(result.EmptyOpsS, 0), "", ""],
-            ["their p99, ms", Number(result.EmptyP99Ms, 1), "", ""],
+            ["p99 ms, empty store", Number(result.EmptyP99Ms, 1), "", ""],
             Row($"decisions/s, 64 callers, {stored} registers", result.OpsS, 0, ShareOfEmpty * result.EmptyOpsS, atLeast: true),
-            Row("their p99, ms", result.P99Ms, 1, P99OfEmpty * result.EmptyP99Ms, atLeast: false),
+            Row("p99 ms, filled store", result.P99Ms, 1, P99OfEmpty * result.EmptyP99Ms, atLeast: false),
             Row("start of a node, s", result.StartS, 1, StartSecondsMax, atLeast: false),
             Row("memory of a node, MiB", result.MemoryMiB, 0, MemoryMiBMax, atLeast: false),
             Row("bytes on disk per register", result.BytesPerRegister, 0, Keys.ValueBytes + OverheadBytesMax, atLeast: false),

@@ -22,7 +22,7 @@ internal static class HeavyComparison
             [Replicated],
             [
                 Rate($"transfers/s, {Transferring} callers", Transfer, Transferring, 3),
-                Rate("the same, all with one account", HotTransfer, Transferring, 3),
+                Rate("transfers/s, one hot account", HotTransfer, Transferring, 3),
                 new("p50 ms of a transfer, 1 caller", Transfer, 1, one => one.P50Ms, 2, Target.AtMost(new Bound(1, Replicated))),
                 .. Sizes.Select(size => Rate($"writes/s, {size} KiB", Write(size), Writing, 1.5)),
                 .. Sizes.Select(size => Rate($"cold activations/s, {size} KiB", Activate(size), Writing, 1.5)),

@@ -23,7 +23,7 @@ internal static class MapComparison
             [
                 new("changes/s, 64 callers", Set, Callers, one => one.OpsS, 0),
                 new("p50 ms of a change, 64 callers", Set, Callers, one => one.P50Ms, 1),
-                new("CPU ms a change, 64 callers", Set, Callers, one => one.CpuSPer1000, 2),
+                new("CPU ms per change, 64 callers", Set, Callers, one => one.CpuSPer1000, 2),
             ]
         );
 }

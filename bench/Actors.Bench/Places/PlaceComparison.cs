@@ -28,7 +28,7 @@ internal static class PlaceComparison
                 .. FromAll("40 ms apart", Even),
                 .. FromAll("20, 60 and 80 ms apart", Uneven),
                 new(
-                    "p50 ms, one of the even places cut off, better place",
+                    "p50 ms, 40 ms apart, one place cut off, better place",
                     BetterPlace,
                     1,
                     one => one.P50Ms,
@@ -36,7 +36,7 @@ internal static class PlaceComparison
                     Target.AtMost(new Bound(45))
                 ),
                 new(
-                    "p50 ms, one of the even places cut off, worse place",
+                    "p50 ms, 40 ms apart, one place cut off, worse place",
                     WorsePlace,
                     1,
                     one => one.P50Ms,

@@ -9,7 +9,7 @@ internal static class RecoveryTable
     private const double SecondsMax = 10;
 
     /// <summary>The columns before those of the target.</summary>
-    public static readonly string[] Figures = ["a new replica has the state of", "slots read", "s"];
+    public static readonly string[] Figures = ["a new replica recovers", "slots read", "s"];
 
     public static void Write(RecoveryResult result, TextWriter output) =>
         Tables.Write(Tables.Create([.. Figures, "target", "reached"], Rows(result)), output);

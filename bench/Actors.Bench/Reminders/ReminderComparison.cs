@@ -19,7 +19,7 @@ internal static class ReminderComparison
             [],
             [
                 new("reminders set/s, 64 callers", Set, SetCallers, one => one.OpsS, 0),
-                new("p50 ms of setting one, 64 callers", Set, SetCallers, one => one.P50Ms, 1),
+                new("p50 ms to set a reminder, 64 callers", Set, SetCallers, one => one.P50Ms, 1),
                 new("ranges of 1,000 reminders read/s, 1 caller", Read, ReadCallers, one => one.OpsS, 0),
                 new("p50 ms of reading a range, 1 caller", Read, ReadCallers, one => one.P50Ms, 1),
             ]

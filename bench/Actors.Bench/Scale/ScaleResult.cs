@@ -18,16 +18,16 @@ internal sealed record ScaleResult([property: JsonPropertyName("sizes")] IReadOn
     /// <summary>Name, the numbers, the worst ratio to a node's share, target, and whether it is reached.</summary>
     public IReadOnlyList<string[]> Rows() =>
         [
-            Falling($"votes a write, {BusyWrites} writes an activation", size => size.Busy.Votes, 2),
-            Falling("synced bytes a write", size => size.Busy.SyncedBytes, 0),
-            Staying("trims a write", size => size.Busy.Trims, 2),
-            Staying("reads of the last slot a write", size => size.Busy.LastSlots, 2),
-            Falling("votes a write, 1 write an activation", size => size.Rare.Votes, 2),
-            Falling("synced bytes a write", size => size.Rare.SyncedBytes, 0),
-            Staying("trims a write", size => size.Rare.Trims, 2),
-            Staying("reads of the last slot a write", size => size.Rare.LastSlots, 2),
-            Falling("stored values a state", size => size.Values, 2),
-            Staying("floors a state", size => size.Floors, 2),
+            Falling($"votes per write, {BusyWrites} writes per activation", size => size.Busy.Votes, 2),
+            Falling("synced bytes per write", size => size.Busy.SyncedBytes, 0),
+            Staying("trims per write", size => size.Busy.Trims, 2),
+            Staying("reads of the last slot per write", size => size.Busy.LastSlots, 2),
+            Falling("votes per write, 1 write per activation", size => size.Rare.Votes, 2),
+            Falling("synced bytes per write", size => size.Rare.SyncedBytes, 0),
+            Staying("trims per write", size => size.Rare.Trims, 2),
+            Staying("reads of the last slot per write", size => size.Rare.LastSlots, 2),
+            Falling("stored values per state", size => size.Values, 2),
+            Staying("floors per state", size => size.Floors, 2),
         ];
 
     private string[] Falling(string what, Func<ScaleSize, double> of, int decimals) =>

@@ -29,11 +29,11 @@ internal sealed record SoakResult(
         [
             Level("rows", level => level.Rows, 0),
             Level("disk of a node, MiB", level => level.DiskMiB, 1),
-            Level("the same after `actors compact`", level => level.CompactedMiB, 1),
-            Level("most memory of a node, MiB", level => level.MemoryMiB, 0),
+            Level("disk after `actors compact`", level => level.CompactedMiB, 1),
+            Level("peak memory of a node, MiB", level => level.MemoryMiB, 0),
             Level("`actors backup`, s", level => level.BackupSeconds, 1),
             Level("`actors replace`, s", level => level.ReplaceSeconds, 1),
-            Beside(UnsweptPerSecond, 0, Row("states/s: without purges, with them", PerSecond, 0, SpeedMin * UnsweptPerSecond, true)),
+            Beside(UnsweptPerSecond, 0, Row("states/s without and with purges", PerSecond, 0, SpeedMin * UnsweptPerSecond, true)),
         ];
 
     private static string[] Beside(double before, int decimals, string[] row) => [row[0], Number(before, decimals), .. row[1..]];

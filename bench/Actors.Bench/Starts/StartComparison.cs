@@ -29,8 +29,8 @@ internal static class StartComparison
             [],
             [
                 new("s until all nodes of a new cluster are ready", NewCluster, 0, one => one.ReadyS, 1),
-                new("CPU s of each process until then", NewCluster, 0, one => one.ReadyCpuS, 1, Target.AtMost(new Bound(3.5))),
-                new("the same for the sample Counter", Application, 0, one => one.ReadyCpuS, 1, Target.AtMost(new Bound(2.2))),
+                new("CPU s to start each node", NewCluster, 0, one => one.ReadyCpuS, 1, Target.AtMost(new Bound(3.5))),
+                new("CPU s to start the sample Counter", Application, 0, one => one.ReadyCpuS, 1, Target.AtMost(new Bound(2.2))),
                 new(
                     "CPU s to start one silo with UseWriteOnceLocalhost",
                     OneSilo,
@@ -39,7 +39,7 @@ internal static class StartComparison
                     2,
                     Target.AtMost(new Bound(1.3, SystemNames.Actors, MemorySilo))
                 ),
-                new("the same with UseLocalhostClustering, in memory", MemorySilo, 0, one => one.ReadyCpuS, 2),
+                new("CPU s with UseLocalhostClustering, in memory", MemorySilo, 0, one => one.ReadyCpuS, 2),
                 new("s until a node is ready again, no load", Quiet, 0, one => one.ReadyS, 1, Target.AtMost(new Bound(2))),
                 new("s until a node is ready again, 256 callers", Loaded, 0, one => one.ReadyS, 1, Target.AtMost(new Bound(5))),
                 new("% of a core, three idle nodes, first minute", Idle, 0, one => one.CorePercent, 1, Target.AtMost(new Bound(3))),

@@ -23,14 +23,14 @@ internal static class StatesTable
     public static IReadOnlyList<string[]> Rows(StatesResult result) =>
         [
             Row("slowest first page, ms", result.FirstPageMs, 1, FirstPageMsMax, atLeast: false),
-            ["first answer of usage, ms", Number(result.UsageMs, 0), "", ""],
-            ["states by its estimate", Number(result.UsageStates, 0), "", ""],
+            ["first answer of `actors usage`, ms", Number(result.UsageMs, 0), "", ""],
+            ["estimated number of states", Number(result.UsageStates, 0), "", ""],
             Row("export, states/s", result.ExportPerSecond, 0, ExportPerSecondMin, atLeast: true),
             Row("memory of the tool, MiB", result.ToolMiB, 0, MiBMax, atLeast: false),
             ["memory of a node before, MiB", Number(result.NodeBeforeMiB, 0), "", ""],
-            Row("what the export adds, MiB", result.NodeMiB - result.NodeBeforeMiB, 0, MiBMax, atLeast: false),
+            Row("extra memory in an export, MiB", result.NodeMiB - result.NodeBeforeMiB, 0, MiBMax, atLeast: false),
             ["p99 of 16 callers, ms", Number(result.QuietP99Ms, 1), "", ""],
-            Row("during an export, ms", result.ExportP99Ms, 1, P99OfQuiet * result.QuietP99Ms, atLeast: false),
+            Row("p99 during an export, ms", result.ExportP99Ms, 1, P99OfQuiet * result.QuietP99Ms, atLeast: false),
             ["list with a node down, states/s", Number(result.DownPerSecond, 0), "", ""],
             ["the same list again, states/s", Number(result.DownAgainPerSecond, 0), "", ""],
         ];
