@@ -94,13 +94,13 @@ internal sealed class SiloCommand : SettingsCommand
             "--auth",
             "none|certificates|jwt|keys",
             LoginSettings.KindKey,
-            "How callers of HTTP show who they are. [default: certificates if there is TLS and an https:// address, else none]"
+            "How HTTP callers authenticate. [default: certificates if there is TLS and an https:// address, else none]"
         );
         Add(
             "--callers",
             "FILE",
             LoginSettings.CallersKey,
-            "Who may call over HTTP, in JSON: a name, a role (reader, writer, operator) and the SHA-256 of a key each."
+            "The HTTP callers in JSON, each with a name, a role (reader, writer, operator) and the SHA-256 of a key."
         );
         Add(
             "--caller-rate",
@@ -113,7 +113,7 @@ internal sealed class SiloCommand : SettingsCommand
             "--insecure",
             null,
             SiloSettings.InsecureKey,
-            "Listen where other machines reach this one although there is no TLS: they can read and change everything."
+            "Allow addresses other than loopback without TLS: any caller can read and change everything."
         );
         Add(
             "--cluster",

@@ -19,29 +19,29 @@ public sealed class ScheduleOptions
     /// <summary>The time zone of the expression, by its IANA name such as <c>Europe/Berlin</c>. Default: UTC.</summary>
     public string TimeZone { get; set; } = "UTC";
 
-    /// <summary>What becomes of occurrences that could not begin in time. Default: <see cref="Missed.RunLatest"/>.</summary>
+    /// <summary>Which missed occurrences still run. Default: <see cref="Missed.RunLatest"/>.</summary>
     public Missed Missed { get; set; }
 
-    /// <summary>Whether an occurrence may begin while an earlier one has no result yet. Default: false.</summary>
+    /// <summary>Whether an occurrence may begin while an earlier occurrence has no result yet. Default: false.</summary>
     public bool MayOverlap { get; set; }
 
-    /// <summary>How often an occurrence is tried at most, 1 to 1,000. Default: 10.</summary>
+    /// <summary>The maximum number of attempts for an occurrence, 1 to 1,000. Default: 10.</summary>
     public int Attempts { get; set; } = 10;
 
-    /// <summary>The pause after the first failed attempt, up to a day. Each further one is twice as long, up to 1,024 times the first or a
-    /// day. Default: 10 s.</summary>
+    /// <summary>The pause after the first failed attempt, up to a day. The pause doubles after each further failure, up to 1,024 times this
+    /// value or a day. Default: 10 s.</summary>
     public TimeSpan RetryDelay { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a node may go on with an attempt without renewing its lock, 100 ms to a day. If it dies, another one goes on after
-    /// that time plus 5 %, because clocks differ. Default: 10 s.</summary>
+    /// <summary>How long a silo may run an attempt without renewing its lock, 100 ms to a day. If the silo dies, another silo retries after
+    /// this time plus 5 % for clock drift. Default: 10 s.</summary>
     public TimeSpan Lease { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long an attempt may take, up to 30 days. Then its token is cancelled, and it fails unless the job returns within 5 s.
-    /// Default: no limit.</summary>
+    /// <summary>How long an attempt may take, up to 30 days. Then the job's token is cancelled, and the attempt fails unless the job
+    /// returns within 5 s. Default: no limit.</summary>
     public TimeSpan? TimeLimit { get; set; }
 
-    /// <summary>How long after its time an occurrence without a result is listed as a problem, up to 30 days. Default: 30 s after the next
-    /// one is due.</summary>
+    /// <summary>How long after its planned time an occurrence without a result is listed as a problem, up to 30 days. Default: 30 s after
+    /// the next occurrence is due.</summary>
     public TimeSpan? OverdueAfter { get; set; }
 
     internal Feature ToFeature(string name) =>

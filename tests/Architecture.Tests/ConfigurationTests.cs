@@ -48,7 +48,7 @@ public sealed partial class ConfigurationTests
         ("content type of a value", "Actors.Protocol.Register.RegisterValue.MaxContentTypeLength", "characters"),
         ("name of a log", "Actors.Protocol.Register.SlotKey.LogBytesMax", "bytes of UTF-8"),
         ("entry of a log, command of a state machine", "Actors.Protocol.Log.SlotBatch.BytesMax", "bytes of JSON"),
-        ("what waits in a process to be appended to a log, before `LogFullException`", "Actors.Log.LogDriver.WaitingSizeMax", "bytes"),
+        ("pending appends to one log in a process, before `LogFullException`", "Actors.Log.LogDriver.WaitingSizeMax", "bytes"),
         ("key of the map", "Actors.Log.KeyValues.KeyValueMap.KeyMax", "characters"),
         ("value of the map", "Actors.Log.KeyValues.KeyValueMap.ValueBytesMax", "bytes"),
         ("keys in a transaction of the map", "Actors.Log.KeyValues.KeyValueTransaction.KeysMax", ""),

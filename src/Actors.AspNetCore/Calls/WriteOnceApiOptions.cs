@@ -7,23 +7,24 @@ namespace Actors.AspNetCore;
 /// writers may also read, the policy of readers admits them.</summary>
 public sealed class WriteOnceApiOptions
 {
-    /// <summary>Admits callers that read registers, the map, locks and the status of the cluster. Default: null, the callers that
-    /// <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on the group admits; without these, callers on this machine.</summary>
+    /// <summary>The authorization policy for callers that read registers, the map, locks and the status of the cluster. Default: null, the
+    /// callers that <c>RequireAuthorization</c> or <c>AllowAnonymous</c> on the group admits; without these, callers on this
+    /// machine.</summary>
     public string? ReaderPolicy { get; set; }
 
-    /// <summary>Admits callers that propose values, change the map and use locks. Default: null, as for
+    /// <summary>The authorization policy for callers that propose values, change the map and use locks. Default: null, as for
     /// <see cref="ReaderPolicy"/>.</summary>
     public string? WriterPolicy { get; set; }
 
-    /// <summary>Admits callers that change the nodes, make and restore backups, and read reserved keys. Default: null, only callers on this
-    /// machine, whatever the group admits.</summary>
+    /// <summary>The authorization policy for callers that change the nodes, make and restore backups, and read reserved keys. Default:
+    /// null, only callers on this machine, whatever the group admits.</summary>
     public string? OperatorPolicy { get; set; }
 
     /// <summary>Gets the request and each key that a writer is about to change: of a register, of the map, or the name of a lock. Returns
-    /// why the caller may not, for an answer 403; null if it may. Default: null, writers change all keys.</summary>
+    /// the reason for a 403 response, or null to allow the change. Default: null, writers may change any key.</summary>
     public Func<HttpContext, string, string?>? RefuseWrite { get; set; }
 
-    /// <summary>Makes the answer of <c>GET cluster</c>, for a process that has several silos. Default: null, the service
-    /// <see cref="Server.Clustering.IClusterOperator"/> makes it.</summary>
+    /// <summary>Builds the response of <c>GET cluster</c>, for a process that has several silos. Default: null, the service
+    /// <see cref="Server.Clustering.IClusterOperator"/> builds the response.</summary>
     public Func<CancellationToken, Task<ClusterStatus>>? GetStatus { get; set; }
 }

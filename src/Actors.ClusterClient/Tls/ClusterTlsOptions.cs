@@ -9,7 +9,7 @@ namespace Actors.ClusterClient.Tls;
 /// </summary>
 public sealed class ClusterTlsOptions
 {
-    /// <summary>The certificates of all authorities that are trusted. Required.</summary>
+    /// <summary>The certificates of all trusted certificate authorities (CAs). Required.</summary>
     /// <remarks>Connections end when the authority of their certificate is removed.</remarks>
     public string CaFile { get; set; } = "";
 
@@ -19,8 +19,8 @@ public sealed class ClusterTlsOptions
     /// <summary>The certificate's private key, without a password. Required.</summary>
     public string KeyFile { get; set; } = "";
 
-    /// <summary>Tells the role of a certificate that an authority of <see cref="CaFile"/> has signed; null refuses it. Default: the one in
-    /// its subject alternative name <c>actors://{cluster}/{role}/{name}</c>.</summary>
+    /// <summary>Returns the role of a certificate that a CA in <see cref="CaFile"/> has signed; null refuses the certificate. Default: the
+    /// role in the subject alternative name <c>actors://{cluster}/{role}/{name}</c>.</summary>
     /// <remarks>The default reads the name of the node or client there too; otherwise that is the common name of the certificate. The
     /// cluster is <c>ClusterOptions.ClusterId</c>, and the role <c>node</c>, <c>orleans-client</c>, <c>operator</c> or
     /// <c>client</c>.</remarks>

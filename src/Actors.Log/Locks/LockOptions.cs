@@ -22,16 +22,16 @@ public sealed record LockOptions
     /// <summary>The holder's name, which other callers see: 1 to 200 characters. Default: the machine and the process.</summary>
     public string Owner { get; init; } = $"{Environment.MachineName}/{Environment.ProcessId}";
 
-    /// <summary>The time after which the lock of a dead holder is free: <see cref="LeaseMin"/> to <see cref="LeaseMax"/>. A living holder
-    /// renews three times in it. Default: 30 s.</summary>
+    /// <summary>The time after which the lock of a dead holder is free: <see cref="LeaseMin"/> to <see cref="LeaseMax"/>. A live holder
+    /// renews the lease three times in this period. Default: 30 s.</summary>
     public TimeSpan Lease { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How much faster one clock may run than another, 0.001 to 1. At least the real difference between the clocks of all users.
-    /// Default: 0.05, which is 5 %.</summary>
+    /// <summary>How much faster one clock may run than another, 0.001 to 1. The value must cover the real clock drift between all processes
+    /// that use the locks. Default: 0.05, which is 5 %.</summary>
     /// <remarks>A node waits that much longer than a lease before it lets another owner take the lock.</remarks>
     public double Drift { get; init; } = DriftDefault;
 
-    /// <summary>The most locks that may be held. Default: <see cref="MachineQuota.Default"/>.</summary>
+    /// <summary>Limits how many locks may be held at a time. Default: <see cref="MachineQuota.Default"/>.</summary>
     public MachineQuota Quota { get; init; } = MachineQuota.Default;
 
     /// <summary>The options of the state machine that keeps the locks.</summary>

@@ -2,11 +2,9 @@ namespace Actors.Log.Machines;
 
 /// <summary>The most that a map or a lock service may hold. A change that would grow it beyond the quota is refused and has no effect; any
 /// other change is made. The quota travels in each command, so all nodes judge a command alike, whatever their own quotas are.</summary>
-/// <param name="Bytes">
-/// The most bytes, 1 to 1 TiB. The bytes of values count, 2 for each character of text, and <see cref="BytesPerKey"/> for each key.
-/// Default: 64 MiB.
-/// </param>
-/// <param name="Keys">The most keys or locks, 1 to 100,000,000. Default: 100,000.</param>
+/// <param name="Bytes"> The maximum size in bytes, 1 to 1 TiB. The size includes the bytes of values, 2 bytes for each character of text,
+/// and <see cref="BytesPerKey"/> for each key. Default: 64 MiB. </param>
+/// <param name="Keys">The maximum number of keys or locks, 1 to 100,000,000. Default: 100,000.</param>
 public sealed record MachineQuota(long Bytes = MachineQuota.BytesDefault, int Keys = MachineQuota.KeysDefault)
 {
     /// <summary>The default of <see cref="Bytes"/>: 64 MiB.</summary>

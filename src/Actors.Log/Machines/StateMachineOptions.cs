@@ -5,7 +5,7 @@ namespace Actors.Log.Machines;
 /// <summary>Options for the snapshots and the log of a state machine.</summary>
 public sealed record StateMachineOptions
 {
-    /// <summary>The number of slots between two snapshots, 16 to 1,000,000. With different ones, processes do not compare their states.
+    /// <summary>The number of slots between two snapshots, 16 to 1,000,000. Processes with different values do not compare their states.
     /// Default: 10,000.</summary>
     /// <remarks>The next one comes earlier if the slots have more than 16 MiB, and later if the snapshot is larger than all that followed
     /// it.</remarks>
@@ -20,7 +20,7 @@ public sealed record StateMachineOptions
     /// <see cref="SnapshotDistance"/> after that.</remarks>
     public bool Trim { get; init; } = true;
 
-    /// <summary>The most bytes of JSON in a snapshot before it is compressed, 1 MiB to 64 GiB. A larger state gets none. Default: 256
+    /// <summary>The maximum size of a snapshot's JSON before compression, 1 MiB to 64 GiB. A larger state gets no snapshot. Default: 256
     /// MiB.</summary>
     /// <remarks>Then nothing is trimmed. A node does not read a larger snapshot, and treats it as damaged.</remarks>
     public long SnapshotBytesMax { get; init; } = SnapshotBytesMaxDefault;

@@ -7,17 +7,17 @@ public sealed record ContinuousBackupOptions
 {
     internal static readonly TimeSpan EveryMin = TimeSpan.FromSeconds(5);
 
-    /// <summary>The time between two increments, 5 seconds to a day. Default: 1 minute.</summary>
+    /// <summary>The time between two incremental backups, 5 seconds to a day. Default: 1 minute.</summary>
     public TimeSpan Every { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How far back moments can be restored, at least <see cref="Every"/>. A chain is deleted once later backups
-    /// cover this span, unless it is the last intact one or belongs to another cluster. Default: null, nothing is deleted.</summary>
+    /// <summary>The retention period for point-in-time recovery, at least <see cref="Every"/>. A chain is deleted once later backups cover
+    /// this span, unless it is the last intact chain or belongs to another cluster. Default: null, nothing is deleted.</summary>
     public TimeSpan? Keep { get; init; }
 
     /// <summary>Why <see cref="Keep"/> is null although the operator has given a span.</summary>
     internal string? KeepProblem { get; init; }
 
-    /// <summary>How fast a full backup reads at most, above 0; null for no limit. Default: 8,000,000. Increments have no limit.</summary>
+    /// <summary>The maximum read rate of a full backup, above 0; null for no limit. Default: 8,000,000. Increments have no limit.</summary>
     public long? BytesPerSecond { get; init; } = BackupJob.GentleRate;
 
     /// <exception cref="ArgumentOutOfRangeException">An option is out of its range.</exception>

@@ -8,6 +8,6 @@ public sealed class StateFeedOptions
     public TimeSpan? HandlerTimeout { get; set; }
 
     /// <summary>Whether the feed takes over a target that another cluster has written, and deletes that cluster's rows. For environments
-    /// whose cluster is often made anew. Default: false, which leaves that to <c>actors feed adopt</c>.</summary>
+    /// whose cluster is often recreated. Default: false, which leaves that to <c>actors feed adopt</c>.</summary>
     public bool AdoptsTarget { get; set; }
 }

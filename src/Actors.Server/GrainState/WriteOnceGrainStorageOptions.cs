@@ -5,13 +5,13 @@ namespace Actors.Server.Hosting;
 /// <summary>Options of one grain storage in write-once registers.</summary>
 public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOptions
 {
-    /// <summary>The greatest size of a serialized state in bytes, 1 to 16 MiB. Default: 1 MiB.</summary>
+    /// <summary>The maximum size of a serialized state in bytes, 1 to 16 MiB. Default: 1 MiB.</summary>
     /// <remarks>A write of a larger one throws <see cref="ArgumentException"/>, inside an <see cref="OrleansException"/>. Up to 64 KiB, a
     /// write takes one decision; each further 60 KiB take another one.</remarks>
     public int StateBytesMax { get; set; } = 1024 * 1024;
 
-    /// <summary>Serializes the states. Default: the service of this type with the storage's name as its key, or else the common one, which
-    /// writes JSON.</summary>
+    /// <summary>Serializes the states. Default: the service of this type with the storage's name as its key, or else the silo's default
+    /// serializer, which writes JSON.</summary>
     public IGrainStorageSerializer GrainStorageSerializer { get; set; } = null!;
 
     /// <summary>Classes that were renamed or moved since a state was stored: the former name, such as <c>Shop.CartState, Shop</c>, and the
@@ -26,13 +26,13 @@ public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOpt
     /// that were stored before a type was added stay readable.</remarks>
     public ISet<Type> SystemTextJsonTypes { get; } = new HashSet<Type>();
 
-    /// <summary>The name of another grain storage that the states move from: <c>docs/move.md</c> has the steps. Default: null, no
-    /// move.</summary>
+    /// <summary>The name of another grain storage that the states migrate from: <c>docs/move.md</c> has the steps. Default: null, no
+    /// migration.</summary>
     /// <remarks>Each state moves when it is first used, and the other storage gets a copy of each write.</remarks>
     public string? MoveFrom { get; set; }
 
-    /// <summary>A state that was not written for so long is cleared, 1 second to 36,500 days. Default: null, states do not
-    /// expire.</summary>
+    /// <summary>The time to live (TTL), 1 second to 36,500 days: a state that is not written for this time is cleared. Default: null,
+    /// states do not expire.</summary>
     /// <remarks>It may be cleared later, never earlier. Reading a state does not extend its life. States that exist when the option is
     /// first set count from then. It cannot be combined with <see cref="MoveFrom"/>.</remarks>
     public TimeSpan? ExpireAfter { get; set; }

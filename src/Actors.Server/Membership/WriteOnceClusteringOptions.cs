@@ -43,7 +43,7 @@ public sealed class WriteOnceClusteringOptions
     /// <summary>How far the port of the transport is above the port that the configuration of the nodes names.</summary>
     internal int PortOffset { get; set; }
 
-    /// <summary>The address to listen on. Default: null, which is the one in <see cref="Nodes"/>.</summary>
+    /// <summary>The address to listen on. Default: null, which is the node's address in <see cref="Nodes"/>.</summary>
     public IPAddress? ListenAddress { get; set; }
 
     /// <inheritdoc cref="Actors.Server.Hosting.WriteOnceNodeOptions.Tls"/>
@@ -52,25 +52,25 @@ public sealed class WriteOnceClusteringOptions
     /// <inheritdoc cref="Actors.Server.Hosting.WriteOnceNodeOptions.Insecure"/>
     public bool Insecure { get; set; }
 
-    /// <summary>How long a read or change of the membership tries, 100 ms to 1 minute and at least
+    /// <summary>The timeout of a read or change of the membership, 100 ms to 1 minute and at least
     /// <see cref="ProposerOptions.NoQuorumAfter"/>. Default: 5 s.</summary>
     public TimeSpan OperationTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long the start waits for a majority of the nodes before it throws <see cref="ClusteringException"/>, up to 1 hour. Zero
-    /// waits without bound. Default: 1 minute.</summary>
+    /// waits indefinitely. Default: 1 minute.</summary>
     public TimeSpan StartTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>How long a message to another node may take before it counts as lost, 10 ms to 10 s. Default: 1 s.</summary>
     public TimeSpan MessageTimeout { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long connecting to another node may take, 10 ms to 10 s. Default: 500 ms.</summary>
+    /// <summary>The timeout for connecting to another node, 10 ms to 10 s. Default: 500 ms.</summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>The most connections to the cluster transport, 8 to 1,000,000. Default: 1,000.</summary>
+    /// <summary>The maximum number of connections to the cluster transport, 8 to 1,000,000. Default: 1,000.</summary>
     /// <remarks>Each node, and each client that looks for gateways, needs one.</remarks>
     public int ConnectionsMax { get; set; } = 1_000;
 
-    /// <summary>Patience and suspicion. Batches of at most 64.</summary>
+    /// <summary>The timeouts and failure detection of the proposer. A batch has at most 64 messages.</summary>
     public ProposerOptions Proposer { get; } = new() { BatchSizeMax = Wire.BatchSizeMax };
 
     /// <summary>Where the transport of a node is that is configured with an address.</summary>

@@ -10,7 +10,7 @@ namespace Actors.Server.Hosting;
 /// </summary>
 public sealed class WriteOnceOptions
 {
-    /// <summary>The names of all nodes, including this one's <c>SiloOptions.SiloName</c>. Required.</summary>
+    /// <summary>The names of all nodes, including this node's <c>SiloOptions.SiloName</c>. Required.</summary>
     /// <remarks>Each name has 1 to 64 letters, digits, '-', '_' or '.'.</remarks>
     public IList<string> Nodes { get; } = [];
 

@@ -5,11 +5,11 @@ namespace Actors;
 /// <summary>Options for the replacement of a leader.</summary>
 public sealed class ClusterSingletonOptions
 {
-    /// <summary>How long a leader may lead without renewing its lease, 100 ms to a day. If it dies, another one follows after that time
-    /// plus 5 %, because clocks differ. Default: 10 s.</summary>
+    /// <summary>How long a leader may lead without renewing its lease, 100 ms to a day. If the leader dies, another silo takes over after
+    /// this time plus 5 % for clock drift. Default: 10 s.</summary>
     public TimeSpan Lease { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The pause between a node's work and its next request for the leadership. Default: 1 s.</summary>
+    /// <summary>The pause between the end of a leader's job and that silo's next request for the leadership. Default: 1 s.</summary>
     public TimeSpan Pause { get; set; } = TimeSpan.FromSeconds(1);
 
     internal string? Problem() =>

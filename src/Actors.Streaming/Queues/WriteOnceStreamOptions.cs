@@ -6,28 +6,28 @@ public sealed class WriteOnceStreamOptions
     private const int QueuesMax = 256;
 
     /// <summary>The number of queues, 1 to 256. A stream has all its events in one queue, and each queue is delivered by one silo at a
-    /// time. The first silo that uses the provider decides the number permanently; one with another number does not start. Default:
+    /// time. The first silo that uses the provider decides the number permanently; a silo with another number does not start. Default:
     /// 8.</summary>
     public int Queues { get; set; } = 8;
 
-    /// <summary>For how long events stay readable after all subscriptions have them, at most 365 days. A subscription can begin or resume
-    /// with the token of such an event. Default: 0 ms, which is no longer than needed.</summary>
+    /// <summary>How long events stay readable after all subscriptions have received them, at most 365 days. A subscription can begin or
+    /// resume with the token of such an event. Default: 0 ms, so events are kept only until they are delivered.</summary>
     public TimeSpan Retention { get; set; }
 
-    /// <summary>About how many bytes of such events a queue keeps at most, within <see cref="Retention"/>. 1 MiB to 1 TiB. Default:
-    /// 1024 MiB.</summary>
+    /// <summary>The approximate maximum size of the delivered events that a queue keeps, within <see cref="Retention"/>. 1 MiB to 1 TiB.
+    /// Default: 1024 MiB.</summary>
     public long RetentionBytes { get; set; } = 1L << 30;
 
-    /// <summary>About how many bytes of events a silo has in memory for each queue that it delivers, 1 MiB to 1 GiB. It reads earlier
-    /// events from the log. Default: 16 MiB.</summary>
+    /// <summary>The approximate size of a silo's event cache for each queue that the silo delivers, 1 MiB to 1 GiB. Older events are read
+    /// from the log. Default: 16 MiB.</summary>
     public int CacheBytes { get; set; } = 16 * 1024 * 1024;
 
-    /// <summary>How many failures a stream may have before its overdue events stay in their queue, 100 to 1,000,000. An event that a
-    /// subscriber has refused for Orleans' <c>MaxEventDeliveryTime</c> (1 minute) is recorded beyond that, until all streams together have
-    /// 100,000 or this number. No failure is forgotten. Default: 10,000.</summary>
+    /// <summary>How many dead letters a stream may have before its overdue events stay in their queue, 100 to 1,000,000. An event that a
+    /// subscriber has refused for Orleans' <c>MaxEventDeliveryTime</c> (1 minute) is dead-lettered even beyond this limit, until all
+    /// streams together have 100,000 or this number. Dead letters are never dropped. Default: 10,000.</summary>
     public int FailuresMax { get; set; } = 10_000;
 
-    /// <summary>How long an event may wait before its stream is the problem <c>stream-delayed</c>, 1 ms to 365 days. Default: 30
+    /// <summary>How long an event may wait before the status lists the problem <c>stream-delayed</c>, 1 ms to 365 days. Default: 30
     /// s.</summary>
     public TimeSpan DelayedAfter { get; set; } = TimeSpan.FromSeconds(30);
 

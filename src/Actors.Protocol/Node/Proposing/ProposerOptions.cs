@@ -32,14 +32,14 @@ public sealed class ProposerOptions
     /// <remarks>They find a decision whose hint was lost.</remarks>
     public TimeSpan WaitProbeMax { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The most messages in one batch, 1 to 4096. Default: 512.</summary>
+    /// <summary>The maximum number of messages in a batch, 1 to 4096. Default: 512.</summary>
     public int BatchSizeMax { get; set; } = 512;
 
-    /// <summary>About the most bytes in one batch, 1 byte to 16 MiB. Default: 1 MiB.</summary>
+    /// <summary>The approximate maximum size of a batch, 1 byte to 16 MiB. Default: 1 MiB.</summary>
     /// <remarks>A single message is sent whatever its size. A link of 100 Mbit/s carries 1 MiB in a tenth of a second.</remarks>
     public int BatchBytesMax { get; set; } = 1024 * 1024;
 
-    /// <summary>The most batches under way to one acceptor, 1 to 16. Default: 2.</summary>
+    /// <summary>The maximum number of batches in flight to one acceptor, 1 to 16. Default: 2.</summary>
     /// <remarks>So one travels while the other is stored. An additional one is sent if it has 64 proposals, is full, or is for a classic
     /// round. To a congested acceptor, lease renewals travel in one further batch.</remarks>
     public int BatchesUnderWayMax { get; set; } = 2;
