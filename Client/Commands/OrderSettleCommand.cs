@@ -18,7 +18,7 @@ internal static class OrderSettleCommand
         {
             id,
         };
-        command.Advice = "It may still take effect. It is safe to ask again.";
+        command.Advice = "The change may still take effect. It is safe to ask again.";
         runner.Handle(command, async (parsed, connect, cancellationToken) =>
         {
             var name = parsed.GetRequiredValue(id);

@@ -454,5 +454,9 @@ internal sealed class LogDriver : IAsyncDisposable
     }
 
     private UnknownOutcomeException Unknown(EntryId id, Exception cause) =>
-        new($"Log '{_slots.Name}': entry {id.Value} is not decided yet.", "It may still be appended: retry under the same id.", cause);
+        new(
+            $"Log '{_slots.Name}': entry {id.Value} is not decided yet.",
+            "The entry may still be appended: retry under the same id.",
+            cause
+        );
 }

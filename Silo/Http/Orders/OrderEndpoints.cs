@@ -14,7 +14,7 @@ namespace Actors.Silo.Http.Orders;
 internal static class OrderEndpoints
 {
     private const string Example = """{ "customer": "Ada", "items": [ { "sku": "A-100", "quantity": 2 } ] }""";
-    private const string SettleAdvice = "It may still take effect. It is safe to ask again.";
+    private const string SettleAdvice = "The change may still take effect. It is safe to ask again.";
 
     public static void MapOrders(this IEndpointRouteBuilder routes)
     {

@@ -99,7 +99,7 @@ internal sealed class DashboardPages(
                 StatusCodes.Status503ServiceUnavailable,
                 NodeProblems.Starting,
                 "The dashboard is starting",
-                "It is not connected to a node yet. Ask again."
+                "The dashboard is not connected to a node yet. Try again."
             );
         }
     }

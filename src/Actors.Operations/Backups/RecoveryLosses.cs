@@ -68,9 +68,9 @@ public sealed record RecoveryLosses
         var from = string.Join(", ", From);
         yield return $"Recovered from {from} at {At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC. "
             + (Lost.Count == 0 ? "" : $"{string.Join(", ", Lost)} {(Lost.Count == 1 ? "is" : "are")} lost. ")
-            + "Missing may be:";
-        yield return $"- what was decided while {from} did not run or was cut off, and shortly before the loss;";
-        yield return "- the true value of a register that was decided at such a time: another value that was proposed may be in its place;";
+            + "This data may be missing:";
+        yield return $"- writes that had not been replicated to {from}, as during an outage or shortly before the loss;";
+        yield return "- the winning value of a register with such a write: a losing proposal may be in its place;";
         if (LostRegisters > 0)
             yield return $"- about {LostRegisters:P1} of all registers, which only the lost nodes had kept;";
         yield return "- the latest entries of each log, and the latest versions of grain state.";

@@ -242,7 +242,7 @@ internal sealed class BackupFollower(
         _held.Prune(_current, options.Keep, now, needsRoom, folder =>
         {
             _baseFailure = default;
-            events?.Report(new(BackupEventKind.Deleted, $"Deleted {folder.Path}: it is older than backups are kept."));
+            events?.Report(new(BackupEventKind.Deleted, $"Deleted {folder.Path}: the chain is older than the retention period."));
         });
         _pruned = (began, time.GetElapsedTime(began));
     }

@@ -81,7 +81,7 @@ internal sealed class BackupLine
         return found
             ?? throw new BackupException(
                 $"'{_catalog.Path}' has no backup as early as {Operations.Moments.Show(limit, TimeProvider.System)}. "
-                    + $"Its first is of {first}."
+                    + $"The earliest backup is from {first}."
             );
     }
 

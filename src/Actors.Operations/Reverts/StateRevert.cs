@@ -31,18 +31,18 @@ public sealed class RevertOptions
     /// <summary>Whether to make the plan only, and write neither states nor a file. Default: false.</summary>
     public bool DryRun { get; init; }
 
-    /// <summary>Whether to leave the states that are refused, and change the others. Default: false, a refusal ends the call.</summary>
+    /// <summary>Whether to skip refused states, and change the remaining states. Default: false, a refusal ends the call.</summary>
     public bool SkipRefused { get; init; }
 
-    /// <summary>Whether to go on despite a <see cref="RevertSummary.Warning"/>. Default: false.</summary>
+    /// <summary>Whether to proceed despite a <see cref="RevertSummary.Warning"/>. Default: false.</summary>
     public bool Force { get; init; }
 
     /// <summary>Whether an undo also brings back states that may have been erased since the revert. Default: false.</summary>
     public bool UndoErasures { get; init; }
 
-    /// <summary>Gets the plan before the first write, and returns whether to go on. Default: null, it goes on.</summary>
+    /// <summary>Gets the plan before the first write, and returns whether to proceed. Default: null, no confirmation.</summary>
     public Func<RevertSummary, CancellationToken, Task<bool>>? Confirm { get; init; }
 
-    /// <summary>Told how far it is, in words for people. Default: null.</summary>
+    /// <summary>Receives human-readable progress messages. Default: null.</summary>
     public IProgress<string>? Progress { get; init; }
 }

@@ -26,7 +26,7 @@ internal static class ZoneText
     /// <summary>How far a move to other zones is; null if none is under way.</summary>
     public static string? MoveOf(ClusterStatus status) =>
         status.Nodes.Where(node => node.PlannedZone is not null).ToList() is [_, ..] nodes
-            ? $"A move to zones is under way: {nodes.Count(node => node.Zone == node.PlannedZone)} of {nodes.Count} nodes are in theirs."
+            ? $"A move to zones is under way: {nodes.Count(node => node.Zone == node.PlannedZone)} of {nodes.Count} nodes have moved."
             : null;
 
     /// <summary>The heading of a group of <see cref="ByZone"/>.</summary>

@@ -195,7 +195,7 @@ internal sealed class SettingsStart
                 $"This process fails at its first start with the settings in '{Copy}'. "
                     + (
                         isNoted
-                            ? "Start it again: it falls back to the last ones with which a start succeeded."
+                            ? "Start it again: it falls back to the last known good settings."
                             : $"It cannot note that in '{Notes}'. If they are the cause, delete that file, or make its directory writable."
                     )
             );

@@ -141,7 +141,10 @@ internal sealed partial class OverdueEvents(
         return !each.IsOver;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Stream queue '{Queue}': overdue events were not moved to the failures. They wait.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Stream queue '{Queue}': overdue events could not be dead-lettered, and stay in the queue."
+    )]
     private partial void LogNotMoved(string queue, Exception exception);
 
     /// <summary>A subscription whose events before a position are overdue. Make it under the lock.</summary>

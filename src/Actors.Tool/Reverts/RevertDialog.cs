@@ -134,7 +134,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
                 : !isMade ? "unchanged: There is nothing to write."
                 : $"{(summary.To is null ? "undone" : "reverted")}: changed {counts[RevertOutcome.Changed]:N0}, brought back "
                     + $"{counts[RevertOutcome.BroughtBack]:N0}, cleared {counts[RevertOutcome.Cleared]:N0}. "
-                    + $"To take this back:\n  {UndoCommand}"
+                    + $"To undo this:\n  {UndoCommand}"
         );
         if (isMade && counts[RevertOutcome.Refused] is > 0 and var refused)
             answer = answer.Noting($"skipped: {Amounts.Of(refused, "refused state")}.");

@@ -24,7 +24,7 @@ internal static class StateRenameCommand
         };
         var ignore = new Option<bool>("--ignore-transactions")
         {
-            Description = "Also move states that an unfinished transaction needs. It may then never end.",
+            Description = "Also move states that an unfinished transaction needs. That transaction may then never end.",
         };
         var command = new ToolCommand(
             "rename",

@@ -32,7 +32,7 @@ public sealed class ZoneProblemsTests
     {
         var moving = Decided("aab---").Planning(Decided("aab---").Members!, Zones("aabbcc"));
         var status = StatusOf(moving, "------");
-        Assert.Equal("A move to zones is under way: 3 of 6 nodes are in theirs.", ZoneText.MoveOf(status));
+        Assert.Equal("A move to zones is under way: 3 of 6 nodes have moved.", ZoneText.MoveOf(status));
         Assert.Equal("Fault tolerance: zone a, or 1 node.", status.Survives!.Summary);
         Assert.Empty(status.Problems);
 

@@ -88,7 +88,10 @@ public sealed class CatalogTests : IAsyncLifetime
     public async Task What_cannot_be_restored_is_refused_before_a_node_is_asked()
     {
         Assert.Contains("is an increment", $"{await RunAsync(1, "restore", _chain.PathOf(1))}");
-        Assert.Contains("Its first is of 2026-01-31 14:00:00", $"{await RunAsync(1, "restore", _directory.Path, "--at", "2019-01-01")}");
+        Assert.Contains(
+            "The earliest backup is from 2026-01-31 14:00:00",
+            $"{await RunAsync(1, "restore", _directory.Path, "--at", "2019-01-01")}"
+        );
         Assert.Contains("in the future", $"{await RunAsync(2, "restore", _directory.Path, "--at", "2999-01-01")}");
         Assert.Contains("needs --backup", $"{await RunAsync(2, "state", "list", "cart", "--at", "1m ago")}");
     }

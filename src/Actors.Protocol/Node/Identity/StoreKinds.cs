@@ -22,10 +22,10 @@ internal sealed class StoreKinds(IReadOnlyDictionary<string, IReadOnlyList<strin
             return null;
         var (others, remedy) =
             _holders.Length > 0
-                ? (_holders, $"It would not inherit its share of the registers. Start it with {Remedy}, and retry.")
+                ? (_holders, $"The node would not inherit its share of the registers. Start it with {Remedy}, and retry.")
                 : (
                     [.. nodes.Keys.Order(StringComparer.Ordinal)],
-                    "It has no node to inherit registers from. Start it with UseWriteOnceClustering alone, or first give all nodes "
+                    "The node has no peer to inherit registers from. Start it with UseWriteOnceClustering alone, or first give all nodes "
                         + $"{Remedy}; then retry."
                 );
         return $"{node} has the stores {Show(stores)}, and {string.Join(", ", others)} {(others.Length == 1 ? "has" : "have")} "
