@@ -80,7 +80,7 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
     }
 
     /// <summary>Compares the digests of all rows. With <see cref="HasAllNodes"/>, the journals are complete afterwards.</summary>
-    /// <param name="interrupted">An earlier round. Only a scan that lacks a node, and so proves nothing, goes on where that one was.</param>
+    /// <param name="interrupted">An earlier round. Only a scan that lacks a node, and so proves nothing, resumes that round.</param>
     public IEnumerable<RepairStep> Scan(RepairRound? interrupted = null)
     {
         _scannedUpTo = HasAllNodes ? null : interrupted?._scannedUpTo;
