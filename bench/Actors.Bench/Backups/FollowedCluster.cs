@@ -104,7 +104,7 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
             ["state", "revert", StoringGrains.WriteOnce, "--to", before, "--backup", chain, "--undo-file", undo, "--yes"],
             cancellationToken
         );
-        if (new FileInfo(undo).Length < (long)states * LargeStates.ValueLength)
+        if (new FileInfo(undo).Length < (long)states * LargeStates.TextLength)
             throw new BenchException($"The revert has not changed all {states} states: see {undo}.");
         var writing = await WriteAsync("state writes", settings.Times.Window);
         return

@@ -4,20 +4,33 @@ using Actors.Protocol.Register;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Fills stores with states of 1 KiB, as <see cref="StoringGrains.WriteOnceGrain"/> reads them.</summary>
-/// <param name="count">How many.</param>
-internal sealed class LargeStates(int count) : StateFiller(count)
+/// <summary>Fills stores with states of 1 KiB, as <see cref="StoringGrains.WriteOnceGrain"/> reads them. Each has a floor, and a
+/// decided version.</summary>
+/// <param name="states">How many.</param>
+/// <param name="writes">How often each state was written: at least twice.</param>
+internal class LargeStates(int states, int writes = 300) : StateFiller(2 * states)
 {
     /// <summary>The key of the first grain. All keys have as many digits, so their order is that of a store.</summary>
     public const long FirstKey = 1L << 32;
 
-    public const int ValueLength = 1024 - 12;
+    public const int TextLength = 1024 - 12;
 
-    public static string NewValue(Random random, int length = ValueLength) => Text(random, length);
+    public static string NewValue(Random random, int length = TextLength) => Text(random, length);
 
     public static string LogOf(int index) => $"grains/{StoringGrains.WriteOnce}/value/{StoringGrains.WriteOnce}%2F{FirstKey + index:X}";
 
-    public override string Key(int index) => new SlotKey(LogOf(index), 0).Key.Value;
+    /// <summary>All floors sort before all slots.</summary>
+    public override string Key(int index) => (index < states ? SlotOf(index).FloorKey : SlotOf(index - states).Key).Value;
 
     public override byte[] NewState(Random random) => Encoding.UTF8.GetBytes($$"""{"Value":"{{NewValue(random)}}"}""");
+
+    protected override AcceptorState Register(int index, ProposalId id, Random random) =>
+        index < states
+            ? TrimmedSlot.FloorState(SlotOf(index))
+            : AcceptorState.Initial with
+            {
+                Chosen = base.Register(index, id, random).Held,
+            };
+
+    private SlotKey SlotOf(int state) => new(LogOf(state), writes - 1);
 }
