@@ -4,7 +4,8 @@ using Actors.Protocol.Register;
 namespace Actors.Protocol.Node.Listing;
 
 /// <summary>The binary form of a <see cref="RangeRequest"/>: kind, most rows, then the prefix and the key before the page, each after a
-/// byte that says whether there is one, and any named logs. The answer has the form of <see cref="PageCodec"/>.</summary>
+/// byte that says whether there is one, and any named logs or the last key. The answer has the form of
+/// <see cref="PageCodec"/>.</summary>
 internal static class RangeCodec
 {
     public static byte[] Encode(RangeRequest request)
@@ -20,6 +21,8 @@ internal static class RangeCodec
         }
         foreach (var log in request.Logs)
             PaxosCodec.Write(output, new RegisterKey(log));
+        if (request.Last is { } last)
+            PaxosCodec.Write(output, last);
         return output.WrittenSpan.ToArray();
     }
 
@@ -32,9 +35,10 @@ internal static class RangeCodec
         List<string>? logs = null;
         while (kind is RangeKind.NamedHeads && !input.AtEnd)
             (logs ??= []).Add(PaxosCodec.ReadKey(ref input).Value);
+        RegisterKey? last = kind is RangeKind.Rows && !input.AtEnd ? PaxosCodec.ReadKey(ref input) : null;
         var isOfLogs = IsOfLogs(prefix) && IsOfLogs(after?.Value ?? prefix);
         return input.AtEnd && Enum.IsDefined(kind) && rows is > 0 and <= int.MaxValue && (kind is not RangeKind.Heads || isOfLogs)
-            ? new(kind, prefix, after, (int)rows) { Logs = logs?.ToArray() ?? [] }
+            ? new(kind, prefix, after, (int)rows) { Logs = logs?.ToArray() ?? [], Last = last }
             : throw new InvalidDataException("This is no request for a page of a list.");
     }
 

@@ -16,6 +16,14 @@ internal sealed record RangeRequest(RangeKind Kind, string Prefix, RegisterKey? 
     /// <summary>For <see cref="RangeKind.NamedHeads"/>: the logs, in the order of their slots.</summary>
     public IReadOnlyList<string> Logs { get; init; } = [];
 
+    /// <summary>For <see cref="RangeKind.Rows"/>: the key with which the range ends; null for the end of the prefix. From
+    /// <see cref="FormatRange.Fourth"/> on.</summary>
+    public RegisterKey? Last { get; init; }
+
+    /// <summary>About how many times more disk space the range takes than its part before a key; null if the store cannot tell.</summary>
+    public double? TimesLargerThan(RegisterKey key, IRegisterStore store) =>
+        store.CompareRanges(After?.Value ?? Prefix, key.Value, Last?.Value ?? $"{Prefix}\U0010FFFF");
+
     /// <summary>Asks for the heads of some <see cref="Logs"/>.</summary>
     public static RangeRequest HeadsOf(IReadOnlyList<string> logs) =>
         new(RangeKind.NamedHeads, KeySpace.Log, null, logs.Count) { Logs = logs };
@@ -53,4 +61,8 @@ internal enum RangeKind
 
     /// <summary>The <see cref="Heads"/> of <see cref="RangeRequest.Logs"/>. From <see cref="FormatRange.Third"/> on.</summary>
     NamedHeads,
+
+    /// <summary>Keys without values, which divide the range into about <see cref="RangeRequest.RowsMax"/> parts of similar size on the
+    /// disk. From <see cref="FormatRange.Fourth"/> on.</summary>
+    Splits,
 }

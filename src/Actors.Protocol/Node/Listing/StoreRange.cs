@@ -30,6 +30,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
             RangeKind.Heads => StoreGeneration.Read(store, ReadHeads),
             RangeKind.NamedHeads => StoreGeneration.Read(store, ReadNamedHeads),
             RangeKind.Outlines => StoreGeneration.Read(store, ReadOutlines),
+            RangeKind.Splits => new RangeSplits(store, request).Read(),
             _ => StoreGeneration.Read(store, ReadRows),
         };
 
@@ -39,6 +40,8 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
         RegisterKey? last = null;
         foreach (var row in Scan(request.Prefix, request.After))
         {
+            if (request.Last?.CompareTo(row.Key) < 0)
+                break;
             if (last is { } upto && (rows.Count >= request.RowsMax || Scanned > BytesMax))
                 return new StorePage(rows, upto, request.Kind is RangeKind.Rows ? Estimate(rows.Count, upto) : 0);
             last = row.Key;
@@ -84,8 +87,7 @@ internal sealed class StoreRange(IRegisterStore store, RangeRequest request)
             : proposal;
 
     /// <summary>How many rows there are from this page on, if the others are like its own; 0 if the store cannot tell.</summary>
-    private long Estimate(int rows, RegisterKey upto) =>
-        (long)(rows * store.CompareRanges(request.After?.Value ?? request.Prefix, upto.Value, $"{request.Prefix}\U0010FFFF") ?? 0);
+    private long Estimate(int rows, RegisterKey upto) => (long)(rows * request.TimesLargerThan(upto, store) ?? 0);
 
     private StorePage ReadHeads()
     {

@@ -1,6 +1,4 @@
-using System.Text;
 using Actors.Operations;
-using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Node;
@@ -54,47 +52,28 @@ internal sealed class UsageCounter(SiloRegisters silo, [OwnClock] TimeProvider t
     private async Task<Usage> EstimateAsync(CancellationToken cancellationToken)
     {
         var (count, at, isExact) = (new UsageCount(), time.GetUtcNow(), true);
+        var samples = new UsageSamples(silo.Registers, cancellationToken);
         RegisterKey? after = null;
         for (var pages = 1; ; pages++)
         {
-            var page = await ReadAsync("", after, cancellationToken);
+            var page = await samples.ReadAsync("", after);
             count.Add(page.Registers);
             if (page.Upto is not { } upto)
                 return count.End(isExact ? UsageBasis.Count : UsageBasis.Estimate, at);
             if (pages >= PagesMax)
             {
-                count.AddUncounted(page.Registers, Math.Max(0, WeightOf(page) - 1));
+                count.AddUncounted(page.Registers, Math.Max(0, UsageSamples.WeightOf(page) - 1));
                 return count.End(UsageBasis.Estimate, at);
             }
             after = upto;
             if (pages < ExactPages)
                 continue;
-            if (await SampleAsync(UsageKey.RunOf(upto), upto, count.Add, cancellationToken) is { } past)
+            if (await samples.AddAsync(UsageKey.RunOf(upto), upto, count.Add) is { } past)
                 (after, isExact) = (past, false);
-            else if (await SampleAsync(UsageKey.InitialOf(upto), upto, count.AddUncounted, cancellationToken) is { } beyond)
+            else if (await samples.AddAsync(UsageKey.InitialOf(upto), upto, count.AddUncounted) is { } beyond)
                 (after, isExact) = (beyond, false);
         }
     }
-
-    /// <summary>Lets one page stand for all further rows with a prefix, if they are more.</summary>
-    /// <returns>The key after these rows; null if they fit into the page, or the stores cannot estimate them.</returns>
-    private async Task<RegisterKey?> SampleAsync(
-        string? prefix,
-        RegisterKey after,
-        Action<IEnumerable<KeyValuePair<RegisterKey, AcceptorState>>, double> add,
-        CancellationToken cancellationToken
-    )
-    {
-        if (prefix is null || Encoding.UTF8.GetByteCount(prefix) > SlotKey.LogBytesMax)
-            return null;
-        var sample = await ReadAsync(prefix, after, cancellationToken);
-        if (WeightOf(sample) <= 1)
-            return null;
-        add(sample.Registers, WeightOf(sample));
-        return RangeRequest.Past(prefix);
-    }
-
-    private static double WeightOf(StorePage sample) => (double)sample.Total / Math.Max(1, sample.Registers.Count);
 
     private async Task CountAsync(UsageCount count)
     {
@@ -114,9 +93,6 @@ internal sealed class UsageCounter(SiloRegisters silo, [OwnClock] TimeProvider t
         lock (_lock)
             (_last, _running) = (ended, null);
     }
-
-    private Task<StorePage> ReadAsync(string prefix, RegisterKey? after, CancellationToken cancellationToken) =>
-        silo.Registers.ReadRangeAsync(new(RangeKind.Rows, prefix, after, int.MaxValue), cancellationToken);
 
     /// <summary>A count, and the answer that is given until it ends.</summary>
     private sealed record Running(UsageCount Count, Usage Meanwhile);

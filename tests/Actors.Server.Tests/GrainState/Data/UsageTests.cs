@@ -4,6 +4,7 @@ using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Server.Data;
@@ -44,8 +45,8 @@ public sealed class UsageTests
         Assert.InRange(groups.Count, 1000, 1001);
     }
 
-    [Fact]
-    public async Task A_large_store_gets_an_estimate_and_then_the_count_that_has_begun_with_it()
+    [Theory, InlineData(FormatRange.Third), InlineData(FormatRange.Fourth)]
+    public async Task A_large_store_gets_an_estimate_and_then_the_count_that_has_begun_with_it(int format)
     {
         const int Carts = 30_000;
         using var directory = new TempDirectory();
@@ -55,7 +56,7 @@ public sealed class UsageTests
         store.Reopen();
         // The sample is in the files and in the write buffer.
         store.Write([.. store.ReadPage(null, 6_000_000).Registers.Skip(6000)], durable: false);
-        using var counter = new UsageCounter(new SiloRegisters(new OneStore(store), null!), TimeProvider.System);
+        using var counter = new UsageCounter(new SiloRegisters(new OneStore(store, format), null!), TimeProvider.System);
 
         var usage = await counter.GetAsync(recount: false, End);
 
@@ -85,13 +86,44 @@ public sealed class UsageTests
         Assert.InRange(usage.Groups.Sum(group => group.Rows), Others * 0.8, Others * 1.2);
     }
 
+    /// <summary>The first sample is taken after 4 MiB.</summary>
+    [Theory]
+    [InlineData(500, true)]
+    [InlineData(2000, false)]
+    public async Task An_estimate_holds_if_the_first_states_are_stored_twice_or_larger(int firstBytes, bool areRewritten)
+    {
+        const int Carts = 40_000;
+        var first = 4_500_000 / firstBytes;
+        using var directory = new TempDirectory();
+        using var store = RocksDbRegisterStore.Open(directory.Path, "n1");
+        var rows = Enumerable
+            .Range(0, Carts)
+            .Select(cart => Row(new SlotKey($"grains/Default/items/cart%2F{cart:D9}", 0).Key, cart < first ? firstBytes : 500))
+            .ToArray();
+        store.Write(rows, durable: false);
+        store.Reopen();
+        if (areRewritten)
+            store.Write(rows[..first], durable: false);
+        store.Reopen();
+        using var counter = new UsageCounter(new SiloRegisters(new OneStore(store), null!), TimeProvider.System);
+
+        var usage = await counter.GetAsync(recount: false, End);
+
+        Assert.Equal(UsageBasis.Estimate, usage.Basis);
+        Assert.InRange(usage.Groups[0].States, Carts * 0.85, Carts * 1.15);
+    }
+
     private static KeyValuePair<RegisterKey, AcceptorState> Row(RegisterKey key, int bytes) =>
         new(key, AcceptorState.Initial with { Chosen = new(ProposalId.New(), StateRecord.Whole(RandomNumberGenerator.GetBytes(bytes))!) });
 
-    private sealed class OneStore(IRegisterStore store) : ILogRegisters
+    private sealed class OneStore(IRegisterStore store, int format = FormatRange.Fourth) : ILogRegisters
     {
+        int ILogRegisters.Format => format;
+
         Task<StorePage> ILogRegisters.ReadRangeAsync(RangeRequest request, CancellationToken cancellationToken) =>
-            Task.FromResult(new StoreRange(store, request).Read());
+            format < FormatRange.Fourth && request is { Kind: RangeKind.Splits } or { Last: not null }
+                ? throw new InvalidDataException("A node of 0.6 cannot read this request.")
+                : Task.FromResult(new StoreRange(store, RangeCodec.Decode(RangeCodec.Encode(request))).Read());
 
         public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken) => throw Unused();
 
