@@ -1,5 +1,6 @@
 using System.Text;
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Register;
 
 namespace Actors.Storage.RocksDb;
@@ -329,6 +330,26 @@ internal sealed class RegisterDatabase : IDisposable
         }
         RequireReadable(records);
         return new StorePage(page, records.IsValid ? page[^1].Key : null, _database.EstimatedCount);
+    }
+
+    /// <inheritdoc cref="IStoreView.Scan"/>
+    internal long Scan(RegisterKey? after, RowVisitor visit, Snapshot frozen)
+    {
+        using var records = _database.Iterate(_database.Registers, frozen);
+        try
+        {
+            records.Seek(Encoding.UTF8.GetBytes($"{after?.Value}\0"));
+            while (records.IsValid && records.Key is var key && visit(key, SealedRecord.Unseal(key, records.Value)))
+                records.Next();
+        }
+        catch (InvalidDataException)
+        {
+            // Reports the damaged record, and closes the store.
+            Decode(records.Key, records.Value);
+            throw;
+        }
+        RequireReadable(records);
+        return _database.EstimatedCount;
     }
 
     /// <inheritdoc cref="IRegisterStore.CompareRanges"/>

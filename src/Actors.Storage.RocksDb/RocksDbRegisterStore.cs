@@ -361,6 +361,8 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         StorePage IStoreView.ReadPageBefore(byte[] end, RegisterKey? after, int bytesMax) =>
             Read(() => database.ReadPage(after, bytesMax, _frozen, end));
 
+        long? IStoreView.Scan(RegisterKey? after, RowVisitor visit) => Read(() => database.Scan(after, visit, _frozen));
+
         AcceptorState IStoreView.Read(RegisterKey key) => Read(() => database.Read(key, _frozen));
 
         private T Read<T>(Func<T> read)

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node;
@@ -22,17 +23,7 @@ internal static class PageCodec
     public static byte[] Encode(StorePage page)
     {
         var output = WireBuffer.Take(page.Registers.Sum(SizeOf) + 1024);
-        output.WriteByte(page.Generation == 0 ? Version : VersionWithGeneration);
-        if (page.Generation > 0)
-        {
-            output.WriteNumber(page.Generation);
-            PaxosCodec.Write(output, AcceptorState.Initial with { Chosen = page.LastPurge });
-        }
-        output.WriteByte(page.Upto is null ? End : More);
-        if (page.Upto is { } upto)
-            PaxosCodec.Write(output, upto);
-        output.WriteNumber(page.Total);
-        output.WriteNumber(page.Registers.Count);
+        WriteHeader(output, page, page.Registers.Count);
         foreach (var (key, state) in page.Registers)
         {
             PaxosCodec.Write(output, key);
@@ -41,8 +32,33 @@ internal static class PageCodec
         return WireBuffer.Finish(output);
     }
 
+    /// <summary>Writes a page whose registers are already encoded.</summary>
+    public static byte[] Encode(StorePage header, int count, ReadOnlySpan<byte> rows)
+    {
+        var output = new ArrayBufferWriter<byte>();
+        WriteHeader(output, header, count);
+        return [.. output.WrittenSpan, .. rows];
+    }
+
     /// <exception cref="InvalidDataException">Not a page of these versions.</exception>
     public static StorePage Decode(ReadOnlySpan<byte> bytes)
+    {
+        var header = DecodeHeader(bytes, out var count, out var rows);
+        var input = new WireReader(rows);
+        // A forged count must not make the reader allocate more than the input can hold.
+        if (count > input.Left / RegisterBytesMin)
+            throw new InvalidDataException($"A page says that it has {count} registers, and has {input.Left} bytes left.");
+        var registers = new KeyValuePair<RegisterKey, AcceptorState>[count];
+        for (var i = 0; i < registers.Length; i++)
+            registers[i] = new(PaxosCodec.ReadKey(ref input), PaxosCodec.ReadState(ref input));
+        if (!input.AtEnd)
+            throw new InvalidDataException($"{input.Left} bytes follow the end of a page.");
+        return header with { Registers = registers };
+    }
+
+    /// <summary>Reads a page without its registers, and returns their count and their bytes.</summary>
+    /// <inheritdoc cref="Decode" path="/exception"/>
+    public static StorePage DecodeHeader(ReadOnlySpan<byte> bytes, out long count, out ReadOnlySpan<byte> rows)
     {
         var input = new WireReader(bytes);
         var (generation, list) = input.ReadByte() switch
@@ -59,15 +75,23 @@ internal static class PageCodec
             More => PaxosCodec.ReadKey(ref input),
             var mark => throw new InvalidDataException($"Unknown mark of what follows a page: {mark}."),
         };
-        var (total, count) = (input.ReadNumber(), input.ReadNumber());
-        // A forged count must not make the reader allocate more than the input can hold.
-        if (count > input.Left / RegisterBytesMin)
-            throw new InvalidDataException($"A page says that it has {count} registers, and has {input.Left} bytes left.");
-        var registers = new KeyValuePair<RegisterKey, AcceptorState>[count];
-        for (var i = 0; i < registers.Length; i++)
-            registers[i] = new(PaxosCodec.ReadKey(ref input), PaxosCodec.ReadState(ref input));
-        if (!input.AtEnd)
-            throw new InvalidDataException($"{input.Left} bytes follow the end of a page.");
-        return new StorePage(registers, upto, total) { Generation = generation, LastPurge = list };
+        (var total, count) = (input.ReadNumber(), input.ReadNumber());
+        rows = bytes[^input.Left..];
+        return new StorePage([], upto, total) { Generation = generation, LastPurge = list };
+    }
+
+    private static void WriteHeader(ArrayBufferWriter<byte> output, StorePage page, int count)
+    {
+        output.WriteByte(page.Generation == 0 ? Version : VersionWithGeneration);
+        if (page.Generation > 0)
+        {
+            output.WriteNumber(page.Generation);
+            PaxosCodec.Write(output, AcceptorState.Initial with { Chosen = page.LastPurge });
+        }
+        output.WriteByte(page.Upto is null ? End : More);
+        if (page.Upto is { } upto)
+            PaxosCodec.Write(output, upto);
+        output.WriteNumber(page.Total);
+        output.WriteNumber(count);
     }
 }

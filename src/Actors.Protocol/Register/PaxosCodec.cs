@@ -212,6 +212,26 @@ internal static class PaxosCodec
             var kind => throw new InvalidDataException($"Unknown kind of state: {kind}."),
         };
 
+    /// <summary>The encoded <see cref="AcceptorState.Held"/> of an encoded state; empty if the state has no proposal.</summary>
+    public static ReadOnlySpan<byte> HeldIn(ReadOnlySpan<byte> state)
+    {
+        var input = new WireReader(state);
+        if (input.ReadByte() is OpenState)
+        {
+            ReadBallot(ref input);
+            if (input.ReadByte() is not None)
+                ReadBallot(ref input);
+        }
+        return state[^input.Left..];
+    }
+
+    /// <summary>Writes the state in which an encoded proposal is chosen.</summary>
+    public static void WriteChosen(IBufferWriter<byte> output, ReadOnlySpan<byte> proposal)
+    {
+        output.WriteByte(ChosenState);
+        output.Write(proposal);
+    }
+
     /// <summary>Writes a proposal: its id, the type of its content, its bytes.</summary>
     public static void Write(IBufferWriter<byte> output, Proposal proposal)
     {

@@ -84,6 +84,10 @@ public readonly record struct SlotKey
     internal static bool AreOfOneLog(RegisterKey one, RegisterKey other) =>
         one.Value.AsSpan()[..^Digits].SequenceEqual(other.Value.AsSpan()[..^Digits]);
 
+    /// <summary>Whether two keys in UTF-8 differ at most in the digits of a slot.</summary>
+    internal static bool AreOfOneLog(ReadOnlySpan<byte> one, ReadOnlySpan<byte> other) =>
+        one.Length == other.Length && one.Length > Digits && one[..^Digits].SequenceEqual(other[..^Digits]);
+
     /// <summary>The registers of all later slots, in order.</summary>
     internal IEnumerable<RegisterKey> Later()
     {

@@ -139,10 +139,15 @@ internal sealed class BackupNode(Func<PaxosNode> registers, TimeProvider time)
     {
         var store = Require(asked.Backup, canResume: asked.Spans is null).View;
         RegisterKey? after = asked.After is { } key ? new(key) : null;
+        var isWhole = asked.Whole is null || asked.Whole == registers().Name;
+        if (asked.IsUndecoded)
+            return isWhole
+                ? UndecodedPage.Read(store.Rows, after, Wire.PageBytesMax)
+                : UndecodedPage.ReadHash(store.Rows, after, Wire.PageBytesMax);
         var page = asked.Spans is { } spans
             ? KeySpan.Read(store, spans.Select(span => new KeySpan(new(span[0]), new(span[^1]))), after, Wire.PageBytesMax)
             : store.ReadPage(after, Wire.PageBytesMax);
-        return PageCodec.Encode(asked.Whole is null || asked.Whole == registers().Name ? page : PageDigests.Of(page));
+        return PageCodec.Encode(isWhole ? page : PageDigests.Of(page));
     }
 
     private StoreHold Require(Guid backup, bool canResume) =>

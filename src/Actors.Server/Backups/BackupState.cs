@@ -64,9 +64,9 @@ internal abstract class BackupState(Cut cut, NodeRequests requests)
     /// <summary>Where its chain stands after it; null before its last page, and for a single backup.</summary>
     public ChainPosition? Position { get; protected set; }
 
-    /// <summary>Reads the page after a key; null if the backup cannot go on there.</summary>
+    /// <summary>Reads the encoded page after a key; null if the backup cannot go on there.</summary>
     /// <exception cref="ClusteringException">Too few nodes have their frozen states.</exception>
-    public async Task<StorePage?> ReadAsync(RegisterKey? after, CancellationToken cancellationToken)
+    public async Task<byte[]?> ReadAsync(RegisterKey? after, CancellationToken cancellationToken)
     {
         // A caller that has given up may ask again while its first request still runs.
         await _turn.WaitAsync(cancellationToken);
@@ -84,19 +84,31 @@ internal abstract class BackupState(Cut cut, NodeRequests requests)
         new($"Too few nodes take part in the backup. {string.Join(" ", problems)}");
 
     /// <inheritdoc cref="ReadAsync"/>
-    protected abstract Task<StorePage?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken);
+    protected abstract Task<byte[]?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken);
 
     /// <summary>The page of each source, in one generation.</summary>
     /// <inheritdoc cref="ReadAsync" path="/exception"/>
     protected async Task<Dictionary<string, StorePage>> AskAsync(FrozenPageRequest request, CancellationToken cancellationToken)
     {
-        var body = JsonSerializer.SerializeToUtf8Bytes(request, WireJson.Default.FrozenPageRequest);
-        var (answers, problems) = await requests.AskAsync(Sources, Wire.FrozenPage, body, NodeRequests.AnswerMax, cancellationToken);
-        if (!cut.Layout.Covers(answers.Keys))
-            throw TooFew(problems);
+        var answers = await AskSourcesAsync(request, cancellationToken);
         var pages = answers.ToDictionary(answer => answer.Key, answer => PageCodec.Decode(answer.Value));
         pages = (_generation ??= StoreGeneration.LatestOf(pages.Values)).Advance(pages);
         Sources = [.. pages.Keys];
         return pages;
+    }
+
+    /// <summary>The answer of each source. A source that does not answer drops out.</summary>
+    /// <inheritdoc cref="ReadAsync" path="/exception"/>
+    protected async Task<IReadOnlyDictionary<string, byte[]>> AskSourcesAsync(
+        FrozenPageRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var body = JsonSerializer.SerializeToUtf8Bytes(request, WireJson.Default.FrozenPageRequest);
+        var (answers, problems) = await requests.AskAsync(Sources, Wire.FrozenPage, body, NodeRequests.AnswerMax, cancellationToken);
+        if (!cut.Layout.Covers(answers.Keys))
+            throw TooFew(problems);
+        Sources = [.. answers.Keys];
+        return answers;
     }
 }

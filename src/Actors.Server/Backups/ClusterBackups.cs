@@ -79,13 +79,13 @@ internal sealed class ClusterBackups(NodeRequests requests, BackupNode own, Time
         return backup;
     }
 
-    /// <summary>Reads a part of a backup.</summary>
+    /// <summary>Reads a part of a backup, in the form of <see cref="PageCodec"/>.</summary>
     /// <param name="id">The id of the backup.</param>
     /// <param name="after">The key after which the part begins; null for the first.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <returns>Null if this node does not make that backup, or no longer has it.</returns>
     /// <exception cref="ClusteringException">Too few nodes have their frozen states.</exception>
-    public async Task<StorePage?> ReadAsync(Guid id, RegisterKey? after, CancellationToken cancellationToken) =>
+    public async Task<byte[]?> ReadAsync(Guid id, RegisterKey? after, CancellationToken cancellationToken) =>
         _backups.Find(id) is { } backup ? await backup.ReadAsync(after, cancellationToken) : null;
 
     /// <inheritdoc cref="BackupState.Position"/>

@@ -16,7 +16,32 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     // get lower floors then.
     private (RegisterKey After, StorePage Page, int Sources)? _floors;
 
-    protected override async Task<StorePage?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken)
+    /// <summary>Whether this node is a source, and an acceptor of every register.</summary>
+    private bool HasAllRegisters => Cut.Layout.AcceptorsOfAll is not null && Sources.Contains(_node);
+
+    protected override async Task<byte[]?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken)
+    {
+        var page = await CopyAsync(after, cancellationToken) ?? PageCodec.Encode(await MergeAsync(after, cancellationToken));
+        if (_open is not null && PageCodec.DecodeHeader(page, out _, out _).Upto is null)
+            Position = new(Cut.Layout.Epoch, Cut.Generation, Cut.CursorsOf(Sources), _open.Keys, IsProvisional: false);
+        return page;
+    }
+
+    /// <summary>This node's <see cref="UndecodedPage"/>; null unless all other sources confirm the page.</summary>
+    private async Task<byte[]?> CopyAsync(RegisterKey? after, CancellationToken cancellationToken)
+    {
+        if (
+            Cut.Layout.Format < FormatRange.Fourth
+            || !HasAllRegisters
+            || Cut.Stores.Values.Any(store => store.Generation != Cut.Generation)
+        )
+            return null;
+        var answers = await AskSourcesAsync(new(Id, after?.Value, Whole: _node, IsUndecoded: true), cancellationToken);
+        var hashes = answers.Where(answer => answer.Key != _node).Select(answer => answer.Value);
+        return answers.TryGetValue(_node, out var page) && UndecodedPage.IsConfirmed(page, hashes) ? page : null;
+    }
+
+    private async Task<StorePage> MergeAsync(RegisterKey? after, CancellationToken cancellationToken)
     {
         var sources = await AskForDigestsAsync(new(Id, after?.Value), cancellationToken);
         var filter = new FloorFilter(after, BackupPages.Merge(Cut.Layout, sources));
@@ -30,8 +55,6 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
         }
         var page = filter.Page;
         _open?.Take(sources, page);
-        if (_open is not null && page.Upto is null)
-            Position = new(Cut.Layout.Epoch, Cut.Generation, Cut.CursorsOf(Sources), _open.Keys, IsProvisional: false);
         return page;
     }
 
@@ -39,7 +62,7 @@ internal sealed class FullBackup(Cut cut, NodeRequests requests) : BackupState(c
     /// would be read twice, because they have the writes that are under way.</summary>
     private async Task<Dictionary<string, StorePage>> AskForDigestsAsync(FrozenPageRequest request, CancellationToken cancellationToken)
     {
-        if (Cut.Layout is not { Format: >= FormatRange.Third, AcceptorsOfAll: not null } || !Sources.Contains(_node))
+        if (Cut.Layout.Format < FormatRange.Third || !HasAllRegisters)
             return await AskAsync(request, cancellationToken);
         var pages = await AskAsync(request with { Whole = _node }, cancellationToken);
         foreach (var node in Sources.Where(node => node != _node))

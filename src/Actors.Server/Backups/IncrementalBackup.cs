@@ -11,7 +11,7 @@ internal sealed class IncrementalBackup(Cut cut, NodeRequests requests, ChainPos
 {
     private readonly Increment _increment = new(cut.Layout, parent, [.. cut.Stores.Keys], changed);
 
-    protected override async Task<StorePage?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken)
+    protected override async Task<byte[]?> ReadInTurnAsync(RegisterKey? after, CancellationToken cancellationToken)
     {
         if (after != _increment.After || Position is not null)
             return null;
@@ -25,6 +25,6 @@ internal sealed class IncrementalBackup(Cut cut, NodeRequests requests, ChainPos
         var page = _increment.Take(pages);
         if (page.Upto is null)
             Position = parent.After(Cut.CursorsOf(Sources), Cut.Generation, _increment.Open);
-        return page;
+        return PageCodec.Encode(page);
     }
 }

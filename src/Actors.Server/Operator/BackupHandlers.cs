@@ -16,10 +16,8 @@ internal static class BackupHandlers
         handlers.OnStep(BackupOperations.Begin, async (_, silo) => (await silo.Node.Backups.BeginAsync(silo.Ended)).Cut.Header);
         handlers.OnStep(BackupOperations.BeginCut, (cut, silo) => silo.Node.Chains.BeginAsync(cut.Body, silo.Ended));
         handlers.OnStep(BackupOperations.FindPosition, (backup, silo) => Task.FromResult(silo.Node.Backups.PositionOf(backup.Id)));
-        handlers.OnStep(BackupOperations.Read, async (asked, silo) =>
-            await silo.Node.Backups.ReadAsync(asked.Id, asked.After is null ? null : new RegisterKey(asked.After), silo.Ended) is { } page
-                ? PageCodec.Encode(page)
-                : null
+        handlers.OnStep(BackupOperations.Read, (asked, silo) =>
+            silo.Node.Backups.ReadAsync(asked.Id, asked.After is null ? null : new RegisterKey(asked.After), silo.Ended)
         );
         handlers.OnStep(BackupOperations.End, (backup, silo) => DoneAsync(silo.Node.Backups.EndAsync(backup.Id, silo.Ended)));
         handlers.OnStep(BackupOperations.BeginRestore, async (restore, silo) =>

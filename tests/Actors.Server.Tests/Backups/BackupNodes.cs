@@ -13,6 +13,9 @@ internal sealed class BackupNodes(ClusterLayout layout, TimeProvider time) : IAc
 
     public Dictionary<string, MemoryDisk> Disks { get; } = layout.Nodes.ToDictionary(node => node, _ => new MemoryDisk());
 
+    /// <summary>Opens the store of a node; null to use <see cref="Disks"/>.</summary>
+    public Func<string, IRegisterStore>? Open { get; init; }
+
     public Dictionary<string, PaxosNode> Nodes { get; private set; } = [];
 
     public Dictionary<string, BackupNode> Parts { get; private set; } = [];
@@ -28,13 +31,31 @@ internal sealed class BackupNodes(ClusterLayout layout, TimeProvider time) : IAc
             name =>
                 PaxosNode.Start(
                     new PaxosNodeSettings(name, layout, this, new ProposerOptions(), patience, patience, TimeProvider.System),
-                    Disks[name].Open(),
+                    Open?.Invoke(name) ?? Disks[name].Open(),
                     NullLogger.Instance
                 )
         );
         Parts = Nodes.ToDictionary(node => node.Key, node => new BackupNode(() => node.Value, time));
         _started.SetResult(Nodes);
         await Task.WhenAll(Nodes.Values.Select(node => node.RollCall));
+    }
+
+    /// <summary>Begins backups until all nodes are sources of one.</summary>
+    public async Task<BackupState> BeginOnAllAsync(ClusterBackups backups)
+    {
+        BackupState? backup = null;
+        await Eventually.IsAsync("all nodes pause together", async () =>
+        {
+            try
+            {
+                return (backup = await backups.BeginAsync(TestContext.Current.CancellationToken)).Sources.Count == Nodes.Count;
+            }
+            catch (Clustering.ClusteringException)
+            {
+                return false;
+            }
+        });
+        return backup!;
     }
 
     async Task<AcceptorAnswer> IAcceptorTransport.SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>

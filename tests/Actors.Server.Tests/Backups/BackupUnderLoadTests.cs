@@ -142,8 +142,8 @@ public sealed class BackupUnderLoadTests : IAcceptorTransport, IDisposable
         var backup = await backups.BeginAsync(Token);
         do
         {
-            var page = await backups.ReadAsync(backup.Id, after, Token);
-            keys.UnionWith(page!.Registers.Select(register => register.Key));
+            var page = PageCodec.Decode(await backups.ReadAsync(backup.Id, after, Token));
+            keys.UnionWith(page.Registers.Select(register => register.Key));
             after = page.Upto;
         } while (after is not null);
         return keys;

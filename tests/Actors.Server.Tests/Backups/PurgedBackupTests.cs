@@ -52,9 +52,8 @@ public sealed class PurgedBackupTests
             old.Parts["n2"],
             TimeProvider.System
         );
-        BackupState? backup = null;
-        await Eventually.IsAsync("all nodes pause together", async () => (backup = await TryBeginAsync(backups))?.Sources.Count == 3);
-        do pages.Add((await backups.ReadAsync(backup!.Id, pages.LastOrDefault()?.Upto, Token))!);
+        var backup = await old.BeginOnAllAsync(backups);
+        do pages.Add(PageCodec.Decode(await backups.ReadAsync(backup.Id, pages.LastOrDefault()?.Upto, Token)));
         while (pages[^1].Upto is not null);
 
         Assert.DoesNotContain("n1", backup.Sources);
@@ -126,18 +125,6 @@ public sealed class PurgedBackupTests
             afterPurge(store);
         }
         return directories;
-    }
-
-    private static async Task<BackupState?> TryBeginAsync(ClusterBackups backups)
-    {
-        try
-        {
-            return await backups.BeginAsync(Token);
-        }
-        catch (Clustering.ClusteringException)
-        {
-            return null;
-        }
     }
 
     private static NodeRequests RequestsTo(BackupNodes nodes, Func<string, string, bool> answers) =>

@@ -33,6 +33,7 @@ public class ChainWorldTests
             "cuts of zones",
             "floors of missing nodes",
             "returns to open registers",
+            "undecoded pages",
         ];
         Assert.Empty(expected.Except(happened));
     }

@@ -38,7 +38,8 @@ internal sealed class Chain(World world, string reader, Cut first, Func<int> pag
         while (filter.After is { } floors)
             filter.Take(floors, BackupPages.Merge(first.Layout, Read(floors)));
         first.Pages.Add(filter.Page);
-        _open.Take(pages, first.Pages[^1]);
+        if (!CanCopy(after, first.Pages[^1]))
+            _open.Take(pages, first.Pages[^1]);
         if (first.Pages[^1].Upto is not null)
             return true;
         var cursors = first.Cursors.ExceptBy(Dropped, cursor => cursor.Key).ToDictionary();
@@ -53,6 +54,24 @@ internal sealed class Chain(World world, string reader, Cut first, Func<int> pag
         Cuts.Add(cut);
         Position = position;
         Check();
+    }
+
+    /// <summary>Whether an <see cref="UndecodedPage"/> has all rows of a merged page. As far as both reach, they must be equal.</summary>
+    private bool CanCopy(RegisterKey? after, StorePage merged)
+    {
+        if (first.Layout.AcceptorsOfAll is null || first.Sources.Exists(source => source.Whole.Generation != first.Generation.Number))
+            return false;
+        var stores = first.Sources.ExceptBy(Dropped, source => source.Name).Select(source => source.Store.Rows).ToList();
+        var bytes = PageCodec.Encode(merged).Length;
+        var page = UndecodedPage.Read(stores[0], after, bytes);
+        if (!UndecodedPage.IsConfirmed(page, stores.Skip(1).Select(store => UndecodedPage.ReadHash(store, after, bytes))))
+            return false;
+        var copied = PageCodec.Decode(page);
+        if (copied.Registers.Count > 0)
+            world.Count("undecoded pages");
+        if (!copied.Until(merged.Upto).SequenceEqual(merged.Until(copied.Upto)))
+            world.Report("Chain", $"the undecoded page after '{after}' differs from the merged page");
+        return copied.Registers.Count >= merged.Registers.Count;
     }
 
     private Dictionary<string, StorePage> Read(RegisterKey? after) =>

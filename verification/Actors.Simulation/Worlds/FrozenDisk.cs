@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.Text;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Register;
@@ -20,6 +22,18 @@ internal sealed class FrozenDisk(IReadOnlyDictionary<RegisterKey, AcceptorState>
             bytes += PageCodec.SizeOf(row);
         }
         return new(page, null);
+    }
+
+    long? IStoreView.Scan(RegisterKey? after, RowVisitor visit)
+    {
+        foreach (var (key, state) in _rows.SkipWhile(row => after?.CompareTo(row.Key) >= 0))
+        {
+            var encoded = new ArrayBufferWriter<byte>();
+            PaxosCodec.Write(encoded, state);
+            if (!visit(Encoding.UTF8.GetBytes(key.Value), encoded.WrittenSpan))
+                break;
+        }
+        return _rows.Length;
     }
 
     AcceptorState IStoreView.Read(RegisterKey key) => Array.Find(_rows, row => row.Key == key).Value ?? AcceptorState.Initial;
