@@ -35,6 +35,7 @@ internal sealed class StoreVerification : IDisposable
     {
         (_directory, _database, _verifiedAt) = (directory, database, TimeMark.Verified.Read(database));
         _watch = new(_ => WatchCompactions(), null, WatchInterval, WatchInterval);
+        AppDomain.CurrentDomain.ProcessExit += OnExit;
         if (scrubsNow)
             _ = ScrubAsync(now: null, static (_, _) => Task.CompletedTask);
     }
@@ -71,6 +72,7 @@ internal sealed class StoreVerification : IDisposable
     /// <summary>Stops between two steps. The database is not used afterwards.</summary>
     public void Dispose()
     {
+        AppDomain.CurrentDomain.ProcessExit -= OnExit;
         _stopping.Cancel();
         _watch.Dispose();
         Task running;
@@ -78,6 +80,9 @@ internal sealed class StoreVerification : IDisposable
             running = Running;
         running.Wait();
     }
+
+    /// <summary>Timers still fire while an exiting process destroys RocksDB's static tables, and a call would then crash.</summary>
+    private void OnExit(object? sender, EventArgs arguments) => Dispose();
 
     private void WatchCompactions()
     {
