@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Actors.Protocol.Node;
@@ -24,6 +25,7 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     private readonly StoreDirectory _directory;
     private readonly RocksDbStoreOptions _options;
     private readonly ArrayBufferWriter<byte> _record = new(512);
+    private readonly ReopenBackoff _backoff = new();
     private StoreMeta _meta;
     private RegisterDatabase? _database;
     private SlotSweep? _sweep;
@@ -264,8 +266,12 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         });
 
     /// <inheritdoc/>
+    /// <remarks>After three attempts have found damage, calls repeat the last failure for a pause of at least a second.</remarks>
     public void Reopen()
     {
+        if (_backoff.Waits && !_disposed && Failure is { } damage)
+            throw new StoreException(damage.Message, damage);
+        var began = Stopwatch.GetTimestamp();
         _gate.EnterWriteLock();
         try
         {
@@ -276,13 +282,15 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             var (database, meta) = StoreOpening.RunAgain(_directory, _meta, _options);
             Use(database, meta);
             _failure = null;
+            _backoff.Reset();
         }
         catch (Exception exception) when (!_disposed)
         {
             _failure = exception;
-            if (Damage is not null)
-                throw Failure!;
-            throw;
+            if (Damage is null)
+                throw;
+            _backoff.OnDamage(began);
+            throw Failure!;
         }
         finally
         {
@@ -323,8 +331,17 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         (_database, _meta) = (database, meta);
         Sequence = database.ReadSequence();
         _sweep = new SlotSweep(database);
-        _compaction = new StoreCompaction(_directory, database, _sweep);
-        _verification = new StoreVerification(_directory, database, scrubsNow: _options.VerifyOnOpen);
+        try
+        {
+            _compaction = new StoreCompaction(_directory, database, _sweep);
+            _verification = new StoreVerification(_directory, database, scrubsNow: _options.VerifyOnOpen);
+        }
+        catch
+        {
+            // The sweep may run already, and the caller frees the database.
+            _sweep.Dispose();
+            throw;
+        }
     }
 
     private void Close()

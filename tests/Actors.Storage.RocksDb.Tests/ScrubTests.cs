@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using static Actors.Storage.RocksDb.Tests.Sample;
@@ -84,6 +85,40 @@ public sealed class ScrubTests : IDisposable
         Assert.Null(_store.Failure);
         _store.Dispose();
         Assert.Contains("closed during a scrub", (await Assert.ThrowsAsync<StoreException>(() => scrub)).Message);
+    }
+
+    [Fact]
+    public async Task A_permit_that_reads_the_store_does_not_block_its_reopening()
+    {
+        var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var scrub = _store.Verification.ScrubAsync(Now, (_, closing) =>
+        {
+            asked.SetResult();
+            closing.WaitHandle.WaitOne();
+            _store.Read(Key(0));
+            return Task.CompletedTask;
+        });
+        await asked.Task;
+        _store.Reopen();
+        Assert.Contains("has closed during a scrub", (await Assert.ThrowsAsync<StoreException>(() => scrub)).Message);
+    }
+
+    [Fact]
+    public async Task A_damaged_store_is_reopened_with_pauses_until_its_file_is_put_back()
+    {
+        var (table, intact) = (_directory.Largest(), File.ReadAllBytes(_directory.Largest()));
+        _directory.Suffer("data");
+        await Assert.ThrowsAsync<StoreException>(ScrubAsync);
+        var (manifests, watch) = (new HashSet<string?>(), Stopwatch.StartNew());
+        for (var request = 0; request < 30; request++)
+        {
+            Assert.Contains(StoreAdvice.Damaged, Assert.Throws<StoreException>(_store.Reopen).Message);
+            // Each opening writes a new manifest.
+            manifests.Add(StoreFile.FindManifest(_directory.Database));
+        }
+        Assert.InRange(manifests.Count, 3, 3 + watch.Elapsed.TotalSeconds);
+        File.WriteAllBytes(table, intact);
+        await Eventually.IsAsync("the store opens", () => Task.FromResult(Record.Exception(_store.Reopen) is null));
     }
 
     [Fact]
