@@ -30,8 +30,12 @@ internal static class LogRecord
     {
         if (ClaimedLength(bytes) is not { } length || length > bytes.Length || bytes[6] is < Full or > LastPart)
             return null;
-        return Checksum(bytes[6..length]) == BinaryPrimitives.ReadUInt32LittleEndian(bytes) ? length : null;
+        return MatchesChecksum(bytes[..length]) ? length : null;
     }
+
+    /// <summary>The checksum does not cover the length.</summary>
+    internal static bool MatchesChecksum(ReadOnlySpan<byte> record) =>
+        Checksum(record[6..]) == BinaryPrimitives.ReadUInt32LittleEndian(record);
 
     /// <summary>The checksum of a record's type and content.</summary>
     internal static uint Checksum(ReadOnlySpan<byte> typeAndContent) => Masked(Crc32C(typeAndContent));

@@ -34,7 +34,7 @@ internal sealed class RegisterDatabase : IDisposable
         try
         {
             SalvageCopy.Delete(directory);
-            DamageMark.RequireMendedManifest(directory);
+            Manifest.RequireIntact(directory);
             WriteAheadLog.EndAtHole(directory);
             database = new Database(
                 DatabaseSettings.Of(options, create: directory.IsCreating),

@@ -97,10 +97,8 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
     private string CopyManifest()
     {
         var manifest = StoreFile.FindManifest(store.Database) ?? throw new FileNotFoundException();
-        // RocksDB would take a bad record near the end for a torn write, and silently ignore the newest tables.
-        StoreFile.At(manifest).Verify();
-        foreach (var file in (string[])[manifest, Path.Combine(store.Database, StoreFile.Current)])
-            File.WriteAllBytes(CopyOf(file), File.ReadAllBytes(file));
+        File.WriteAllBytes(CopyOf(manifest), Manifest.ReadWholePart(store, manifest));
+        File.WriteAllText(CopyOf(StoreFile.Current), $"{Path.GetFileName(manifest)}\n");
         return CopyOf(manifest);
     }
 

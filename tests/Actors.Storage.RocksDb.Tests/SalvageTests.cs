@@ -88,13 +88,47 @@ public sealed class SalvageTests : IDisposable
         Assert.InRange(FindWrong(salvage).Count, 1, 500);
     }
 
-    [Fact]
-    public void A_torn_write_is_no_damage()
+    [Theory]
+    [InlineData("*.log", "010203")]
+    [InlineData("MANIFEST-*", "010203")]
+    [InlineData("MANIFEST-*", "01020304400001050607")]
+    [InlineData("MANIFEST-*", "00000000000000000506")]
+    public void A_torn_write_is_no_damage(string file, string tail)
     {
-        File.AppendAllBytes(_directory.Log, [1, 2, 3]);
+        File.AppendAllBytes(_directory.Largest(file), Convert.FromHexString(tail));
+        using var copy = _directory.Copy();
+        copy.Open().Dispose();
         using var salvage = new StoreSalvage(_directory.Path);
         Assert.False(salvage.IsDamaged);
         Assert.Empty(FindWrong(salvage));
+    }
+
+    [Fact]
+    public void A_torn_manifest_does_not_widen_the_range_of_a_missing_table()
+    {
+        File.AppendAllBytes(_directory.Largest("MANIFEST-*"), [1, 2, 3]);
+        _directory.Suffer("missing table");
+        using var salvage = new StoreSalvage(_directory.Path);
+        Assert.Equal(1335, FindWrong(salvage).Count);
+        Assert.False(salvage.MayHaveLost(new("unrelated")));
+    }
+
+    /// <summary>The record then seems to reach past the end of the file, as a torn one does.</summary>
+    [Fact]
+    public void A_wrong_length_in_the_manifest_is_damage()
+    {
+        var manifest = File.ReadAllBytes(_directory.Largest("MANIFEST-*"));
+        var records = new List<int>();
+        for (var start = 0; start < manifest.Length; start += LogRecord.Length(manifest.AsSpan(start))!.Value)
+            records.Add(start);
+        Assert.All(records, start =>
+        {
+            using var copy = _directory.Copy();
+            Files.FlipBit(copy.Largest("MANIFEST-*"), start + 5);
+            using (var salvage = new StoreSalvage(copy.Path))
+                Assert.True(salvage.IsDamaged);
+            Assert.Contains(StoreAdvice.Damaged, Assert.Throws<StoreException>(() => copy.Open().Dispose()).Message);
+        });
     }
 
     [Fact]
