@@ -34,7 +34,8 @@ public sealed class OldClientTests
         await registers.ProposeAsync(Key, new Proposal(ProposalId.New(), new RegisterValue("shipped"u8.ToArray(), "text/plain")), Token);
         var watching = map.WatchAsync("none", cancellationToken: Token).CountAsync(Token).AsTask();
 
-        await RestoreAsync(nodes, backup);
+        await Task.WhenAll(nodes.Nodes.Keys.Select(nodes.KillAsync));
+        await nodes.RestoreAsync(backup, node => Build(nodes, node, restore: true));
 
         var restored = nodes.Services("n1").GetRequiredService<IRegisters>();
         await using var theirs = new LockService(restored, "doors");
@@ -64,18 +65,4 @@ public sealed class OldClientTests
                 })
             )
         );
-
-    private static async Task RestoreAsync(NodeSet nodes, MemoryStream backup)
-    {
-        await Task.WhenAll(nodes.Nodes.Keys.Select(nodes.KillAsync));
-        nodes.Forget();
-        var hosts = nodes.Nodes.Keys.ToDictionary(node => node, node => Build(nodes, node, restore: true));
-        var started = Task.WhenAll(hosts.Select(host => nodes.StartAsync(host.Key, host.Value)));
-        await Eventually.IsAsync("all wait for the backup", () =>
-            Task.FromResult(hosts.Values.All(host => host.Services.GetRequiredService<Node.MembershipHost>().Voting.Pause is not null))
-        );
-        backup.Position = 0;
-        await hosts["n1"].Services.GetRequiredService<IClusterOperator>().RestoreAsync(backup, cancellationToken: Token);
-        await started;
-    }
 }
