@@ -75,13 +75,21 @@ public sealed class ErasureTests : IAsyncDisposable
         await _log.WaitAsync("compact: n1 done, n2 done, n3 done");
     }
 
-    [Fact]
-    public async Task The_lone_vote_of_a_failed_first_write_is_erased()
+    [Theory, InlineData(0, false), InlineData(2, false), InlineData(2, true)]
+    public async Task The_lone_vote_and_the_parts_of_a_failed_first_write_are_erased(int parts, bool wasCleared)
     {
         await _nodes.StartAsync(Build);
         _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
-        var slot = new SlotKey(GrainLogNames.Of(new(GrainId.Create("erased", "ada-the-customer"), "notes")), 0);
-        var vote = new Accept(Ballot.Fast, new(ProposalId.New(), StateRecord.Whole("a-lone-secret"u8.ToArray())!));
+        var (log, secret) = (GrainLogNames.Of(new(GrainId.Create("erased", "ada-the-customer"), "notes")), "a-lone-secret"u8.ToArray());
+        var value = parts == 0 ? StateRecord.Whole(secret)! : StateRecord.Part(version: wasCleared ? 0 : -1, secret);
+        RegisterValue[] decided = [.. Enumerable.Repeat(StateRecord.Cleared, wasCleared ? 1 : 0), .. Enumerable.Repeat(value, parts)];
+        RegisterMessage[] hints =
+        [
+            .. decided.Select((each, i) => new RegisterMessage(new SlotKey(log, i).Key, new Learn(new(ProposalId.New(), each)))),
+        ];
+        foreach (var node in _nodes.Nodes.Keys)
+            await _nodes.Services(node).GetRequiredService<RegisterHost>().Node.DoAsync(own => own.Process(hints, default));
+        var (slot, vote) = (new SlotKey(log, decided.Length), new Accept(Ballot.Fast, new(ProposalId.New(), value)));
         await _nodes.Services("n2").GetRequiredService<RegisterHost>().Node.DoAsync(own => own.Process([new(slot.Key, vote)], default));
         string[] texts = ["a-lone-secret", "ada-the-customer"];
         Assert.Equal(texts, FindOn("n2", texts));

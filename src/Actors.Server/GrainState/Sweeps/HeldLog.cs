@@ -19,7 +19,7 @@ internal sealed class HeldLog(SlotKey first)
     /// <summary>Null unless it ends with a tombstone.</summary>
     public ClearedLog? Cleared { get; private set; }
 
-    /// <summary>Null unless its only row is an undecided vote for a first version.</summary>
+    /// <summary>Null unless it ends with parts, or with an undecided vote that follows parts or is its only row.</summary>
     public ClearedLog? Undecided { get; private set; }
 
     /// <summary>About how many bytes its rows have.</summary>
@@ -29,7 +29,9 @@ internal sealed class HeldLog(SlotKey first)
     public void Add(SlotKey slot, AcceptorState row)
     {
         Bytes += PageCodec.SizeOf(new(slot.Key, row));
-        Undecided = slot.Slot == 0 && row.Chosen is null && StateRecord.IsState(row.Held) ? new(Name, 0, row.Held) : null;
+        var isOpen = row.Chosen is null && (slot.Slot == 0 || Undecided is not null);
+        if (row.Held is { } held)
+            Undecided = StateRecord.IsState(held) && (isOpen || StateRecord.IsPart(held, out _)) ? new(Name, slot.Slot, held) : null;
         // A write that has reached too few nodes must not hide the tombstone before it permanently.
         if (row.Held is not { } record || !StateRecord.IsRecord(record) || (row.Chosen is null && Cleared is not null))
             return;
@@ -39,8 +41,8 @@ internal sealed class HeldLog(SlotKey first)
     }
 }
 
-/// <summary>The log of a state that ends with a tombstone, or has only the vote of a failed write.</summary>
+/// <summary>The log of a state that ends with a tombstone, or with a failed first write.</summary>
 /// <param name="Log">Its name.</param>
-/// <param name="Slot">The slot of the tombstone.</param>
+/// <param name="Slot">The slot of that record.</param>
 /// <param name="Record">The tombstone, which may be only a vote; or the value of the failed write.</param>
 internal sealed record ClearedLog(string Log, long Slot, Proposal Record);

@@ -100,6 +100,9 @@ internal sealed class Purger(
         return hindrance;
     }
 
+    /// <summary>Whether a log has neither a state nor a tombstone that must stay.</summary>
+    public static bool IsVacant(StateVersion latest) => latest.Record is null || StateRecord.MayBePurged(latest.Record);
+
     /// <summary>Proposes a tombstone in the place of a failed first write.</summary>
     /// <returns>Why the value stays; null if the tombstone has won.</returns>
     private async Task<string?> OutvoteAsync(string log)
@@ -107,7 +110,12 @@ internal sealed class Purger(
         // The lower id wins a tie between fast votes.
         var tombstone = new Proposal(new(new Guid([0, 0, 0, 0, .. Guid.NewGuid().ToByteArray().AsSpan(4)])), StateRecord.Cleared);
         var latest = await Logs.StateOf(log).FindAsync(0);
-        return StateRecord.IsState(latest.End == 0 ? await latest.Life.DecideAsync(0, tombstone) : latest.Record)
+        var (winner, slot) = (latest.Record, latest.End);
+        // After a tombstone that ends the log, a purge may be under way.
+        if (IsVacant(latest) && (latest.Record is null || latest.End > latest.Slot + 1))
+            do winner = await latest.Life.DecideAsync(slot++, tombstone);
+            while (StateRecord.IsPart(winner, out _));
+        return StateRecord.IsState(winner)
             ? $"A write with an unknown outcome has created the state in log '{log}'. To erase that state, clear it, and compact again."
             : null;
     }

@@ -111,7 +111,8 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             var open = new ConcurrentQueue<ClearedLog>();
             await pass.ForEachAsync(votes, async vote =>
             {
-                if (await logs.StateOf(vote.Log).FindAsync(0) is { End: 0 })
+                // A writer that still adds parts has not failed.
+                if (await logs.StateOf(vote.Log).FindAsync(0) is var latest && Purger.IsVacant(latest) && latest.End <= vote.Slot + 1)
                     open.Enqueue(vote);
             });
             votes = open;
