@@ -12,6 +12,10 @@
 #define ERASES 0
 #endif
 
+#ifndef FORGETS
+#define FORGETS 0
+#endif
+
 #define ALL 7
 #define HAS(set, node) ((set) & (node))
 #define QUORUM(set) ((set) == 3 || (set) >= 5)
@@ -22,11 +26,12 @@ byte held, durable;         /* the stores that show the value, and those that ke
 byte learned, erased;
 byte fresh, cut;            /* the journals with an entry after the round's cut, and before it */
 byte complete = ALL;
+byte lacking;               /* the journals that have dropped an undecided vote */
 byte session;               /* the nodes that have not crashed since the round opened them */
 byte crashes;
 
 byte trusted, seen;
-bool was_decided, scans, named, proven;
+bool was_decided, scans, named, proven, needs_all;
 
 #define CHECK(name, condition) name = (condition); assert(name); name = false
 bool has_all_copies, copies_a_decision, stays_erased, is_unreached;
@@ -38,7 +43,7 @@ bool has_all_copies, copies_a_decision, stays_erased, is_unreached;
         erased = erased | n; held = held & ~n; durable = durable & ~n; learned = learned & ~n } \
     :: d_step { crashes < CRASHES -> printf("%d crashes\n", n); crashes++; \
         held = held & (durable | ~n); learned = learned & held; \
-        fresh = fresh & ~n; cut = cut & ~n; complete = complete & ~n; session = session & ~n }
+        fresh = fresh & ~n; cut = cut & ~n; complete = complete & ~n; lacking = lacking & ~n; session = session & ~n }
 
 active proctype World() {
 end: do
@@ -56,7 +61,7 @@ end: do
 
 #define OPEN(n) d_step { \
     session = session | n; cut = cut | HAS(fresh, n); fresh = fresh & ~n; \
-    trusted = trusted | HAS(complete, n); named = named || HAS(cut, n) }
+    trusted = trusted | HAS(complete, n); named = named || HAS(cut, n); needs_all = needs_all || HAS(lacking, n) }
 
 #ifdef SABOTAGE_COPY_A_VOTE
 #define PROVES(n) seen
@@ -79,6 +84,7 @@ inline store(n) {
 #ifndef SABOTAGE_FORGET_OPEN_VOTES
     :: !proven && seen -> fresh = fresh | n
 #endif
+    :: FORGETS && !proven && seen -> lacking = lacking | n
     :: else
     fi
 }
@@ -93,14 +99,16 @@ inline store(n) {
 
 active proctype Coordinator() {
 round:
-    atomic { session = 0; trusted = 0; seen = 0; named = false; proven = false; scans = false; was_decided = QUORUM(voted) };
+    atomic { session = 0; trusted = 0; seen = 0; named = false; proven = false; scans = false; needs_all = false; was_decided = QUORUM(voted) };
     EACH(OPEN);
     if
     :: scans = true
 #ifdef SABOTAGE_TRUST_ANY_JOURNAL
     :: true
-#else
+#elif defined(SABOTAGE_TRUST_LACKING_JOURNALS)
     :: QUORUM(trusted)
+#else
+    :: trusted == ALL || (QUORUM(trusted) && !needs_all)
 #endif
     fi;
     if

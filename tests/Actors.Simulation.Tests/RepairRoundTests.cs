@@ -47,6 +47,64 @@ public sealed class RepairRoundTests
         Assert.Equal(value, _stores[2].Read(key).Chosen);
     }
 
+    [Theory, InlineData(1), InlineData(3)]
+    public void A_state_that_is_overwritten_during_its_repair_is_repaired_in_the_same_round(int times)
+    {
+        var last = WriteVersion(0);
+        foreach (var step in Open().CatchUp())
+        {
+            if (Fetches(step) && last.Slot < times)
+                last = WriteVersion(last.Slot + 1);
+            Run([step]);
+        }
+        Assert.NotNull(_stores[2].Read(last.Key).Chosen);
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public void A_state_that_always_outruns_its_repair_fails_the_round_unless_the_node_follows(bool follows)
+    {
+        var last = WriteVersion(0);
+        var failure = Record.Exception(() =>
+        {
+            foreach (var step in Open().CatchUp())
+            {
+                if (Fetches(step) && follows)
+                    WriteVersion(last.Slot, voters: 3);
+                if (Fetches(step))
+                    last = WriteVersion(last.Slot + 1);
+                Run([step]);
+            }
+        });
+        Assert.Equal(follows ? null : "Node n3 misses new writes faster than repair copies them.", failure?.Message);
+    }
+
+    [Fact]
+    public void Lone_votes_beyond_a_limit_leave_the_journals_and_then_one_crash_needs_a_scan()
+    {
+        Write(Open().UndecidedMax + 100, voters: 1);
+        Run(Open().CatchUp());
+        Assert.Equal((Open().UndecidedMax, true), (Open().Backlog, Open().JournalsSuffice));
+        _nodes[1] = Start(_stores[1]);
+        Assert.False(Open().JournalsSuffice);
+    }
+
+    [Fact]
+    public void The_small_chunks_of_a_long_absence_travel_together()
+    {
+        for (var round = 0; round < 300; round++)
+        {
+            Write(1, voters: 2);
+            Open();
+        }
+        var (catchUp, fetches) = (Open(), 0);
+        foreach (var step in catchUp.CatchUp())
+        {
+            fetches += step.Requests.Values.Count(request => request.Kind is RepairKind.Journal);
+            Run([step]);
+        }
+        Assert.Equal((4, 300), (fetches, catchUp.Copied["n3"]));
+    }
+
     [Fact]
     public void A_scan_of_equal_stores_sends_no_values()
     {
@@ -79,6 +137,17 @@ public sealed class RepairRoundTests
     }
 
     private static AcceptorEngine Start(IRegisterStore store) => new(store, new(store.RaiseIncarnation(), store.Sequence));
+
+    private static bool Fetches(RepairStep step) => step.Requests.Values.Any(request => request.Kind is RepairKind.Values);
+
+    private SlotKey WriteVersion(long number, int voters = 2)
+    {
+        var slot = new SlotKey("grains/d/s/busy", number);
+        var vote = new Accept(Ballot.Owner, _stores[0].Read(slot.Key).Held ?? new(ProposalId.New(), new(new byte[1], "")));
+        foreach (var node in _nodes[..voters])
+            node.Process([new(slot.Key, vote), RegisterMessage.Trim(slot)], default);
+        return slot;
+    }
 
     private void Write(int registers, int voters)
     {

@@ -72,9 +72,9 @@ internal sealed class StoreRepairs(AcceptorEngine acceptors, AcceptorMemory memo
             if (!memory.MustReopen)
                 Journal.Save(memory.Store, acceptors.Epoch);
         }
-        catch (StoreException)
+        catch (Exception)
         {
-            // The next start finds no session.
+            // The next start finds no session. An application's own store may throw anything, and the node must still stop.
         }
         Journal.End();
     }

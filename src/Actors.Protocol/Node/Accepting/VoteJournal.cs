@@ -58,10 +58,17 @@ internal sealed class VoteJournal
             End();
     }
 
-    /// <exception cref="OtherConfigurationException">The chunk was dropped.</exception>
-    public byte[] Read(long chunk) =>
-        _chunks.ElementAtOrDefault((int)(chunk - Head!.First))
-        ?? throw new OtherConfigurationException("Another node compares the replicas at the same time.");
+    /// <summary>A count in one byte, and so many chunks of a range. While a node is down, each round leaves a small chunk.</summary>
+    /// <exception cref="OtherConfigurationException">The first chunk was dropped.</exception>
+    public byte[] Read(long first, long end)
+    {
+        if (first < Head!.First || first >= end || end > Head.End)
+            throw new OtherConfigurationException("Another node compares the replicas at the same time.");
+        List<byte> answer = [0];
+        for (var chunk = first; chunk < end && answer[0] < byte.MaxValue && answer.Count < ChunkBytes; chunk++, answer[0]++)
+            answer.AddRange(_chunks[(int)(chunk - Head.First)]);
+        return [.. answer];
+    }
 
     /// <summary>Drops the chunks of an earlier head.</summary>
     public void Drop(JournalHead compared)
@@ -74,6 +81,9 @@ internal sealed class VoteJournal
 
     /// <summary>A scan has compared all votes from before the session.</summary>
     public void Complete() => Head = Head! with { IsComplete = true };
+
+    /// <summary>A round has found more undecided votes than the journals keep.</summary>
+    public void Forget() => Head = Head! with { LacksUndecided = true };
 
     /// <summary>Stores the session. The store must take no write afterwards.</summary>
     /// <exception cref="StoreException">The session may be lost.</exception>
@@ -123,7 +133,16 @@ internal sealed class VoteJournal
 /// <param name="End">The number after the last chunk.</param>
 /// <param name="Dropped">The session's entries before <paramref name="First"/>.</param>
 /// <param name="Entries">The session's entries before <paramref name="End"/>.</param>
-internal sealed record JournalHead(Guid Session, bool IsComplete = false, long First = 0, long End = 0, long Dropped = 0, long Entries = 0);
+/// <param name="LacksUndecided">Whether undecided votes were dropped. A decision may then be only in the journal of its last voter.</param>
+internal sealed record JournalHead(
+    Guid Session,
+    bool IsComplete = false,
+    long First = 0,
+    long End = 0,
+    long Dropped = 0,
+    long Entries = 0,
+    bool LacksUndecided = false
+);
 
 internal sealed record SavedJournal(long Epoch, JournalHead Head);
 

@@ -8,6 +8,8 @@ namespace Actors.Protocol.Node.Repairing;
 /// <summary>What the nodes lack of some units, by their <see cref="ReplicaPages.Digests"/>. Nodes are indices into the layout.</summary>
 internal sealed class RepairPlan
 {
+    private readonly Dictionary<(int Node, RegisterKey Unit), long> _floors = [];
+
     /// <param name="pages">The pages of the nodes, all of one generation.</param>
     /// <param name="known">The digests of the decisions that were found earlier in that generation.</param>
     public RepairPlan(ClusterLayout layout, int[] nodes, StorePage[] pages, IReadOnlyDictionary<RegisterKey, Proposal> known)
@@ -19,10 +21,12 @@ internal sealed class RepairPlan
         foreach (var (key, states) in rows[true])
         {
             var floor = new SlotKey(key.Value[KeySpace.LogFloor.Length..], states.Max(FloorOf));
+            foreach (var (node, state) in nodes.Zip(states))
+                _floors[(node, key)] = FloorOf(state);
             foreach (var node in nodes.Where((_, i) => FloorOf(states[i]) < floor.Slot))
                 // The stores are read at different moments. A node keeps its last version until a plan has the next one.
                 if (ReplicaPages.IsState(key) && !Decisions.ContainsKey(floor.Key))
-                    Open.Add(key);
+                    Miss(node, key, floor.Slot);
                 else
                     Rest.Add((node, new(key, TrimmedSlot.FloorState(floor))));
         }
@@ -40,13 +44,39 @@ internal sealed class RepairPlan
     /// <summary>The registers to read before a plan is carried out.</summary>
     public List<RegisterKey> Doubtful { get; } = [];
 
-    /// <summary>The units that stay in the journals. An open register's deciding vote may be in a journal that is then lost.</summary>
+    /// <summary>The units that stay in the journals, because they are not repaired.</summary>
     public HashSet<RegisterKey> Open { get; } = [];
+
+    /// <summary>The units with an undecided vote. The deciding vote may come to a journal that is then lost.</summary>
+    public HashSet<RegisterKey> Undecided { get; } = [];
+
+    /// <summary>The states that a writer has trimmed during their repair: a node's floor, and the floor that the node needs.</summary>
+    public Dictionary<(int Node, RegisterKey Unit), (long Floor, long Needed)> Missed { get; } = [];
 
     /// <summary>A register with two decisions, which stays as it is; null if there is none.</summary>
     public string? Conflict { get; private set; }
 
     public static long FloorOf(AcceptorState? row) => TrimmedSlot.FloorOf(row ?? AcceptorState.Initial);
+
+    /// <summary>The source of a transfer has trimmed or purged the value since.</summary>
+    public void Cancel(Transfer transfer)
+    {
+        var unit = ChangeNote.UnitOf(transfer.Key);
+        Open.Add(unit);
+        Rest.RemoveAll(each => each.Row.Key == unit);
+        if (ReplicaPages.IsState(unit) && SlotKey.TryParse(transfer.Key, out var version))
+            foreach (var node in transfer.Targets)
+                Miss(node, unit, version.Slot + 1);
+    }
+
+    private void Miss(int node, RegisterKey state, long needed)
+    {
+        Open.Add(state);
+        Missed[(node, state)] = (
+            _floors.GetValueOrDefault((node, state)),
+            Math.Max(needed, Missed.GetValueOrDefault((node, state)).Needed)
+        );
+    }
 
     private void Judge(ClusterLayout layout, RegisterKey key, Replicas replicas, IReadOnlyDictionary<RegisterKey, Proposal> known)
     {
@@ -63,7 +93,7 @@ internal sealed class RepairPlan
             return;
         }
         if (!replicas.AreEqual)
-            Open.Add(ChangeNote.UnitOf(key));
+            (proven is [] ? Undecided : Open).Add(ChangeNote.UnitOf(key));
         if (proven is [var one, var other, ..])
             Conflict = $"Register '{key}' has two decided values: {Describe(one)}, and {Describe(other)}.";
         else if (replicas.MayBeDecided)

@@ -39,7 +39,7 @@ internal sealed record RepairRequest(RepairKind Kind, long Epoch, JournalHead He
             case RepairKind.Open when repairs.Journal.Head is not null || ReplicaPages.CanScan(store):
                 return JsonSerializer.SerializeToUtf8Bytes(repairs.Journal.Cut(Head.Session), JournalJson.Default.JournalHead);
             case RepairKind.Journal:
-                return repairs.Journal.Read(Chunk);
+                return repairs.Journal.Read(Chunk, Head.End);
             case RepairKind.Store:
                 foreach (var open in keys)
                     repairs.Journal.Add(open, null);
@@ -49,6 +49,9 @@ internal sealed record RepairRequest(RepairKind Kind, long Epoch, JournalHead He
                 break;
             case RepairKind.Drop:
                 repairs.Journal.Drop(Head);
+                break;
+            case RepairKind.Forget:
+                repairs.Journal.Forget();
                 break;
             case RepairKind.Complete:
                 repairs.Journal.Complete();
@@ -64,7 +67,7 @@ internal enum RepairKind
     /// <summary>Answers with the journal's head, or with nothing if the store has no pages.</summary>
     Open,
 
-    /// <summary>Answers with a chunk of the journal.</summary>
+    /// <inheritdoc cref="VoteJournal.Read"/>
     Journal,
 
     /// <inheritdoc cref="ReplicaPages.Scan"/>
@@ -87,4 +90,7 @@ internal enum RepairKind
 
     /// <inheritdoc cref="VoteJournal.Complete"/>
     Complete,
+
+    /// <inheritdoc cref="VoteJournal.Forget"/>
+    Forget,
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Misses = System.Collections.Generic.Dictionary<(int Node, Actors.Protocol.Register.RegisterKey Unit), (long Floor, long Needed)>;
 using Row = System.Collections.Generic.KeyValuePair<Actors.Protocol.Register.RegisterKey, Actors.Protocol.Register.AcceptorState>;
 
 namespace Actors.Protocol.Node.Repairing;
@@ -19,6 +20,10 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
 
     private const int AttemptsMax = 32;
 
+    private readonly HashSet<RegisterKey> _undecided = [];
+    private Misses _missed = [];
+    private bool _forgets;
+
     private readonly int[] _nodes = [.. opened.Keys.Order()];
 
     private readonly Dictionary<int, JournalHead> _heads = opened.ToDictionary(
@@ -30,10 +35,16 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
 
     public ClusterLayout Layout => layout;
 
+    /// <summary>How many units with an undecided vote stay in the journals. Each catch-up reads those units again.</summary>
+    public int UndecidedMax { get; init; } = 1024;
+
     public bool HasAllNodes => _nodes.Length == layout.Nodes.Count;
 
-    /// <summary>Whether each decision has a voter with a complete journal. Only then does a catch-up find every gap.</summary>
-    public bool JournalsSuffice => layout.Covers(from node in _nodes where _heads[node].IsComplete select layout.Nodes[node]);
+    /// <summary>Whether a complete journal names a vote of each decision. Only then does a catch-up find every gap.</summary>
+    public bool JournalsSuffice =>
+        _heads.Values.Any(head => head.LacksUndecided)
+            ? HasAllNodes && !WantsScan
+            : layout.Covers(from node in _nodes where _heads[node].IsComplete select layout.Nodes[node]);
 
     /// <summary>Whether a journal lacks the votes from before a crash, an overflow or a change of the epoch.</summary>
     public bool WantsScan => _heads.Values.Any(head => !head.IsComplete);
@@ -60,6 +71,7 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
     public static RepairRequest Opening(ClusterLayout layout, Guid newId) => new(RepairKind.Open, layout.Epoch, new(newId), []);
 
     /// <summary>Repairs what the journals name, and empties them. Needs <see cref="HasAllNodes"/>.</summary>
+    /// <exception cref="OtherConfigurationException">A node is still behind.</exception>
     public IEnumerable<RepairStep> CatchUp()
     {
         InvariantException.ThrowUnless(HasAllNodes, $"A catch-up with {_nodes.Length} nodes would drop the votes that the others lack.");
@@ -67,16 +79,19 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
             yield break;
         var match = new JournalMatch(layout.Quorums);
         foreach (var node in _nodes)
-            for (var chunk = _heads[node].First; chunk < _heads[node].End; chunk++)
+            for (var chunk = _heads[node].First; chunk < _heads[node].End; )
             {
                 var step = Ask([node], _ => Request(node, RepairKind.Journal, []) with { Chunk = chunk });
                 yield return step;
-                match.Add(node, step.Answers[node]);
+                chunk += step.Answers[node][0];
+                match.Add(node, step.Answers[node].AsMemory(1));
             }
-        foreach (var step in Repair(match.Unmatched))
+        foreach (var step in Repair(match.Unmatched).Concat(RepairMissed()).Concat(Finish(RepairKind.Drop)))
             yield return step;
-        yield return AskAll(RepairKind.Sync);
-        yield return AskAll(RepairKind.Drop);
+        if (_missed.Count > 0)
+            throw new OtherConfigurationException(
+                $"Node {layout.Nodes[_missed.Keys.First().Node]} misses new writes faster than repair copies them."
+            );
     }
 
     /// <summary>Compares the digests of all rows. With <see cref="HasAllNodes"/>, the journals are complete afterwards.</summary>
@@ -94,9 +109,8 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
                 yield return step;
             _scannedUpTo = StorePage.EndOf(pages);
         } while (_scannedUpTo is not null);
-        yield return AskAll(RepairKind.Sync);
-        if (HasAllNodes)
-            yield return AskAll(RepairKind.Complete);
+        foreach (var step in HasAllNodes ? Finish(RepairKind.Complete) : [AskAll(RepairKind.Sync)])
+            yield return step;
     }
 
     /// <summary>Compares and repairs the units of some keys, without a sync.</summary>
@@ -115,6 +129,30 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
             if (batch.IsDone)
                 (Left, batch) = (Left - batch.Size, new Batch { Size = Math.Min(UnitsMax, batch.Size + (batch.Size / 4) + 1) });
         }
+    }
+
+    /// <summary>Repeats the states that were overwritten during their repair, until each node is past the version that it lacked at first.
+    /// A floor that has not moved since the last attempt has no version to wait for.</summary>
+    private IEnumerable<RepairStep> RepairMissed()
+    {
+        var first = _missed;
+        for (var attempt = 0; attempt < AttemptsMax && _missed.Count > 0; attempt++)
+        {
+            (var last, _missed) = (_missed, []);
+            foreach (var step in Repair(last.Keys.Select(each => each.Unit)))
+                yield return step;
+            foreach (var (replica, now) in _missed)
+                if (!last.TryGetValue(replica, out var before) || now.Needed == before.Needed || now.Floor >= first[replica].Needed)
+                    _missed.Remove(replica);
+        }
+    }
+
+    private IEnumerable<RepairStep> Finish(RepairKind last)
+    {
+        if (_forgets)
+            yield return AskAll(RepairKind.Forget);
+        yield return AskAll(RepairKind.Sync);
+        yield return AskAll(last);
     }
 
     private IEnumerable<RepairStep> Attempt(Batch batch, RegisterKey[] units)
@@ -150,12 +188,13 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
             if (step.Answers.Values.Any(answer => answer is []))
                 yield break;
         }
+        foreach (var (replica, floors) in plan.Missed)
+            _missed[replica] = floors;
         batch.IsDone = true;
     }
 
     private IEnumerable<RepairStep> CarryOut(RepairPlan plan, long generation)
     {
-        var overtaken = new HashSet<RegisterKey>();
         foreach (var source in plan.Transfers.GroupBy(transfer => transfer.Source))
             for (var waiting = new Queue<Transfer>(source); waiting.Count > 0; )
             {
@@ -168,13 +207,14 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
                             transfer.Targets.Select(node => (node, new Row(key, AcceptorState.Initial with { Chosen = value })))
                         );
                     else
-                        // The source has trimmed or purged the value since.
-                        overtaken.Add(ChangeNote.UnitOf(key));
+                        plan.Cancel(transfer);
                 yield return Store(copies, [], generation);
                 foreach (var (node, count) in copies.CountBy(copy => layout.Nodes[copy.Node]))
                     Copied[node] = Copied.GetValueOrDefault(node) + count;
             }
-        yield return Store(plan.Rest.Where(each => !overtaken.Contains(each.Row.Key)), [.. plan.Open.Union(overtaken)], generation);
+        _undecided.UnionWith(plan.Undecided.Take(UndecidedMax - _undecided.Count));
+        _forgets |= !_undecided.IsSupersetOf(plan.Undecided);
+        yield return Store(plan.Rest, [.. plan.Open.Union(plan.Undecided.Where(_undecided.Contains))], generation);
     }
 
     private bool AreEqual(RegisterKey key, AcceptorState?[] states) =>
