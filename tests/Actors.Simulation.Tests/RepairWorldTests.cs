@@ -17,6 +17,10 @@ public sealed class RepairWorldTests
             happened.UnionWith(world.Counts.Keys.Where(name => world.Counts[name] > 0));
         }
         Assert.Superset(new HashSet<string> { "copies by catch-up", "copies by scans", "reads", "requests refused" }, happened);
+        Assert.Superset(
+            new HashSet<string> { "decisions by owners", "disks replaced", "zones changed", "rows cleaned up", "restores" },
+            happened
+        );
     }
 
     [Theory(Explicit = true)]
