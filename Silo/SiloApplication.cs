@@ -7,6 +7,7 @@ using Actors.Silo.Configuration;
 using Actors.Silo.Http;
 using Actors.Silo.Http.Callers;
 using Actors.Silo.Nodes;
+using Actors.Storage.RocksDb;
 
 namespace Actors.Silo;
 

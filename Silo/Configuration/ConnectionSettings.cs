@@ -1,6 +1,7 @@
 using System.Globalization;
 using Actors.Node.Configuration;
 using Actors.Server.Hosting;
+using Actors.Storage.RocksDb;
 
 namespace Actors.Silo.Configuration;
 

@@ -6,6 +6,7 @@ using Actors.Log.Machines;
 using Actors.Node.Configuration;
 using Actors.Protocol.Node.Identity;
 using Actors.Silo.Nodes;
+using Actors.Storage.RocksDb;
 
 namespace Actors.Silo.Configuration;
 

@@ -42,7 +42,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _inherit = OptionKinds.Count(
         "--inherit",
-        "Instead: store so many registers on each of our nodes, and measure how long a node takes to inherit them whose disk is lost.",
+        "Instead: store so many states with 1,000 and with 2 past writes, and measure how long a new disk takes to inherit them.",
         "no",
         GrowMax
     );
@@ -142,6 +142,13 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
+    private readonly Option<int?> _cloud = OptionKinds.Count(
+        "--cloud",
+        "Instead: store so many states on disks that take 1 ms, and compare activations with 0.6 and replicated PostgreSQL.",
+        "no",
+        GrowMax
+    );
+
     private readonly Option<bool> _restart = new("--restart")
     {
         Description = "Instead: restart three silos in turn, while 1,000 grains write their state.",
@@ -219,6 +226,7 @@ internal sealed class InsteadOptions
             _background,
             _repair,
             _cold,
+            _cloud,
             _restart,
             _layout,
             _activations,
@@ -236,7 +244,7 @@ internal sealed class InsteadOptions
     /// <summary>How many commands a new replica recovers; null to compare systems.</summary>
     public int? Recover(ParseResult parsed) => parsed.GetValue(_recover);
 
-    /// <summary>How many registers a new node inherits; null to compare systems.</summary>
+    /// <summary>How many states a new node inherits; null to compare systems.</summary>
     public int? Inherit(ParseResult parsed) => parsed.GetValue(_inherit);
 
     /// <summary>How many registers to back up; null to compare systems.</summary>
@@ -278,6 +286,7 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_background) is { } passing ? new BackgroundRun(passing, settings, progress)
         : parsed.GetValue(_repair) is { } stored ? new RepairRun(stored, settings, progress)
         : parsed.GetValue(_cold) is { } cold ? new ColdRun(cold, settings, progress)
+        : parsed.GetValue(_cloud) is { } cloud ? new CloudRun(cloud, settings, progress)
         : parsed.GetValue(_restart) ? new RestartRun(Layouts(parsed), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
         : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)

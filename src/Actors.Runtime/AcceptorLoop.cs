@@ -11,10 +11,13 @@ namespace Actors.Runtime;
 
 /// <summary>
 /// The one thread that writes a node's store. It takes batches from its <see cref="AcceptorQueue{TRequest}"/>, has them answered with
-/// one write, and goes on.
+/// one write, and goes on. A request that needs a slow disk first goes to the <see cref="StoreReaders"/>, and then queues again.
 /// </summary>
 internal sealed class AcceptorLoop : IDisposable
 {
+    /// <summary>Once requests of this size wait for reads, further ones that need the disk are refused.</summary>
+    public const int ColdBytesMax = 16 * 1024 * 1024;
+
     /// <summary>Up to so many replies are sent sooner than another thread wakes up for them.</summary>
     private const int BriefMessagesMax = 16;
 
@@ -34,6 +37,8 @@ internal sealed class AcceptorLoop : IDisposable
     private readonly INodeObserver? _observer;
     private readonly NodeMetrics? _metrics;
     private readonly Thread _thread;
+    private readonly StoreReaders _readers;
+    private long _coldBytes;
     private string? _refusesBecause;
     private (StoreMark Before, TaskCompletionSource Signal)? _nextWrite;
 
@@ -56,6 +61,7 @@ internal sealed class AcceptorLoop : IDisposable
     {
         (_engine, _onChosen, _onViolated, _onVoting, _observer, _metrics) = (engine, onChosen, onViolated, onVoting, observer, metrics);
         (_node, _refusesBecause) = (node, engine.NotVotingReason);
+        _readers = new StoreReaders(engine.ColdReads.Load, node);
         _thread = new Thread(Run) { IsBackground = true, Name = $"acceptor {node}" };
         _thread.Start();
     }
@@ -77,33 +83,55 @@ internal sealed class AcceptorLoop : IDisposable
     /// later is answered after it.</summary>
     public Task DoAsync(Action<AcceptorEngine> does) => EnqueueAsync(new AcceptorRequest("", default, []), does, isBrief: false);
 
+    /// <summary>Loads from a slow disk what the acceptors will read when they take an inherited part.</summary>
+    public Task LoadAsync(InheritanceStep part)
+    {
+        var loaded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        return _engine.ColdReads.Find(part) is [_, ..] reads && _readers.TryLoad(reads, loaded.SetResult)
+            ? loaded.Task
+            : Task.CompletedTask;
+    }
+
     /// <summary>Completes after the next durable write. Only for what <see cref="DoAsync"/> runs.</summary>
     public Task NextWrite() => (_nextWrite ??= (_engine.Mark, new(TaskCreationOptions.RunContinuationsAsynchronously))).Signal.Task;
 
     private Task<AcceptorResult> EnqueueAsync(AcceptorRequest asked, Action<AcceptorEngine>? does, bool isBrief)
     {
-        Request request;
-        bool wakes;
-        var bytes = asked.Bytes;
-        lock (_lock)
-        {
-            if (_stopping)
-                return Task.FromException<AcceptorResult>(new StoreException("The node is stopping."));
-            request = new Request(asked, does, goesOnHere: _isAsleep && isBrief);
-            if (does is not null)
-                _arrived.AddOwn(request);
-            else if (!_arrived.TryAdd(request, asked.From, asked.Messages.Count, bytes))
-                return Task.FromException<AcceptorResult>(new NotVotingException(_node, "Too many requests wait for its disk."));
-            (wakes, _isAsleep) = (_isAsleep, false);
-        }
-        if (wakes)
-            _alarm.Set();
+        var request = new Request(asked, does, goesOnHere: isBrief && Volatile.Read(ref _isAsleep));
+        Enqueue(request);
         return request.Task;
     }
+
+    private void Enqueue(Request request)
+    {
+        try
+        {
+            bool wakes;
+            lock (_lock)
+            {
+                if (_stopping)
+                    throw new StoreException("The node is stopping.");
+                if (request.Does is not null)
+                    _arrived.AddOwn(request);
+                else if (!_arrived.TryAdd(request, request.From, request.Messages.Count, request.Bytes))
+                    throw Overloaded();
+                (wakes, _isAsleep) = (_isAsleep, false);
+            }
+            if (wakes)
+                _alarm.Set();
+        }
+        catch (Exception exception)
+        {
+            request.TrySetException(exception);
+        }
+    }
+
+    private NotVotingException Overloaded() => new(_node, "Too many requests wait for its disk.");
 
     /// <summary>Answers what has arrived, then stops.</summary>
     public void Dispose()
     {
+        _readers.Dispose();
         bool wakes;
         lock (_lock)
             (wakes, _isAsleep, _stopping) = (_isAsleep, false, true);
@@ -118,11 +146,11 @@ internal sealed class AcceptorLoop : IDisposable
     {
         var waiting = new List<Request>();
         var messages = new List<RegisterMessage>();
-        Predicate<Request> isRefused = request => !Admits(request);
+        Predicate<Request> leaves = request => !Admits(request) || Defers(request);
         while (Take(waiting))
         {
             var (started, seen) = (Stopwatch.GetTimestamp(), default(StoreMark));
-            waiting.RemoveAll(isRefused);
+            waiting.RemoveAll(leaves);
             foreach (var request in waiting)
             {
                 messages.AddRange(request.Messages);
@@ -169,6 +197,38 @@ internal sealed class AcceptorLoop : IDisposable
         {
             request.TrySetException(exception);
             return false;
+        }
+    }
+
+    /// <summary>Whether a request leaves this write because it needs the disk. It does so only once, whatever the cache drops.</summary>
+    private bool Defers(Request request)
+    {
+        try
+        {
+            return !request.IsLoaded && _engine.ColdReads.Find(request.Messages) is { } cold && TryDefer(request, cold);
+        }
+        catch (Exception)
+        {
+            // The acceptors read the same rows next, and report the failure.
+            return false;
+        }
+    }
+
+    private bool TryDefer(Request request, List<RegisterMessage> cold)
+    {
+        // Small requests renew leases.
+        if (Volatile.Read(ref _coldBytes) >= (request.Bytes <= WireSize.SmallBatchMax ? 2 : 1) * ColdBytesMax)
+            return request.TrySetException(Overloaded());
+        if (!_readers.TryLoad(cold, Resume))
+            return false;
+        Interlocked.Add(ref _coldBytes, request.Bytes);
+        return true;
+
+        void Resume()
+        {
+            Interlocked.Add(ref _coldBytes, -request.Bytes);
+            request.IsLoaded = true;
+            Enqueue(request);
         }
     }
 
@@ -230,6 +290,10 @@ internal sealed class AcceptorLoop : IDisposable
         : TaskCompletionSource<AcceptorResult>(goesOnHere ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously)
     {
         public string From => request.From;
+
+        public int Bytes { get; } = request.Bytes;
+
+        public bool IsLoaded { get; set; }
 
         public StoreMark Seen => request.Seen;
 

@@ -11,7 +11,7 @@ namespace Actors.Runtime;
 // What it does with its own store, besides votes.
 internal sealed partial class PaxosNode
 {
-    /// <summary>The most registers that the acceptors inherit between two answers: that takes about a millisecond.</summary>
+    /// <summary>The most rows that the acceptors inherit between two answers: that takes about a millisecond.</summary>
     private const int InheritedAtOnceMax = 128;
 
     /// <summary>How much of the store one step of a cleanup covers. Its deletions hold the acceptors for about a millisecond.</summary>
@@ -35,7 +35,10 @@ internal sealed partial class PaxosNode
     public async Task InheritAsync(InheritanceStep step)
     {
         foreach (var part in step.InParts(InheritedAtOnceMax))
+        {
+            await _acceptors.LoadAsync(part).ConfigureAwait(false);
             await DoAsync(acceptors => acceptors.Inheritance.Take(part)).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Takes the next step of a cleanup. The caller's thread reads the store, so the acceptors only delete.</summary>

@@ -20,6 +20,7 @@ internal sealed partial class Database : IDisposable
 {
     private readonly nint _options,
         _reading = rocksdb_readoptions_create(),
+        _cached = rocksdb_readoptions_create(),
         _durable = rocksdb_writeoptions_create(),
         _lazy = rocksdb_writeoptions_create();
     private nint _handle;
@@ -33,6 +34,7 @@ internal sealed partial class Database : IDisposable
     {
         _options = options;
         rocksdb_writeoptions_set_sync(_durable, 1);
+        rocksdb_readoptions_set_read_tier(_cached, CacheTier);
         var handles = new nint[2];
         nint error = 0;
         string[] names = ["default", DatabaseSettings.MetaFamily];
@@ -82,6 +84,16 @@ internal sealed partial class Database : IDisposable
         return new(found);
     }
 
+    /// <summary>Like <see cref="Get"/> for a register, but false if that would read a file, or fail.</summary>
+    public bool TryGetCached(ReadOnlySpan<byte> key, out PinnedRecord record)
+    {
+        nint error = 0;
+        record = new(rocksdb_get_pinned_cf(_handle, _cached, Registers.Handle, key, key.Length, ref error));
+        if (error != 0)
+            rocksdb_free(error);
+        return error == 0;
+    }
+
     /// <summary>False if there is surely no such register. It asks only buffers, filters and the cache, never the disk.</summary>
     public bool MayHave(ReadOnlySpan<byte> key) =>
         rocksdb_key_may_exist_cf(_handle, _reading, Registers.Handle, key, key.Length, 0, 0, 0, 0, 0) != 0;
@@ -108,8 +120,9 @@ internal sealed partial class Database : IDisposable
         Snapshot? frozen = null,
         byte[]? first = null,
         byte[]? end = null,
-        Predicate<long>? tables = null
-    ) => new(_handle, family, frozen, first, end, tables);
+        Predicate<long>? tables = null,
+        bool isCacheOnly = false
+    ) => new(_handle, family, frozen, first, end, tables, isCacheOnly);
 
     public string Property(string name) => TakeText(rocksdb_property_value(_handle, name));
 
@@ -176,6 +189,7 @@ internal sealed partial class Database : IDisposable
     {
         rocksdb_options_destroy(_options);
         rocksdb_readoptions_destroy(_reading);
+        rocksdb_readoptions_destroy(_cached);
         rocksdb_writeoptions_destroy(_durable);
         rocksdb_writeoptions_destroy(_lazy);
     }

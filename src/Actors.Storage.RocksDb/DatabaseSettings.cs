@@ -14,6 +14,7 @@ internal static class DatabaseSettings
     private const int KiB = 1024,
         MetaBufferBytes = 4 * KiB * KiB,
         UnmergedBytesMax = 1024 * KiB * KiB,
+        UncacheEffort = 300,
         LogFileBytes = 1024 * KiB,
         CompactedBytesPerSecondMax = 640 * KiB * KiB;
 
@@ -40,6 +41,8 @@ internal static class DatabaseSettings
         // Without a limit, the one record of the meta family would keep every log alive.
         rocksdb_options_set_max_total_wal_size(settings, 4 * (ulong)options.WriteBufferBytes);
         rocksdb_options_set_max_open_files(settings, options.MaxOpenFiles);
+        // With RocksDB's 64 shards, the fullest shard closes files long before the limit.
+        rocksdb_options_set_table_cache_numshardbits(settings, 2);
         rocksdb_options_set_info_log_level(settings, Warnings);
         rocksdb_options_set_max_log_file_size(settings, LogFileBytes);
         rocksdb_options_set_keep_log_file_num(settings, 2);
@@ -80,6 +83,8 @@ internal static class DatabaseSettings
         rocksdb_block_based_options_set_filter_policy(table, rocksdb_filterpolicy_create_bloom_full(BloomBitsPerKey));
         var settings = Family(table, (nint)options.WriteBufferBytes, options.Compress ? Lz4 : Uncompressed);
         rocksdb_cache_destroy(cache);
+        // Otherwise the blocks of deleted files would fill a large cache, however small the store is.
+        rocksdb_options_set_uncache_aggressiveness(settings, UncacheEffort);
         rocksdb_options_set_max_write_buffer_number(settings, 2);
         // RocksDB throttles writes at 20 unmerged files. Small buffers would get there before the pace of compactions has risen.
         var files = (int)Math.Clamp(UnmergedBytesMax / options.WriteBufferBytes, 20, 100);

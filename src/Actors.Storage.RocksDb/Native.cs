@@ -8,6 +8,9 @@ namespace Actors.Storage.RocksDb;
 /// CPU.</remarks>
 internal static partial class Native
 {
+    /// <summary>The read tier at which a read fails instead of reading a file.</summary>
+    internal const int CacheTier = 1;
+
     private const string Library = "rocksdb";
 
     static Native() => NativeLibrary.SetDllImportResolver(typeof(Native).Assembly, Load);
@@ -154,6 +157,9 @@ internal static partial class Native
 
     [LibraryImport(Library)]
     internal static partial void rocksdb_readoptions_set_fill_cache(nint options, byte fill);
+
+    [LibraryImport(Library)]
+    internal static partial void rocksdb_readoptions_set_read_tier(nint options, int tier);
 
     [LibraryImport(Library)]
     internal static partial void rocksdb_readoptions_set_snapshot(nint options, nint snapshot);

@@ -33,6 +33,12 @@ internal static partial class Native
     internal static partial void rocksdb_options_set_max_open_files(nint options, int count);
 
     [LibraryImport(Library)]
+    internal static partial void rocksdb_options_set_table_cache_numshardbits(nint options, int bits);
+
+    [LibraryImport(Library)]
+    internal static partial void rocksdb_options_set_uncache_aggressiveness(nint options, uint effort);
+
+    [LibraryImport(Library)]
     internal static partial void rocksdb_options_set_info_log_level(nint options, int level);
 
     [LibraryImport(Library)]

@@ -17,8 +17,19 @@ internal sealed class RecordIterator : IDisposable
     /// <param name="first">The key before which it ends, so that it passes no deleted records there; null for none.</param>
     /// <param name="end">The key at which it ends, for the same reason; null for none.</param>
     /// <param name="tables">Whether it reads the table with a number; null for all tables.</param>
-    public unsafe RecordIterator(nint database, ColumnFamily family, Snapshot? frozen, byte[]? first, byte[]? end, Predicate<long>? tables)
+    /// <param name="isCacheOnly">Whether it ends with an error instead of reading a file.</param>
+    public unsafe RecordIterator(
+        nint database,
+        ColumnFamily family,
+        Snapshot? frozen,
+        byte[]? first,
+        byte[]? end,
+        Predicate<long>? tables,
+        bool isCacheOnly
+    )
     {
+        if (isCacheOnly)
+            rocksdb_readoptions_set_read_tier(_options, CacheTier);
         if (tables is not null)
             rocksdb_readoptions_set_table_filter(_options, GCHandle.ToIntPtr(GCHandle.Alloc(tables)), &Release, &Includes);
         if (end is not null)

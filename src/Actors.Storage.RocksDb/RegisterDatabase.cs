@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
@@ -64,6 +65,8 @@ internal sealed class RegisterDatabase : IDisposable
 
     internal Deletions Deletions { get; } = new();
 
+    internal ReadLatency Latency { get; } = new();
+
     internal string Statistics => _database.Statistics;
 
     /// <exception cref="StoreException">The record is damaged.</exception>
@@ -72,10 +75,24 @@ internal sealed class RegisterDatabase : IDisposable
     /// <inheritdoc cref="IRegisterStore.Read"/>
     internal AcceptorState Read(RegisterKey key, Snapshot? frozen = null)
     {
-        Span<byte> buffer = stackalloc byte[RegisterKey.MaxBytes];
-        var name = RegisterRecord.Key(key, buffer);
+        if (frozen is null && ReadCached(key) is { } cached)
+            return cached;
+        var name = RegisterRecord.Key(key, stackalloc byte[RegisterKey.MaxBytes]);
+        var began = Stopwatch.GetTimestamp();
         using var record = Get(name, _database.Registers, frozen);
+        if (frozen is null)
+            Latency.Observe(Stopwatch.GetElapsedTime(began));
         return record.Exists ? Decode(name, record.Bytes) : AcceptorState.Initial;
+    }
+
+    /// <inheritdoc cref="IRegisterStore.ReadCached"/>
+    internal AcceptorState? ReadCached(RegisterKey key)
+    {
+        var name = RegisterRecord.Key(key, stackalloc byte[RegisterKey.MaxBytes]);
+        if (!_database.TryGetCached(name, out var record))
+            return null;
+        using (record)
+            return record.Exists ? Decode(name, record.Bytes) : AcceptorState.Initial;
     }
 
     /// <summary>The last slot of a log that has a proposal, from one on. Other registers may have names between the slots.</summary>
@@ -84,8 +101,19 @@ internal sealed class RegisterDatabase : IDisposable
     /// <exception cref="StoreException">The slots cannot be read.</exception>
     internal LastSlot FindLastSlot(SlotKey floor)
     {
+        if (FindLastSlot(floor, isCacheOnly: true) is { } cached)
+            return cached;
+        var began = Stopwatch.GetTimestamp();
+        var found = FindLastSlot(floor, isCacheOnly: false)!;
+        Latency.Observe(Stopwatch.GetElapsedTime(began));
+        return found;
+    }
+
+    /// <returns>Null if only the cache may answer, and lacks a block.</returns>
+    internal LastSlot? FindLastSlot(SlotKey floor, bool isCacheOnly)
+    {
         var (first, last) = (Utf8(floor), Utf8(new SlotKey(floor.Log, SlotKey.SlotMax)));
-        using var records = _database.Iterate(_database.Registers, first: first, end: [.. last, 0]);
+        using var records = _database.Iterate(_database.Registers, first: first, end: [.. last, 0], isCacheOnly: isCacheOnly);
         LastSlot? found = null;
         records.Seek(first);
         if (records.IsValid && records.Value.Length < PartBytesMin)
@@ -96,6 +124,8 @@ internal sealed class RegisterDatabase : IDisposable
         if (records.IsValid)
             for (records.SeekBack(last); records.IsValid && (found = SlotAt(records, floor.Log)) is null; )
                 records.Previous();
+        if (isCacheOnly && records.FindError() is not null)
+            return null;
         RequireReadable(records);
         return found ?? LastSlot.None;
     }
@@ -220,6 +250,19 @@ internal sealed class RegisterDatabase : IDisposable
             if (_database.MayHave(key))
                 batch.Delete(key);
         }
+    }
+
+    /// <summary>The keys of the stored slots of a log in a range; null if the range has more than so many rows.</summary>
+    /// <exception cref="StoreException">The slots cannot be read.</exception>
+    internal List<byte[]>? FindSlots(SlotKey first, SlotKey below, int most)
+    {
+        var (from, slots) = (Utf8(first), new List<byte[]>());
+        using var records = _database.Iterate(_database.Registers, first: from, end: Utf8(below));
+        for (records.Seek(from); records.IsValid && most-- > 0; records.Next())
+            if (SlotKey.TrySplit(RegisterKey.FromUtf8(records.Key), out var log, out _) && log.SequenceEqual(first.Log))
+                slots.Add(records.Key.ToArray());
+        RequireReadable(records);
+        return records.IsValid ? null : slots;
     }
 
     /// <summary>Deletes the floor of a log and all its slots, also any below the floor: without it, they would count again.</summary>

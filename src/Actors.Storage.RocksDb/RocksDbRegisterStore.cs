@@ -117,6 +117,13 @@ public sealed class RocksDbRegisterStore : IRegisterStore
 
     LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => Read(floor, static (database, floor) => database.FindLastSlot(floor));
 
+    bool IRegisterStore.ReadsSlowly => Volatile.Read(ref _database)?.Latency.IsHigh == true;
+
+    AcceptorState? IRegisterStore.ReadCached(RegisterKey key) => Read(key, static (database, key) => database.ReadCached(key));
+
+    bool IRegisterStore.HasCachedLastSlot(SlotKey floor) =>
+        Read(floor, static (database, floor) => database.FindLastSlot(floor, isCacheOnly: true) is not null);
+
     /// <summary>Reads a part of the database, which closes if that part is damaged or unreadable.</summary>
     /// <param name="part">The part, for the reader.</param>
     /// <param name="read">Reads it. Without a closure, because votes wait for it.</param>
@@ -164,19 +171,12 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         IReadOnlyCollection<SlotKey> floors
     )
     {
-        var (few, many) = (new List<(SlotKey First, SlotKey Below)>(floors.Count), new List<SlotKey>());
+        var trims = new List<(SlotKey First, SlotKey Below)>(floors.Count);
         foreach (var below in floors)
-        {
-            var first = FloorOf(below);
-            if (below.Slot - first.Slot > SlotSweep.AtOnceMax)
-                many.Add(below);
-            else if (below.Slot > first.Slot)
-                few.Add((first, below));
-        }
-        if (batch.Count + few.Count > 0)
-            WriteBatch(batch, durable, counts: durable, few);
-        foreach (var below in many)
-            Trim(below);
+            if (FloorOf(below) is var first && below.Slot > first.Slot)
+                trims.Add((first, below));
+        if (batch.Count + trims.Count > 0)
+            WriteBatch(batch, durable, counts: durable, trims);
     }
 
     private void WriteBatch(
@@ -190,17 +190,27 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         Change(database =>
         {
             using var writes = new WriteBatch();
-            var floors = trims.Count == 0 ? null : trims.ToDictionary(trim => trim.Below.Log, trim => trim.Below.Slot);
+            Dictionary<string, long>? floors = null;
+            foreach (var (first, below) in trims)
+                if (_sweep!.TryDeleteAtOnce(first, below, writes))
+                {
+                    Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
+                    (floors ??= [])[below.Log] = below.Slot;
+                }
             foreach (var (key, state) in batch)
                 // The trims delete only what is stored already.
                 if (floors is null || !SlotKey.IsBelow(floors, key))
                     Put(writes, key, state);
+            if (writes.Count > 0 || durable)
+                Commit(database, writes, durable, counts);
             foreach (var (first, below) in trims)
-            {
-                Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
-                database.Delete(writes, first, below);
-            }
-            return Commit(database, writes, durable, counts);
+                if (floors?.ContainsKey(below.Log) != true)
+                {
+                    using var floor = new WriteBatch();
+                    Put(floor, below.FloorKey, TrimmedSlot.FloorState(below));
+                    _sweep!.Raise(first, below, floor);
+                }
+            return Sequence;
         });
     }
 
@@ -214,19 +224,7 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     }
 
     /// <inheritdoc/>
-    public void Trim(SlotKey below)
-    {
-        var first = FloorOf(below);
-        if (first.Slot >= below.Slot)
-            return;
-        Change(_ =>
-        {
-            using var writes = new WriteBatch();
-            Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
-            _sweep!.Raise(first, below, writes);
-            return 0;
-        });
-    }
+    public void Trim(SlotKey below) => ((IRegisterStore)this).WriteAndTrim([], durable: false, [below]);
 
     bool IRegisterStore.CanPurge => true;
 

@@ -2,25 +2,28 @@ namespace Actors.Storage.RocksDb;
 
 /// <summary>How much memory and how many files a <see cref="RocksDbRegisterStore"/> may use. Memory is at most about
 /// <see cref="BlockCacheBytes"/> + 3 × <see cref="WriteBufferBytes"/>, and 2 to 3 bytes for each register.</summary>
-/// <remarks>The defaults shrink if .NET has less than 1,280 MiB, as in a container below 1.7 GiB: together, they take an eighth of
-/// it.</remarks>
+/// <remarks>By default, cache and buffers together take at most an eighth of the memory that .NET may use.</remarks>
 public sealed record RocksDbStoreOptions
 {
-    private const long MiB = 1024 * 1024;
+    private const long MiB = 1024 * 1024,
+        CacheBytesMax = 64 * 1024 * MiB;
+    private const int FilesMax = 65_536;
 
     /// <summary>In a container, three quarters of its limit. RocksDB and the runtime itself share the rest.</summary>
     private static readonly long Memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    /// <summary>The cache for registers that were read, 1 MiB to 64 GiB. Default: 64 MiB, or less in a small container.</summary>
-    public long BlockCacheBytes { get; init; } = 2 * BufferFor(Memory);
+    /// <summary>The cache for registers that were read, 1 MiB to 64 GiB. Default: a twentieth of the memory.</summary>
+    /// <remarks>The cache grows with its use, and drops the blocks of deleted files. So a small store takes less.</remarks>
+    public long BlockCacheBytes { get; init; } = CacheFor(Memory);
 
     /// <summary>A buffer that gathers writes for a sorted file, 1 MiB to 1 GiB. Default: 32 MiB, or less in a small container.</summary>
     /// <remarks>There are up to two at a time. The write-ahead log stays below four times this size, which bounds the time of a start after
     /// a crash.</remarks>
     public long WriteBufferBytes { get; init; } = BufferFor(Memory);
 
-    /// <summary>The most open files, 32 to 65,536. Default: 512.</summary>
-    public int MaxOpenFiles { get; init; } = 512;
+    /// <summary>The most open files, 32 to 65,536. Default: a quarter of the process's limit, and at least 512.</summary>
+    /// <remarks>A store has a file for each 20 to 60 MB. Beyond this limit, reads load the filters of closed files again.</remarks>
+    public int MaxOpenFiles { get; init; } = FilesFor(Descriptors.Limit());
 
     /// <summary>Whether to compress sorted files with LZ4. Default: true.</summary>
     /// <remarks>Set it to false if the values are compressed already.</remarks>
@@ -38,13 +41,16 @@ public sealed record RocksDbStoreOptions
     /// and the value.</exception>
     public void Validate()
     {
-        Check(nameof(BlockCacheBytes), BlockCacheBytes, MiB, 64 * 1024 * MiB);
+        Check(nameof(BlockCacheBytes), BlockCacheBytes, MiB, CacheBytesMax);
         Check(nameof(WriteBufferBytes), WriteBufferBytes, MiB, 1024 * MiB);
-        Check(nameof(MaxOpenFiles), MaxOpenFiles, 32, 65_536);
+        Check(nameof(MaxOpenFiles), MaxOpenFiles, 32, FilesMax);
     }
 
-    /// <summary>Cache and buffers take five times this size.</summary>
-    internal static long BufferFor(long memory) => Math.Clamp(memory / 8 / 5 / MiB, 2, 32) * MiB;
+    internal static long CacheFor(long memory) => Math.Clamp(memory / 20, 4 * MiB, CacheBytesMax);
+
+    internal static int FilesFor(int descriptors) => Math.Clamp(descriptors / 4, 512, FilesMax);
+
+    internal static long BufferFor(long memory) => Math.Clamp(memory / 40 / MiB, 2, 32) * MiB;
 
     private static void Check(string option, long value, long least, long most)
     {

@@ -11,7 +11,10 @@ namespace Actors.Storage.RocksDb;
 internal sealed class SlotSweep : IDisposable
 {
     /// <summary>Up to so many slots are deleted in the same write as the floor.</summary>
-    public const long AtOnceMax = 512;
+    private const long AtOnceMax = 512;
+
+    /// <summary>Probing the filters for so many slots takes about as long as a search.</summary>
+    private const int SearchedMin = 16;
 
     /// <summary>How many registers to read before other writes may proceed.</summary>
     private const int PieceMax = 1024;
@@ -43,18 +46,29 @@ internal sealed class SlotSweep : IDisposable
     /// <summary>Completes when nothing is left to delete, or when deleting has failed.</summary>
     public Task Running { get; private set; } = Task.CompletedTask;
 
-    /// <summary>Writes the floor of a log, and has the slots below it deleted, together with the floor or later, never before it.</summary>
+    /// <summary>Adds the deletions between two floors to a batch; false if they may be too many.</summary>
+    /// <remarks>An heir, or a node that was down, has hardly any of the slots below the floor of a state, however high that is.</remarks>
+    /// <exception cref="StoreException">The slots cannot be read.</exception>
+    public bool TryDeleteAtOnce(SlotKey first, SlotKey below, WriteBatch writes)
+    {
+        var distance = below.Slot - first.Slot;
+        var mayBeSparse = first.Slot == 0 ? distance > SearchedMin : distance > AtOnceMax && SlotKey.IsOfGrain(below.Key);
+        if (mayBeSparse && _database.FindSlots(first, below, SearchedMin) is { } slots)
+            foreach (var slot in slots)
+                writes.Delete(slot);
+        else if (distance <= AtOnceMax)
+            _database.Delete(writes, first, below);
+        else
+            return false;
+        return true;
+    }
+
+    /// <summary>Writes the floor of a log, and has the slots below it deleted later.</summary>
     /// <param name="first">The earlier floor.</param>
     /// <param name="below">The new floor.</param>
     /// <param name="writes">The batch that writes the new floor.</param>
     public void Raise(SlotKey first, SlotKey below, WriteBatch writes)
     {
-        if (below.Slot - first.Slot <= AtOnceMax)
-        {
-            _database.Delete(writes, first, below);
-            _database.Write(writes, durable: false);
-            return;
-        }
         // The lock covers the write. Otherwise a sweep that ends at the earlier floor could delete the mark of this one.
         lock (_lock)
         {

@@ -29,6 +29,13 @@ public sealed class MemoryTests
     }
 
     [Theory]
+    [InlineData(40, 4, 1024, 512)]
+    [InlineData(20_480, 1024, 20_000, 5000)]
+    [InlineData(1 << 22, 65_536, int.MaxValue, 65_536)]
+    public void Cache_and_open_files_grow_with_the_machine(long mebibytes, long cache, int descriptors, int files) =>
+        Assert.Equal((cache << 20, files), (RocksDbStoreOptions.CacheFor(mebibytes << 20), RocksDbStoreOptions.FilesFor(descriptors)));
+
+    [Theory]
     [InlineData(64, 2)]
     [InlineData(512, 9)]
     [InlineData(2048, 32)]

@@ -98,6 +98,24 @@ public sealed class StoreTrimTests : IDisposable
         Assert.Equal((floor, 1), (TrimmedSlot.FloorOf(store.Read(below.FloorKey)), store.Sequence));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(7)]
+    public void High_floors_above_few_slots_need_no_sweep(int before)
+    {
+        IRegisterStore store = _store;
+        SlotKey[] floors = [.. Enumerable.Range(0, 100).Select(i => new SlotKey($"grains/{i}", 1000))];
+        RegisterKey[] kept = [.. floors.Select(floor => floor.Key), Slot(3, "grains/1/0000000000000010")];
+        var rows = kept.Concat(floors.Select(floor => Slot(998, floor.Log))).Select(key => KeyValuePair.Create(key, Accepted(1)));
+        store.WriteAndTrim([.. rows], durable: true, [.. floors.Select(floor => new SlotKey(floor.Log, before))]);
+
+        store.WriteAndTrim([], durable: false, floors);
+
+        Assert.Same(Task.CompletedTask, _store.Sweeping);
+        var left = kept.Concat(floors.Select(floor => floor.FloorKey)).Order();
+        Assert.Equal(left, store.ReadPage(null, int.MaxValue).Registers.Select(row => row.Key));
+    }
+
     /// <summary>Other nodes have the slots in between. This one has its own in a table, which it has not read, and in its buffer.</summary>
     [Fact]
     public void A_trim_writes_no_deletions_for_slots_that_the_store_lacks()

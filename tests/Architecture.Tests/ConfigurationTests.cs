@@ -191,7 +191,9 @@ public sealed partial class ConfigurationTests
         var text = Text(Comments[inherited ?? id].Element("summary")!, type);
         var stated = Default().Match(text) is { Success: true } found ? found.Groups[1].Value : null;
         var value = option.GetValue(New(type));
-        if (Shown(value) is { } shown)
+        // MemoryTests has the rules of these two.
+        var followsMachine = type.Name is "RocksDbStoreOptions" && option.Name is "BlockCacheBytes" or "MaxOpenFiles";
+        if (!followsMachine && Shown(value) is { } shown)
             Assert.True(stated?.Contains(shown, StringComparison.Ordinal), $"The default of {type.Name}.{option.Name} is {shown}: {text}");
         return
         [

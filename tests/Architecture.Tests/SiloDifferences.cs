@@ -27,7 +27,7 @@ internal static class SiloDifferences
         ("WriteOnceNodeOptions", "Tls", Tls),
         ("WriteOnceNodeOptions", "Zone", Zone),
         ("WriteOnceNodeOptions", "CompactWithin", CompactWithin),
-        ("WriteOnceNodeOptions", "ScrubWithin", MayDiffer()),
+        ("WriteOnceNodeOptions", "ScrubWithin BlockCacheBytes MaxOpenFiles", MayDiffer()),
         ("WriteOnceNodeOptions", "DeploymentTime", Declared("registers", "the longest value applies")),
         ("WriteOnceNodeOptions", "FormerServiceId DiskReserveBytes", MayDiffer()),
         ("WriteOnceNodeOptions", "Restore", MayDiffer("once the cluster is set up")),

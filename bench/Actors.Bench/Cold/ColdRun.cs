@@ -30,7 +30,7 @@ internal sealed class ColdRun(int states, BenchSettings settings, Progress progr
         Progress.Say($"Each node has {store / MiB:N0} MiB on its disk, and {bytes / MiB:N0} MiB of memory");
         using (var limit = new MemoryLimit(bytes))
         await using (
-            await PostgresServers.StartAsync(Settings.EmptyPlace("postgres"), replicates: false, Progress, cancellationToken, limit)
+            await PostgresServers.StartAsync(Settings.EmptyPlace("postgres"), replicates: false, Progress, cancellationToken, limit.Around)
         )
         {
             await PostgresServers.FillAsync(filler, states, cancellationToken);

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net;
-using Actors.Bench.Growth;
 using Actors.Bench.Load;
+using Actors.Bench.Storage;
 using Actors.Bench.Systems;
 using Actors.Bench.Systems.Actors;
 
@@ -9,10 +9,10 @@ namespace Actors.Bench.Inheritance;
 
 /// <summary>Fills the stores of two of our nodes, and replaces the third one, whose stores are lost, while callers go on.</summary>
 /// <param name="system">Our nodes.</param>
-/// <param name="registers">How many registers to store on each.</param>
+/// <param name="states">How many states to store on each.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class InheritanceRun(ActorsSystem system, int registers, BenchSettings settings, Progress progress)
+internal sealed class InheritanceRun(ActorsSystem system, int states, BenchSettings settings, Progress progress)
 {
     private const int Callers = 16,
         Lost = 2;
@@ -21,10 +21,16 @@ internal sealed class InheritanceRun(ActorsSystem system, int registers, BenchSe
 
     public async Task<InheritanceResult> RunAsync(CancellationToken cancellationToken)
     {
+        var young = await RunAsync(writes: 2, cancellationToken);
+        return (await RunAsync(writes: 1000, cancellationToken)) with { YoungSeconds = young.Seconds };
+    }
+
+    private async Task<InheritanceResult> RunAsync(int writes, CancellationToken cancellationToken)
+    {
         var directory = settings.EmptyPlace("inheritance");
         progress.Say(await system.VersionAsync(cancellationToken));
-        await new StoreFiller(registers).FillNewAsync(system, directory, Lost, cancellationToken);
-        progress.Say($"{registers:#,0} registers written to each of {Lost} stores");
+        await new ColdStates(states, writes).FillNewAsync(system, directory, Lost, cancellationToken);
+        progress.Say($"{states:#,0} states with {writes:#,0} past writes in each of {Lost} stores");
         await using var running = await RunningSystem.StartAsync(system, directory, cancellationToken);
         await using var client = await running.ConnectAsync<IRegisterClient>();
         await running.LoseAsync(Lost);
@@ -50,7 +56,7 @@ internal sealed class InheritanceRun(ActorsSystem system, int registers, BenchSe
         var used = cpu.Read();
         var (decisions, gap) = await callers.EndAsync(ended);
         return new InheritanceResult(
-            registers,
+            states,
             Stopwatch.GetElapsedTime(started, ended).TotalSeconds,
             used.Servers.TotalSeconds,
             Memory.PeakMiB(running.ProcessIds[Lost]),

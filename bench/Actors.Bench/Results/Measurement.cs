@@ -48,6 +48,12 @@ internal sealed record Measurement(
     /// <inheritdoc cref="OverloadRow.Lost"/>
     public string? Lost { get; init; }
 
+    /// <summary>The blocks that a node has read from its disk for each call.</summary>
+    public double? Blocks { get; init; }
+
+    /// <summary>The share of its time that an acceptor has waited for reads.</summary>
+    public double? WaitPercent { get; init; }
+
     /// <summary>What every load gives.</summary>
     /// <param name="round">Which round, from 0.</param>
     /// <param name="system">Which system.</param>

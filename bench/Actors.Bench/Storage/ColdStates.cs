@@ -2,9 +2,8 @@ using System.Text;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>Fills stores with states of 400 bytes, as grains leave them that have written twice.</summary>
-/// <param name="states">How many.</param>
-internal sealed class ColdStates(int states) : LargeStates(states, writes: 2)
+/// <summary>Fills stores with states of 400 bytes.</summary>
+internal sealed class ColdStates(int states, int writes = 2) : LargeStates(states, writes)
 {
     public const int ValueLength = 400 - 12;
 

@@ -23,10 +23,10 @@ internal sealed class PostgresServers : IAsyncDisposable
     private readonly List<ServerProcess> _servers = [];
     private readonly string _directory;
     private readonly string _programs;
-    private readonly MemoryLimit? _limit;
+    private readonly Func<ServerSpec, ServerSpec>? _around;
 
-    private PostgresServers(string directory, string programs, MemoryLimit? limit) =>
-        (_directory, _programs, _limit) = (directory, programs, limit);
+    private PostgresServers(string directory, string programs, Func<ServerSpec, ServerSpec>? around) =>
+        (_directory, _programs, _around) = (directory, programs, around);
 
     /// <summary>The connection string of the server without standbys.</summary>
     public static string Alone => ConnectionTo(AlonePort);
@@ -41,19 +41,19 @@ internal sealed class PostgresServers : IAsyncDisposable
     /// <param name="replicates">Whether the server with standbys starts too.</param>
     /// <param name="progress">Where to name the version.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    /// <param name="limit">That of each server; null for none.</param>
+    /// <param name="around">Gives each server its limit or its disk; null for none.</param>
     /// <exception cref="BenchException">A server is not installed, or does not start.</exception>
     public static async Task<PostgresServers> StartAsync(
         string directory,
         bool replicates,
         Progress progress,
         CancellationToken cancellationToken,
-        MemoryLimit? limit = null
+        Func<ServerSpec, ServerSpec>? around = null
     )
     {
         if ((Directory.Exists(Versions) ? Directory.GetDirectories(Versions).Max(StringComparer.Ordinal) : null) is not { } latest)
             throw new BenchException($"PostgreSQL is missing in {Versions}. Install it: apt-get install postgresql; bench/run does so.");
-        var servers = new PostgresServers(directory, Path.Combine(latest, "bin"), limit);
+        var servers = new PostgresServers(directory, Path.Combine(latest, "bin"), around);
         try
         {
             progress.Say((await servers.RunAsync("postgres", ["--version"], cancellationToken)).Trim());
@@ -97,11 +97,13 @@ internal sealed class PostgresServers : IAsyncDisposable
         }
     }
 
-    /// <summary>Stores the states of the grains of <see cref="LargeStates"/> in the server that is alone, as Orleans' provider would. The
+    /// <summary>Stores the states of the grains of <see cref="LargeStates"/> in one of the two servers, as Orleans' provider would. The
     /// rows are frozen, so no later vacuum writes them again.</summary>
-    public static async Task FillAsync(StateFiller states, int count, CancellationToken cancellationToken)
+    public static async Task FillAsync(StateFiller states, int count, CancellationToken cancellationToken, bool isReplicated = false)
     {
-        await using var connection = new NpgsqlConnection($"{ConnectionTo(AlonePort)};Pooling=false;Command Timeout=0");
+        await using var connection = new NpgsqlConnection(
+            $"{ConnectionTo(isReplicated ? PrimaryPort : AlonePort)};Pooling=false;Command Timeout=0"
+        );
         await connection.OpenAsync(cancellationToken);
         await RunAsync("begin; truncate states; drop index states_by_hash");
         var copy = "copy states from stdin (format binary, freeze)";
@@ -193,7 +195,7 @@ internal sealed class PostgresServers : IAsyncDisposable
     {
         var command = CommandOf("postgres", ["-D", data, "-h", Host, "-p", $"{port}", "-k", "", "-N", "400"]);
         var spec = new ServerSpec($"PostgreSQL at port {port}", data, command[0], command[1..], [port]);
-        var server = ServerProcess.Start(_limit?.Around(spec) ?? spec);
+        var server = ServerProcess.Start(_around?.Invoke(spec) ?? spec);
         _servers.Add(server);
         for (; !server.Ended.IsCompleted; await Task.Delay(RetryDelay, cancellationToken))
             try

@@ -59,7 +59,7 @@ internal abstract record SiloOrder
     public sealed record Large(string Way, int Callers, LoadTimes Times, LargeLoad Load, int KiB, int Grains) : SiloOrder;
 
     /// <summary>Each call activates another one of all <see cref="ColdStates"/>, which reads, may write, and deactivates.</summary>
-    public sealed record Scatter(string Way, int Callers, LoadTimes Times, int States, bool Writes) : SiloOrder;
+    public sealed record Scatter(string Way, int Callers, LoadTimes Times, int States, bool Writes, bool AreAbsent = false) : SiloOrder;
 
     /// <summary>Begins writes that go on beside later orders.</summary>
     public sealed record Begin(int Callers) : SiloOrder;

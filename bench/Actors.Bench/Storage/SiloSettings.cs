@@ -19,6 +19,9 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
     /// <summary>Those of <see cref="SiloFeeds"/> that it has.</summary>
     public IReadOnlyList<string> Feeds { get; init; } = [];
 
+    /// <summary>Whether its block cache has 64 MiB, as in 0.6, and so holds little of the store on any machine.</summary>
+    public bool HasSmallCache { get; init; }
+
     public bool HasTransactions { get; init; }
 
     /// <summary>Whether it also has the storage of <see cref="SiloWork"/>.</summary>

@@ -27,6 +27,12 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     LastSlot? IRegisterStore.FindLastSlot(SlotKey floor) => store.FindLastSlot(floor);
 
+    bool IRegisterStore.ReadsSlowly => store.ReadsSlowly;
+
+    AcceptorState? IRegisterStore.ReadCached(RegisterKey key) => store.ReadCached(key);
+
+    bool IRegisterStore.HasCachedLastSlot(SlotKey floor) => store.HasCachedLastSlot(floor);
+
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable)
     {
         var started = time.GetTimestamp();

@@ -84,7 +84,7 @@ public static class UseWriteOnceSiloBuilderExtensions
             if (options.Acceptors == 1)
                 SingleNodePorts.RequireFree(services.GetRequiredService<OwnAddress>().Listen, NodePorts.Parse(options.Nodes[options.Node]));
             NodeDirectory.Require(options.DataDirectory);
-            return RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(options.DataDirectory), node, new() { VerifyOnOpen = false });
+            return RocksDbRegisterStore.Open(NodeDirectory.RegistersOf(options.DataDirectory), node, options.ToStoreOptions());
         };
     }
 }

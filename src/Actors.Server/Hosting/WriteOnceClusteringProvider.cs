@@ -35,6 +35,8 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.DeploymentTime),
         nameof(WriteOnceNodeOptions.FormerServiceId),
         nameof(WriteOnceNodeOptions.DiskReserveBytes),
+        nameof(WriteOnceNodeOptions.BlockCacheBytes),
+        nameof(WriteOnceNodeOptions.MaxOpenFiles),
         nameof(WriteOnceNodeOptions.Insecure),
         nameof(WriteOnceClientOptions.OperationTimeout),
         $"Tls:{nameof(ClusterTlsOptions.CaFile)}",
@@ -73,6 +75,8 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.DeploymentTime = section.LongTime(nameof(options.DeploymentTime)) ?? options.DeploymentTime;
                 options.FormerServiceId = section[nameof(options.FormerServiceId)] ?? options.FormerServiceId;
                 options.DiskReserveBytes = section.Number<long>(nameof(options.DiskReserveBytes)) ?? options.DiskReserveBytes;
+                options.BlockCacheBytes = section.Number<long>(nameof(options.BlockCacheBytes)) ?? options.BlockCacheBytes;
+                options.MaxOpenFiles = section.Number(nameof(options.MaxOpenFiles)) ?? options.MaxOpenFiles;
                 options.Tls = Tls(section) ?? options.Tls;
                 options.Insecure = section.Flag(nameof(options.Insecure)) ?? options.Insecure;
             }

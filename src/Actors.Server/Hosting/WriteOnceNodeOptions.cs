@@ -1,5 +1,6 @@
 using System.Net;
 using Actors.ClusterClient.Tls;
+using Actors.Storage.RocksDb;
 
 namespace Actors.Server.Hosting;
 
@@ -83,6 +84,15 @@ public sealed class WriteOnceNodeOptions
     /// most half of a disk.</remarks>
     public long? DiskReserveBytes { get; set; }
 
+    /// <summary>The size of the cache for reads of the node's store, 1 MiB to 64 GiB. Default: null, which is a twentieth of
+    /// the memory.</summary>
+    public long? BlockCacheBytes { get; set; }
+
+    /// <summary>The limit of the store's open files, 32 to 65,536. Default: null, which is a quarter of the process's limit, and at
+    /// least 512.</summary>
+    /// <remarks>A store has a file for each 20 to 60 MB. Beyond this limit, reads are much slower.</remarks>
+    public int? MaxOpenFiles { get; set; }
+
     /// <summary>The address that all ports listen on, for example <see cref="IPAddress.Any"/> in a container. Default: null, which is the
     /// node's address in <see cref="Nodes"/>.</summary>
     public IPAddress? ListenAddress { get; set; }
@@ -110,4 +120,10 @@ public sealed class WriteOnceNodeOptions
 
     /// <summary>Whether this is a cluster of one only because <c>UseWriteOnceLocalhost</c> has found no configuration.</summary>
     internal bool IsImplied { get; set; }
+
+    internal RocksDbStoreOptions ToStoreOptions()
+    {
+        var store = new RocksDbStoreOptions { VerifyOnOpen = false };
+        return store with { BlockCacheBytes = BlockCacheBytes ?? store.BlockCacheBytes, MaxOpenFiles = MaxOpenFiles ?? store.MaxOpenFiles };
+    }
 }

@@ -76,5 +76,19 @@ internal sealed class WriteOnceNodeOptionsValidator : IValidateOptions<WriteOnce
         ?? WriteOnceOptionsValidator.PeriodProblem(nameof(options.ScrubWithin), options.ScrubWithin)
         ?? WriteOnceOptionsValidator.DeploymentTimeProblem(options.DeploymentTime)
         ?? WriteOnceClusteringOptionsValidator.ZoneProblem(options.Zone)
+        ?? StoreProblem(options)
         ?? (NodePorts.Problem(options.Nodes) is { } problem ? $"{nameof(options.Nodes)}: {problem}" : null);
+
+    private static string? StoreProblem(WriteOnceNodeOptions options)
+    {
+        try
+        {
+            options.ToStoreOptions().Validate();
+            return null;
+        }
+        catch (ArgumentOutOfRangeException exception)
+        {
+            return exception.Message.ReplaceLineEndings(" ");
+        }
+    }
 }

@@ -27,6 +27,8 @@ public sealed class NodeOptionsTests
             { "Acceptors must be 3 or 5; it is 4.", options => options.Acceptors = 4 },
             { "ConnectionsMax must be between 8 and 1000000; it is 7.", options => options.ConnectionsMax = 7 },
             { "CompactWithin must be between 10 s and 365 days", options => options.CompactWithin = TimeSpan.Zero },
+            { "BlockCacheBytes must be between", options => options.BlockCacheBytes = 64 },
+            { "MaxOpenFiles must be between 32 and 65536", options => options.MaxOpenFiles = -1 },
             { "ScrubWithin must be between 10 s and 365 days", options => options.ScrubWithin = TimeSpan.Zero },
             { "StartTimeout must be between zero and 1 hour", options => options.StartTimeout = TimeSpan.FromHours(2) },
             {

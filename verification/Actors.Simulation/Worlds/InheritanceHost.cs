@@ -159,7 +159,8 @@ internal sealed class InheritanceHost
 
     private void Store(InheritanceStep step)
     {
-        var isStored = step.InParts(1 + _random.Next(PartRowsMax))
+        var rows = 1 + _random.Next(PartRowsMax);
+        var isStored = step.InParts(_world.Plan.SplitsWork ? rows : Math.Max(rows, step.Floors.Count))
             .All(part => !IsOver && _node.Acceptors!.Inherit(_world.Boundary.OnInherit(_node, part)));
         if (IsOver)
             return;

@@ -29,6 +29,7 @@ internal sealed class WorldPlan
         Latency = random.Spread(TimeSpan.FromMilliseconds(0.1), TimeSpan.FromMilliseconds(20));
         SyncTime = random.Spread(TimeSpan.FromMilliseconds(0.1), TimeSpan.FromMilliseconds(20));
         Options = DrawOptions(random);
+        Options.SeparatesReads = SplitsWork = seed > 3000 && seed % 2 == 0;
         foreach (var fault in Enum.GetValues<Fault>())
             if (random.Chance(0.4))
                 _probabilities[(int)fault] = Likely[(int)fault] * Math.Pow(0.03, random.NextDouble());
@@ -251,6 +252,10 @@ internal sealed class WorldPlan
             options.ProbeInterval = TimeSpan.FromMilliseconds(random.Next(20, 500));
         return options;
     }
+
+    /// <summary>Whether reads travel apart from votes, and heirs take floors in parts. The other worlds do neither, like 0.6. They include
+    /// those that tests name because they catch rare mistakes.</summary>
+    public bool SplitsWork { get; }
 
     /// <summary>The greatest probability at each opportunity: a message, a write, or a tick of 20 ms of one node.</summary>
     private static double MostLikely(Fault fault) =>

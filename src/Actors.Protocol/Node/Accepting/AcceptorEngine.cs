@@ -69,6 +69,9 @@ internal sealed class AcceptorEngine
     /// <summary>Takes the decisions that the node has missed.</summary>
     public StoreRepairs Repairs { get; }
 
+    /// <summary>Keeps reads of the disk away from the acceptors' thread.</summary>
+    public ColdReads ColdReads => field ??= new(_memory);
+
     /// <summary>Takes a backup.</summary>
     public StoreRestore Restore { get; }
 

@@ -23,6 +23,9 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     /// <summary>The stored floors of some logs, by their names. Each message about a slot asks for one.</summary>
     private readonly Dictionary<string, long> _floors = [];
 
+    /// <summary>What <see cref="IsCached"/> has read since the last write, so that the answer does not read it again.</summary>
+    private readonly Dictionary<RegisterKey, AcceptorState> _probed = [];
+
     private readonly RecentMap<AcceptorState> _recent = new(BytesMax, PaxosCodec.Write, PaxosCodec.ReadState);
     private readonly Dictionary<string, SlotKey> _raised = [];
     private bool _isUncertain,
@@ -61,7 +64,32 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     public AcceptorState Read(RegisterKey key, Proposal? expected = null) =>
         SlotKey.IsFloor(key) || NodeKeys.AreOfStore(key) || IsTrimmed(key)
             ? TrimmedSlot.State
-            : Remembered(key, expected) ?? store.Read(key);
+            : Remembered(key, expected) ?? (_probed.Count > 0 && _probed.Remove(key, out var probed) ? probed : store.Read(key));
+
+    /// <summary>Whether <see cref="Read"/> would read no file.</summary>
+    public bool IsCached(RegisterKey key)
+    {
+        if (SlotKey.TrySplit(key, out var log, out var slot) && FindFloor(log, isCacheOnly: true) is var floor && !(slot >= floor))
+            return floor is not null;
+        if (_recent.Has(key))
+            return true;
+        if (store.ReadCached(key) is not { } state)
+            return false;
+        _probed[key] = state;
+        return true;
+    }
+
+    /// <summary>The floor of a log; null if only caches may answer, and lack it.</summary>
+    public long? FindFloor(ReadOnlySpan<char> log, bool isCacheOnly)
+    {
+        if (_floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var known))
+            return known;
+        if (_floors.Count >= FloorsMax)
+            _floors.Clear();
+        var first = new SlotKey(log.ToString(), 0);
+        var stored = isCacheOnly ? store.ReadCached(first.FloorKey) : store.Read(first.FloorKey);
+        return stored is null ? null : _floors[first.Log] = TrimmedSlot.FloorOf(stored);
+    }
 
     /// <summary>Whether a register is a slot below the floor of its log.</summary>
     public bool IsTrimmed(RegisterKey key) => SlotKey.TrySplit(key, out var log, out var slot) && slot < FloorOf(log);
@@ -100,6 +128,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     public void Clear()
     {
         _recent.Clear();
+        _probed.Clear();
         _floors.Clear();
         _undecided.Clear();
     }
@@ -115,6 +144,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     /// <summary>Writes something. If that fails, the store is read back first.</summary>
     public void Keep(Action<IRegisterStore> write)
     {
+        _probed.Clear();
         try
         {
             write(store);
@@ -126,9 +156,6 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         }
     }
 
-    /// <summary>Forgets the slots of a log below one, unless more is forgotten.</summary>
-    public void Trim(SlotKey below) => Write([], durable: false, [below]);
-
     /// <summary>Stores changes of registers, and then forgets the slots of logs below the given ones, unless more is forgotten.</summary>
     /// <param name="isRepair">Whether a quorum has noted these decisions before. Further notes could overflow, and drop their readers.
     /// Floors need notes, except those of states, whose logs a reader takes as a whole.</param>
@@ -139,6 +166,7 @@ internal sealed class AcceptorMemory(IRegisterStore store)
         bool isRepair = false
     )
     {
+        _probed.Clear();
         _raised.Clear();
         foreach (var below in trims)
             if (below.Slot > (_raised.TryGetValue(below.Log, out var floor) ? floor.Slot : FloorOf(below.Log)))
@@ -165,13 +193,5 @@ internal sealed class AcceptorMemory(IRegisterStore store)
     private AcceptorState? Remembered(RegisterKey key, Proposal? expected = null) =>
         _undecided.GetValueOrDefault(key) ?? _recent.Get(key, expected);
 
-    private long FloorOf(ReadOnlySpan<char> log)
-    {
-        if (_floors.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(log, out var known))
-            return known;
-        if (_floors.Count >= FloorsMax)
-            _floors.Clear();
-        var first = new SlotKey(log.ToString(), 0);
-        return _floors[first.Log] = TrimmedSlot.FloorOf(store.Read(first.FloorKey));
-    }
+    private long FloorOf(ReadOnlySpan<char> log) => FindFloor(log, isCacheOnly: false)!.Value;
 }

@@ -21,23 +21,27 @@ internal sealed record InheritanceStep(
     public StoreGeneration Generation { get; init; } = new(0, null);
 
     /// <summary>The same in smaller steps, so that the acceptors answer others in between.</summary>
-    /// <param name="registersMax">The most registers in a step.</param>
-    public IEnumerable<InheritanceStep> InParts(int registersMax)
+    /// <param name="rowsMax">The most registers or floors in a step, which never has both.</param>
+    public IEnumerable<InheritanceStep> InParts(int rowsMax)
     {
-        var last = Last;
-        var parts = Registers.OrderBy(register => register.Key).Chunk(registersMax).ToList();
+        var registers = Registers
+            .OrderBy(register => register.Key)
+            .Chunk(rowsMax)
+            .Select(part => this with { Registers = part, Record = Record with { After = part[^1].Key.Value, HasRegisters = false } });
+        var floors = Floors
+            .OrderBy(floor => floor.FloorKey)
+            .Chunk(rowsMax)
+            .Select(part => this with { Floors = part, Record = Record with { After = part[^1].FloorKey.Value, IsWhole = false } });
+        var (parts, last) = (registers.Concat(floors).ToList(), Last);
         foreach (var part in parts.SkipLast(1))
         {
-            var record = Record with { After = part[^1].Key.Value, HasRegisters = false };
-            yield return this with
+            yield return part with
             {
-                Registers = part,
-                Record = record,
                 Last = last,
             };
-            last = record;
+            last = part.Record;
         }
-        yield return parts.Count > 1 ? this with { Registers = parts[^1], Last = last } : this;
+        yield return parts.Count > 1 ? parts[^1] with { Record = Record, Last = last } : this;
     }
 
     /// <summary>About how many bytes the registers have: those of their keys and values.</summary>

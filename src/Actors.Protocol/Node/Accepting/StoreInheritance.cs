@@ -62,8 +62,7 @@ internal sealed class StoreInheritance
             : [.. step.Registers.Where(register => !_memory.IsTrimmed(register.Key))];
         _memory.Keep(store =>
         {
-            foreach (var below in step.Floors)
-                _memory.Trim(below);
+            _memory.Write([], durable: false, [.. step.Floors]);
             if (step.Record.IsWhole)
                 store.Note(NodeKeys.OwnInheritance, record);
             else

@@ -49,6 +49,9 @@ internal sealed class Batch
         return this;
     }
 
+    /// <summary>Whether it has reads instead of votes.</summary>
+    internal bool HasReads { get; init; }
+
     internal Peer Peer { get; }
     internal Envelope[] Envelopes { get; }
     internal TimeSpan SentAt { get; }

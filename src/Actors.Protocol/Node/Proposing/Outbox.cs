@@ -30,6 +30,8 @@ internal sealed class Outbox(BatchLimits limits)
 
     public bool HasHint => _hints > 0;
 
+    public bool HasOnlyHints => _hints == Count;
+
     private long Size => Bytes + ((long)Count * Overhead);
 
     /// <param name="isCongested">Whether large batches to the node are slow.</param>

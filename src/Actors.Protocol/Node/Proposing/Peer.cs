@@ -10,7 +10,9 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
 
     private readonly List<Batch> _underWay = [];
     private readonly BatchLimits _limits = new(options);
-    private TimeSpan _nextProbe;
+    private int _readsUnderWay;
+    private TimeSpan _nextProbe,
+        _readTime;
     private TimeSpan? _answeredAt,
         _congestedAt;
     private Batch? _express;
@@ -22,11 +24,14 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     public bool Suspected { get; private set; }
 
     /// <summary>Whether a hint queues. Then a batch will leave after now, because hints never become stale.</summary>
-    public bool HasHint => Outbox.HasHint;
+    public bool HasHint => Outbox.HasHint || Reads.HasHint;
 
     public RoundTrips RoundTrips { get; private init; } = new(options);
 
     private Outbox Outbox => field ??= new(_limits);
+
+    /// <summary>Reads may wait for the node's disk, and a batch is answered as a whole. So they travel apart from votes.</summary>
+    private Outbox Reads => field ??= new(_limits);
 
     /// <summary>The same node in the next epoch. Its speed, its last answer and the decisions that it has not been told yet stay valid. All
     /// other messages that queue for it belong to the old epoch, and are dropped.</summary>
@@ -42,7 +47,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
             _nextProbe = _nextProbe,
             _answeredAt = _answeredAt,
         };
-        foreach (var (operation, acceptor, hint, postedAt) in Outbox.Clear())
+        foreach (var (operation, acceptor, hint, postedAt) in Clear())
             if (operation is null && (hint.Message is not Learn || keeps(hint.Key)))
                 // Its store may be another one now, which has no votes of the old epoch.
                 moved.Enqueue(
@@ -73,6 +78,14 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>Queues a message for the next batch. A hint, which belongs to no operation, does not cause a batch.</summary>
     public void Enqueue(Envelope envelope)
     {
+        if (IsRead(envelope))
+        {
+            // A hint may spare the read a round. But it must not queue behind other reads.
+            if (_readsUnderWay + Reads.Count == 0 && Outbox.HasOnlyHints)
+                Reads.Return(Outbox.Clear());
+            Reads.Add(envelope);
+            return;
+        }
         Outbox.Add(envelope, IsCongested(envelope.PostedAt));
         _isUrgent |= envelope.Operation is not null;
         _isPressing |= envelope is { Operation: not null, Message.Message: not Accept { Ballot.IsPrepared: false } };
@@ -82,12 +95,19 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     public void Hurry() => _isUrgent = Outbox.Count > 0;
 
     /// <summary>The next batch to send; null if none is due or if enough are under way. What queues meanwhile travels together.</summary>
-    public Batch? TryTake(TimeSpan now)
+    public Batch? TryTake(TimeSpan now) => TryTakeVotes(now) ?? TryTakeReads(now);
+
+    private Batch? TryTakeReads(TimeSpan now) =>
+        Reads.Count > 0 && _readsUnderWay < (Suspected ? 1 : options.BatchesUnderWayMax) && Reads.Take() is [_, ..] reads
+            ? Send(reads, now, hasReads: true)
+            : null;
+
+    private Batch? TryTakeVotes(TimeSpan now)
     {
         // In a large batch, or behind one, the renewal of a lease would wait at the acceptor for the batches of all other senders.
         if (_express is null && IsCongested(now) && Outbox.Take(expressOnly: true) is [_, ..] express)
             return _express = Send(express, now);
-        var underWay = _underWay.Count - (_express is null ? 0 : 1);
+        var underWay = _underWay.Count - _readsUnderWay - (_express is null ? 0 : 1);
         if (!_isUrgent || underWay >= (Suspected ? 1 : options.BatchesUnderWayMax))
             return null;
         if (underWay > 0 && !_isPressing && !_limits.AreWorthAnother(Outbox.Count, Outbox.Bytes))
@@ -98,14 +118,15 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         return envelopes.Length == 0 ? null : Send(envelopes, now);
     }
 
-    private Batch Send(Envelope[] envelopes, TimeSpan now)
+    private Batch Send(Envelope[] envelopes, TimeSpan now, bool hasReads = false)
     {
-        var batch = new Batch(this, envelopes, now);
+        var batch = new Batch(this, envelopes, now) { HasReads = hasReads };
         // A message to a node that is late gives its operation no more time.
         var lateAt = IsLate(now) ? now : now + PatienceFor(batch, now);
         foreach (var envelope in envelopes)
             envelope.Operation?.OnSent(envelope.Acceptor, lateAt);
         _underWay.Add(batch);
+        _readsUnderWay += hasReads ? 1 : 0;
         return batch;
     }
 
@@ -116,7 +137,10 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
             _express = null;
         if (IsLargeAndSlow(batch, now))
             _congestedAt = now;
-        return _underWay.Remove(batch);
+        if (!_underWay.Remove(batch))
+            return false;
+        _readsUnderWay -= batch.HasReads ? 1 : 0;
+        return true;
     }
 
     /// <summary>It has answered another proposer of this node, so it is no longer skipped.</summary>
@@ -128,11 +152,19 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         Suspected = false;
         _answeredAt = now;
         RoundTrips.Observe(now - batch.WaitedSince, now);
+        if (batch.HasReads)
+            _readTime = now - batch.SentAt;
         _limits.OnAnswer(batch, replies, now);
     }
 
     /// <summary>Puts messages for whose replies an answer had no room in front of the queue.</summary>
-    public void Return(ReadOnlySpan<Envelope> unanswered) => _isUrgent |= Outbox.Return(unanswered);
+    public void Return(ReadOnlySpan<Envelope> unanswered)
+    {
+        if (unanswered is [.., var last] && IsRead(last))
+            Reads.Return(unanswered);
+        else
+            _isUrgent |= Outbox.Return(unanswered);
+    }
 
     /// <summary>How far away it is. A node that is late is at least as far as it has kept this one waiting.</summary>
     public TimeSpan Distance(TimeSpan now) =>
@@ -151,13 +183,20 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
         Suspected = true;
         _nextProbe = now + options.ProbeInterval;
         _limits.Halve();
-        var dropped = Outbox.Clear();
+        var dropped = Clear();
         foreach (var envelope in dropped)
             if (!envelope.IsStale)
                 envelope.Operation?.OnDropped(envelope.Acceptor);
         _isUrgent = _isPressing = false;
         return dropped;
     }
+
+    private Envelope[] Clear() => [.. Reads.Clear(), .. Outbox.Clear()];
+
+    private bool IsRead(Envelope envelope) => envelope.Message.Message is Read or ReadLast && options.SeparatesReads;
+
+    /// <summary>Most round trips may be those of votes, which wait for no read of the disk.</summary>
+    private TimeSpan ReadPatience => new(Math.Max(RoundTrips.Patience.Ticks, Math.Min(2 * _readTime.Ticks, options.PatienceMax.Ticks)));
 
     private bool IsCongested(TimeSpan now) =>
         now - _congestedAt < CongestedFor || (_underWay is [var oldest, ..] && IsLargeAndSlow(oldest, now));
@@ -170,7 +209,9 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
 
     /// <summary>Another round makes the acceptors write each vote again, so a congested node gets more time.</summary>
     private TimeSpan PatienceFor(Batch batch, TimeSpan now) =>
-        RoundTrips.Patience + batch.Travel + (now - _congestedAt < CongestedFor ? 2 * options.PatienceMax : default);
+        (batch.HasReads ? ReadPatience : RoundTrips.Patience)
+        + batch.Travel
+        + (now - _congestedAt < CongestedFor ? 2 * options.PatienceMax : default);
 
     /// <summary>For how long it has owed an answer and given none. A batch may be lost while the node answers others.</summary>
     private TimeSpan Silence(TimeSpan now) => now - (_answeredAt > _underWay[0].SentAt ? _answeredAt.Value : _underWay[0].SentAt);

@@ -39,10 +39,13 @@ public sealed class ProposerOptions
     /// <remarks>A single message is sent whatever its size. A link of 100 Mbit/s carries 1 MiB in a tenth of a second.</remarks>
     public int BatchBytesMax { get; set; } = 1024 * 1024;
 
-    /// <summary>The maximum number of batches in flight to one acceptor, 1 to 16. Default: 2.</summary>
+    /// <summary>The maximum number of batches of votes in flight to one acceptor, and as many of reads, 1 to 16. Default: 2.</summary>
     /// <remarks>So one travels while the other is stored. An additional one is sent if it has 64 proposals, is full, or is for a classic
     /// round. To a congested acceptor, lease renewals travel in one further batch.</remarks>
     public int BatchesUnderWayMax { get; set; } = 2;
+
+    /// <summary>False mixes reads and votes in one batch, as proposers of 0.6 do. For the simulation.</summary>
+    internal bool SeparatesReads { get; set; } = true;
 
     /// <summary>What is wrong with these options for calls with a given timeout; null if nothing is.</summary>
     /// <param name="operationTimeout">The timeout of calls. A call with less time than <see cref="NoQuorumAfter"/> could never

@@ -101,6 +101,15 @@ public interface IRegisterStore : IDisposable
     /// <exception cref="StoreException">The store is unreadable or damaged.</exception>
     internal LastSlot? FindLastSlot(SlotKey floor) => null;
 
+    /// <summary>Whether reads that miss the store's cache wait for a disk at present. Any thread may read it at any time.</summary>
+    internal bool ReadsSlowly => false;
+
+    /// <summary>Like <see cref="Read"/>, but null instead of reading a file.</summary>
+    internal AcceptorState? ReadCached(RegisterKey key) => Read(key);
+
+    /// <summary>Whether <see cref="FindLastSlot"/> would read no file.</summary>
+    internal bool HasCachedLastSlot(SlotKey floor) => true;
+
     /// <summary>Whether it has <see cref="Purge"/>. Nothing is purged in a cluster with a store that has not.</summary>
     internal bool CanPurge => false;
 

@@ -151,6 +151,24 @@ public sealed class InheritanceSweepTests
         Assert.All(Enumerable.Range(0, 10), i => Assert.NotNull(_new.Read(Key(i)).Accepted));
     }
 
+    [Fact]
+    public void Floors_come_in_parts_too_and_only_the_last_part_ends_the_inheritance()
+    {
+        SlotKey[] floors = [.. Enumerable.Range(0, 10).Select(i => new SlotKey($"grains/{i}", 1000 + i))];
+        var sweep = new InheritanceSweep(Replacing("n3", Three), "n3", null);
+        _acceptors.Inheritance.Take(sweep.Take(Pages(null, 100, "n1", "n2"))!);
+        var step = sweep.Take(Pages(sweep.After, 100, "n1", "n2"))! with { Floors = [.. Enumerable.Reverse(floors)] };
+        var progress = new List<(string?, bool)>();
+        foreach (var part in step.InParts(4))
+        {
+            _acceptors.Inheritance.Take(part);
+            var record = InheritanceRecord.Of(_new.Read)!;
+            progress.Add((record.After, record.IsWhole));
+        }
+        Assert.Equal([(floors[3].FloorKey.Value, false), (floors[7].FloorKey.Value, false), (null, true)], progress);
+        Assert.All(floors, floor => Assert.Equal(floor.Slot, TrimmedSlot.FloorOf(_new.Read(floor.FloorKey))));
+    }
+
     /// <summary>Parts are not synced one by one. A vote that cannot be stored may take them with it, and the sweep does not hear of
     /// that.</summary>
     [Fact]

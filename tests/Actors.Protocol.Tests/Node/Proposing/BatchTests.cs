@@ -15,6 +15,22 @@ public sealed class BatchTests
     private ProposerEngine Engine => _engine.Value;
 
     [Fact]
+    public void A_vote_neither_travels_with_reads_nor_waits_for_their_batches()
+    {
+        Engine.Read(new TestCaller(), Key(7), Ms(1000), default);
+        var reads = Engine.TakeEffects()!.Batches;
+        Engine.ReadLast(new TestCaller(), new("grains/a", 0), Ms(1000), default);
+        Assert.Equal(3, Engine.TakeEffects()!.Batches.Count);
+        Engine.Read(new TestCaller(), Key(8), Ms(1000), default);
+        Assert.Null(Engine.TakeEffects());
+
+        Assert.Equal([Key(1), Key(1), Key(1)], Propose(1)?.Batches.Select(batch => Assert.Single(batch.Messages).Key));
+
+        Engine.OnReplies(reads[0], [new Report(Ballot.Fast, null)], default, Ms(1));
+        Assert.Equal(Key(8), Assert.Single(Assert.Single(Engine.TakeEffects()!.Batches).Messages).Key);
+    }
+
+    [Fact]
     public void A_few_proposals_wait_for_the_batch_under_way_and_many_do_not()
     {
         var first = Propose(1)!.Batches;

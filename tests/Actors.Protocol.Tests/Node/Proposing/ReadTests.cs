@@ -50,13 +50,14 @@ public sealed class ReadTests
         var blocked = Read(new TestCaller(), number: 1)!.Batches;
         Read(reader, number: 2);
         _engine.Propose(proposer, Key(2), Proposal(), Ms(1000), Ms(0));
-        Read(reader = new TestCaller(), number: 2);
+        var votes = Read(reader = new TestCaller(), number: 2)!.Batches;
         foreach (var batch in blocked)
             _engine.OnReplies(batch, [Nothing], default, Ms(1));
-        foreach (var batch in TakeBatches())
+        Assert.All(TakeBatches(), batch => Assert.IsType<Read>(Assert.Single(batch.Messages).Message));
+        foreach (var batch in votes)
         {
-            Assert.Equal([typeof(Read), typeof(Accept)], batch.Messages.Select(message => message.Message.GetType()));
-            _engine.OnReplies(batch, [Nothing, new Accepted(Ballot.Fast)], default, Ms(2));
+            Assert.IsType<Accept>(Assert.Single(batch.Messages).Message);
+            _engine.OnReplies(batch, [new Accepted(Ballot.Fast)], default, Ms(2));
         }
         TakeBatches();
         Assert.Equal(OutcomeKind.Decided, proposer.Outcome?.Kind);

@@ -1,6 +1,9 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 
-namespace Actors.Silo.Configuration;
+[assembly: InternalsVisibleTo("Silo")]
+
+namespace Actors.Storage.RocksDb;
 
 /// <summary>The files and sockets that this process may have open at a time.</summary>
 internal static class Descriptors
