@@ -8,13 +8,15 @@ namespace Actors.Protocol.Node;
 /// a value is replaced by a longer one.</summary>
 internal sealed class PackedMap
 {
-    private const int EntriesMin = 16;
+    private const int EntriesMin = 16,
+        FilterBits = 8;
 
     private static readonly int EntryBytes = Unsafe.SizeOf<Entry>() + sizeof(int);
 
     private Entry[] _entries = new Entry[EntriesMin];
 
-    /// <summary>For each bucket the number of its newest entry, counted from 1; 0 if it is empty.</summary>
+    /// <summary>For each bucket the number of its newest entry, counted from 1; 0 if it is empty. The lowest bits are a filter of the
+    /// bucket's hashes: most keys that are looked up are new, and each entry costs a cache miss.</summary>
     private int[] _newest = new int[EntriesMin];
     private byte[] _contents = [];
     private int _count,
@@ -27,9 +29,10 @@ internal sealed class PackedMap
     public static int BytesOf(RegisterKey key, int valueLength) => EntryBytes + NameOf(key).Length + valueLength;
 
     /// <summary>The value of a key; empty if there is none. It is valid until the map changes.</summary>
-    public ReadOnlySpan<byte> Find(RegisterKey key)
+    /// <param name="hash">The key's hash code.</param>
+    public ReadOnlySpan<byte> Find(RegisterKey key, int hash)
     {
-        var index = IndexOf(NameOf(key), key.GetHashCode());
+        var index = IndexOf(NameOf(key), hash);
         return index < 0 ? default : ValueOf(in _entries[index]);
     }
 
@@ -73,7 +76,10 @@ internal sealed class PackedMap
 
     private int IndexOf(ReadOnlySpan<byte> name, int hash)
     {
-        for (var number = _newest[BucketOf(hash)]; number > 0; number = _entries[number - 1].Older)
+        var bucket = _newest[BucketOf(hash)];
+        if ((bucket & FilterOf(hash)) == 0)
+            return -1;
+        for (var number = bucket >> FilterBits; number > 0; number = _entries[number - 1].Older)
         {
             ref readonly var entry = ref _entries[number - 1];
             if (entry.Hash == hash && _contents.AsSpan(entry.Start, entry.NameLength).SequenceEqual(name))
@@ -93,9 +99,11 @@ internal sealed class PackedMap
     private void Link(int index)
     {
         ref var newest = ref _newest[BucketOf(_entries[index].Hash)];
-        _entries[index].Older = newest;
-        newest = index + 1;
+        _entries[index].Older = newest >> FilterBits;
+        newest = checked((index + 1) * (1 << FilterBits)) | (byte)newest | FilterOf(_entries[index].Hash);
     }
+
+    private static int FilterOf(int hash) => 1 << (hash >>> 29);
 
     private int BucketOf(int hash) => hash & (_newest.Length - 1);
 

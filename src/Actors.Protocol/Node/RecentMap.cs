@@ -24,9 +24,10 @@ internal sealed class RecentMap<T>(int bytesMax, RecentMap<T>.Writer write, Rece
     /// <param name="expected">See <see cref="WireReader.Expected"/>.</param>
     public T? Get(RegisterKey key, Proposal? expected = null)
     {
-        if (_young.Find(key) is { IsEmpty: false } young)
+        var hash = key.GetHashCode();
+        if (_young.Find(key, hash) is { IsEmpty: false } young)
             return Read(young, expected);
-        if (_old.Find(key) is not { IsEmpty: false } old)
+        if (_old.Find(key, hash) is not { IsEmpty: false } old)
             return null;
         var value = Read(old, expected);
         Set(key, value);
@@ -34,10 +35,10 @@ internal sealed class RecentMap<T>(int bytesMax, RecentMap<T>.Writer write, Rece
     }
 
     /// <summary>Whether it has a value, without reading it.</summary>
-    public bool Has(RegisterKey key) => IsYoung(key) || !_old.Find(key).IsEmpty;
+    public bool Has(RegisterKey key) => key.GetHashCode() is var hash && !(_young.Find(key, hash).IsEmpty && _old.Find(key, hash).IsEmpty);
 
     /// <summary>Whether the young generation has a value, so that it need not be set again.</summary>
-    public bool IsYoung(RegisterKey key) => !_young.Find(key).IsEmpty;
+    public bool IsYoung(RegisterKey key) => !_young.Find(key, key.GetHashCode()).IsEmpty;
 
     public void Set(RegisterKey key, T value)
     {

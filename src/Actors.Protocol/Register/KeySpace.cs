@@ -39,8 +39,19 @@ public sealed class KeySpace
     /// <summary>The log with all versions of a cluster's membership table.</summary>
     public static string MembershipLog(string clusterId) => Membership + clusterId;
 
-    private static readonly string[] IdentityPrefixes = [Node, Cluster, Config, Format, Bucket, Membership, Future, Log + Membership];
-    private static readonly string[] SystemPrefixes = [Log, LogFloor, .. IdentityPrefixes];
+    private static readonly string[] SystemPrefixes =
+    [
+        Log,
+        LogFloor,
+        Node,
+        Cluster,
+        Config,
+        Format,
+        Bucket,
+        Membership,
+        Future,
+        Log + Membership,
+    ];
 
     private readonly string[] _owned;
 
@@ -67,9 +78,13 @@ public sealed class KeySpace
 
     /// <summary>The kind of a name if no application owns any prefix.</summary>
     public static KeyKind KindOfAny(RegisterKey key) =>
-        BeginsWithOne(key, IdentityPrefixes) ? KeyKind.Identity
-        : BeginsWithOne(key, SystemPrefixes) ? KeyKind.System
-        : KeyKind.Free;
+        key.Value.AsSpan(0, key.Value.IndexOf('/') + 1) switch
+        {
+            Node or Cluster or Config or Format or Bucket or Membership or Future => KeyKind.Identity,
+            Log when key.Value.StartsWith(Log + Membership, StringComparison.Ordinal) => KeyKind.Identity,
+            Log or LogFloor => KeyKind.System,
+            _ => KeyKind.Free,
+        };
 
     /// <summary>Refuses a key that no application may write.</summary>
     /// <exception cref="ArgumentException">It is a system key.</exception>

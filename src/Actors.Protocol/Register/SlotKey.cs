@@ -66,11 +66,11 @@ public readonly record struct SlotKey
         var digits = name.Length - Digits;
         if (digits <= Prefix.Length + 1 || name[digits - 1] != '/' || !name.StartsWith(Prefix, StringComparison.Ordinal))
             return false;
-        // Parsing alone would accept a number that ends in NULs. Then a register that is no slot could be forgotten.
         if (name.AsSpan(digits).ContainsAnyExceptInRange('0', '9'))
             return false;
         log = name.AsSpan()[Prefix.Length..(digits - 1)];
-        slot = long.Parse(name.AsSpan(digits), NumberStyles.None, CultureInfo.InvariantCulture);
+        foreach (var digit in name.AsSpan(digits))
+            slot = (10 * slot) + (digit - '0');
         return true;
     }
 
