@@ -9,7 +9,7 @@ namespace Actors.Server.Diagnostics;
 /// <param name="StoreWrite">The mean time of a synced write.</param>
 /// <param name="AcceptorBatch">The mean number of messages answered with one write.</param>
 /// <param name="PeerBatch">The mean number of messages sent together.</param>
-/// <param name="Failed">Calls that ended with "no quorum" or an unknown outcome.</param>
+/// <param name="Failed">Calls that were shed, or ended with "no quorum" or an unknown outcome.</param>
 internal sealed record NodeRates(
     double DecisionsPerSecond,
     double LearnedPerSecond,
@@ -52,7 +52,7 @@ internal sealed record NodeRates(
                 : null,
             Mean(later.AcceptorMessages - earlier.AcceptorMessages, later.AcceptorBatches - earlier.AcceptorBatches),
             Mean(later.PeerMessages - earlier.PeerMessages, later.PeerBatches - earlier.PeerBatches),
-            later.NoQuorum + later.Unknown - earlier.NoQuorum - earlier.Unknown
+            later.NoQuorum + later.Unknown + later.Shed - earlier.NoQuorum - earlier.Unknown - earlier.Shed
         )
         {
             DiskShare = (later.StoreWriteTime - earlier.StoreWriteTime).TotalSeconds / seconds,

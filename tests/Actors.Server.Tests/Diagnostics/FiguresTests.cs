@@ -47,6 +47,7 @@ public sealed class FiguresTests
             ClassicDecisions = 12,
             NoQuorum = 1,
             Unknown = 2,
+            Shed = 4,
             Durations = [Bucket(1, 60), Bucket(2, 57), Bucket(9, 1)],
             StoreWrites = 14,
             StoreWriteTime = TimeSpan.FromMilliseconds(28),
@@ -63,7 +64,7 @@ public sealed class FiguresTests
             (TimeSpan.FromMilliseconds(2), 12.0, 1.5),
             (rates.StoreWrite!.Value, rates.AcceptorBatch!.Value, rates.PeerBatch!.Value)
         );
-        Assert.Equal(3, rates.Failed);
+        Assert.Equal(7, rates.Failed);
     }
 
     [Fact]
