@@ -83,11 +83,15 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
         await WriteAsync(running, CallersMax, Settings.FirstWarmUp);
         await EachRoundAsync(async () =>
         {
-            foreach (var system in Round % 2 == 0 ? (string[])[Off, On] : [On, Off])
+            // A twentieth is less than two windows differ.
+            List<Measurement> windows = [];
+            foreach (var system in (string[])[On, Off, Off, On, Off, On, On, Off])
             {
                 await SwitchAsync(system);
-                Add(await WriteAsync(running, CallersMax) with { System = system }, Healthy);
+                windows.Add(await WriteAsync(running, CallersMax) with { System = system });
             }
+            foreach (var system in windows.GroupBy(window => window.System))
+                Add(new(Round, system.Key, Healthy, CallersMax, system.Average(window => window.OpsS)), Healthy);
         });
 
         async Task SwitchAsync(string system)
