@@ -22,6 +22,7 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
     };
 
     private readonly SemaphoreSlim _oneCatchUp = new(1);
+    private readonly JournalMatch _match = new();
     private readonly Lock _lock = new();
     private volatile RepairRound? _last;
     private volatile bool _isUrgent;
@@ -119,7 +120,7 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
     private async Task CatchUpAsync(RepairRound round, CancellationToken cancellationToken)
     {
         var (pace, reportedAt) = (new RepairPace(options.ListBytesPerSecond, time), time.GetTimestamp());
-        foreach (var step in round.CatchUp())
+        foreach (var step in round.CatchUp(_match))
         {
             await calls.TakeAsync(store, round.Layout, step, cancellationToken);
             await pace.RestAsync(0, isUrgent: true, cancellationToken);

@@ -1,6 +1,5 @@
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
-using System.Text;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Register;
 
@@ -8,15 +7,30 @@ namespace Actors.Protocol.Node.Repairing;
 
 /// <summary>Finds the registers for which the journals do not show a copy on every acceptor. In a healthy cluster, those are only the
 /// writes in flight, so a catch-up reads next to no rows.</summary>
-internal sealed class JournalMatch(QuorumSystem quorums)
+/// <remarks>One catch-up after the other reuses the table: a new large array every few seconds causes full garbage collections.</remarks>
+internal sealed class JournalMatch
 {
+    private const int KeptMax = 128 * 1024;
+
     // By the hash of the key: a string for each entry would cost more than all the rest.
     private readonly Dictionary<ulong, Tally> _tallies = [];
 
-    public IEnumerable<RegisterKey> Unmatched =>
-        from tally in _tallies.Values
-        where !IsMatched(tally)
-        select new RegisterKey(Encoding.UTF8.GetString(tally.Entry.Key.Span));
+    /// <summary>Ends the match.</summary>
+    public RegisterKey[] TakeUnmatched(QuorumSystem quorums)
+    {
+        RegisterKey[] keys =
+        [
+            .. from tally in _tallies.Values where !IsMatched(tally, quorums) select RegisterKey.FromUtf8(tally.Entry.Key.Span),
+        ];
+        Clear();
+        return keys;
+    }
+
+    public void Clear()
+    {
+        _tallies.Clear();
+        _tallies.TrimExcess(KeptMax);
+    }
 
     /// <summary>Takes a chunk. All chunks of one node come before those of the next.</summary>
     /// <exception cref="InvalidDataException">The chunk is malformed.</exception>
@@ -37,7 +51,7 @@ internal sealed class JournalMatch(QuorumSystem quorums)
     }
 
     /// <summary>The rule of <see cref="Replicas.HasCopy"/>.</summary>
-    private bool IsMatched(Tally tally) =>
+    private static bool IsMatched(Tally tally, QuorumSystem quorums) =>
         !tally.Differs
         && tally.Copies == quorums.Acceptors
         && tally.Votes >= (tally.Entry.Ballot == JournalEntry.Fast ? quorums.Fast : quorums.Classic);

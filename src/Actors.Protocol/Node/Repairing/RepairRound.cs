@@ -72,12 +72,13 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
 
     /// <summary>Repairs what the journals name, and empties them. Needs <see cref="HasAllNodes"/>.</summary>
     /// <exception cref="OtherConfigurationException">A node is still behind.</exception>
-    public IEnumerable<RepairStep> CatchUp()
+    public IEnumerable<RepairStep> CatchUp(JournalMatch? reused = null)
     {
         InvariantException.ThrowUnless(HasAllNodes, $"A catch-up with {_nodes.Length} nodes would drop the votes that the others lack.");
         if (Backlog == 0)
             yield break;
-        var match = new JournalMatch(layout.Quorums);
+        var match = reused ?? new();
+        match.Clear();
         foreach (var node in _nodes)
             for (var chunk = _heads[node].First; chunk < _heads[node].End; )
             {
@@ -86,7 +87,7 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
                 chunk += step.Answers[node][0];
                 match.Add(node, step.Answers[node].AsMemory(1));
             }
-        foreach (var step in Repair(match.Unmatched).Concat(RepairMissed()).Concat(Finish(RepairKind.Drop)))
+        foreach (var step in Repair(match.TakeUnmatched(layout.Quorums)).Concat(RepairMissed()).Concat(Finish(RepairKind.Drop)))
             yield return step;
         if (_missed.Count > 0)
             throw new OtherConfigurationException(
