@@ -10,7 +10,7 @@ namespace Actors.Protocol.Node.Repairing;
 /// state.</summary>
 internal static class ReplicaPages
 {
-    private const int PageBytes = 64 * 1024,
+    private const int PageBytes = 256 * 1024,
         UnitsBytesMax = 1024 * 1024,
         FewSlots = 4;
 
@@ -60,7 +60,7 @@ internal static class ReplicaPages
     public static StorePage Values(IRegisterStore store, RegisterKey[] keys)
     {
         var rows = new List<Row>();
-        for (var bytes = 0; rows.Count < keys.Length && bytes < 2 * PageBytes; bytes += PageCodec.SizeOf(rows[^1]))
+        for (var bytes = 0; rows.Count < keys.Length && bytes < PageBytes; bytes += PageCodec.SizeOf(rows[^1]))
             rows.Add(Read(store, keys[rows.Count]));
         return new(rows, null);
     }
