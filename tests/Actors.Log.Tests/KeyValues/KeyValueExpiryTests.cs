@@ -13,20 +13,28 @@ public sealed class KeyValueExpiryTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task An_item_expires_after_its_time_and_a_watch_shows_it()
+    public Task An_item_expires_after_its_time_and_a_watch_shows_it() =>
+        Eventually.IsAsync("the items are written within their second", () => TryExpireAsync(new()));
+
+    private static async Task<bool> TryExpireAsync(MemoryRegisters registers)
     {
-        await using KeyValueMap map = new(_registers, options: Maps.Options),
-            other = new(_registers, options: Maps.Options);
+        await using KeyValueMap map = new(registers, options: Maps.Options),
+            other = new(registers, options: Maps.Options);
         var began = TimeProvider.System.GetTimestamp();
         await map.SetAsync("a", [1], Second, cancellationToken: Token);
         await map.TryAddAsync("b", [1], Second, cancellationToken: Token);
-        Assert.Equal(Second, (await map.GetAsync("a", Token))!.ExpiresAfter);
-        Assert.True((await map.TryUpdateAsync("b", [2], 2, TimeSpan.FromDays(1), cancellationToken: Token)).Done);
+        var item = await map.GetAsync("a", Token);
+        var update = await map.TryUpdateAsync("b", [2], 2, TimeSpan.FromDays(1), cancellationToken: Token);
+        if (TimeProvider.System.GetElapsedTime(began) >= Second)
+            return false;
+        Assert.Equal(Second, item!.ExpiresAfter);
+        Assert.True(update.Done);
         var seen = await other.WatchAsync(cancellationToken: Token).UntilAsync(change => change.Kind == KeyValueChangeKind.Expired);
         Assert.Equal("Expired a= v4", seen[^1].Text());
         Assert.True(TimeProvider.System.GetElapsedTime(began) >= Second);
         Assert.Null(await map.GetAsync("a", Token));
         Assert.NotNull(await map.GetAsync("b", Token));
+        return true;
     }
 
     /// <summary>No command follows the snapshot, so the process must look at what it has loaded.</summary>
