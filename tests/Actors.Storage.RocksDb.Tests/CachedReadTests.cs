@@ -38,6 +38,26 @@ public sealed class CachedReadTests
         }
     }
 
+    /// <summary>Some releases of RocksDB answer a cache-only read of a closed table without an error.</summary>
+    [Fact]
+    public void A_row_in_a_closed_table_is_neither_absent_nor_damaged()
+    {
+        const int Tables = 48;
+        using var directory = new TempStore();
+        using var files = directory.Open(options: FileDamage.Options with { MaxOpenFiles = 32 });
+        IRegisterStore store = files;
+        SlotKey[] slots = [.. Enumerable.Range(0, Tables).Select(table => new SlotKey($"grains/{table:00}", 5))];
+        foreach (var slot in slots)
+        {
+            store.Write([new(slot.Key, Accepted(1))], durable: true);
+            store.Reopen();
+        }
+
+        Assert.InRange(Directory.GetFiles(files.Location, "*.sst", SearchOption.AllDirectories).Length, Tables, int.MaxValue);
+        Assert.All(slots, slot => Assert.Equal(Accepted(1), store.Read(slot.Key)));
+        Assert.All(slots, slot => Assert.Equal(new LastSlot(5, Accepted(1)), store.FindLastSlot(slot)));
+    }
+
     [Theory]
     [InlineData(1, true)]
     [InlineData(10, true)]
