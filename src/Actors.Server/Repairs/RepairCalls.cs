@@ -38,9 +38,11 @@ internal sealed class RepairCalls(MembershipHost node, DiskReserve disk, SyncHea
         // While five acceptors become three, each store inherits past its journal.
         if (store.Layout is { Format: < FormatRange.Fourth } or { Quorums.Remaining: not null })
             throw new OtherConfigurationException("The cluster is changing its format or its acceptors.");
-        if (disk.AlmostFull is { } full)
-            throw new StoreException(full);
-        return await store.RepairAsync(request);
+        if (disk.AlmostFull is not { } full)
+            return await store.RepairAsync(request);
+        // No catch-up empties the journal meanwhile, and a stop would save it into the reserve.
+        await store.DoAsync(acceptors => acceptors.Repairs.Journal.End());
+        throw new StoreException(full);
     }
 
     /// <summary>Begins a round with the nodes that answer.</summary>

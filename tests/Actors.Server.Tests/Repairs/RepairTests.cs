@@ -95,6 +95,7 @@ public sealed class RepairTests : IAsyncDisposable
     public async Task A_repair_waits_while_a_disk_has_only_its_reserve()
     {
         await _nodes.StartAsync(Build);
+        await SyncAsync();
         _free["n3"] = 500 << 20;
         await Eventually.IsAsync("n3 notices", () => Task.FromResult(Get<DiskReserve>("n3").AlmostFull is not null));
         await SendAsync(new("waits"), new Learn(Value()), "n1", "n2");
@@ -105,6 +106,7 @@ public sealed class RepairTests : IAsyncDisposable
             (await StatusAsync()).Nodes[2].Sync?.Detail?.Contains("DiskReserveBytes") == true
         );
         Assert.Null(Store("n3").Inspect(new("waits")).Held);
+        await Eventually.IsAsync("n3 keeps no journal", () => Store("n3").AskAcceptorsAsync(own => own.Repairs.Journal.Head is null));
         _free.Clear();
         await syncing;
         Assert.NotNull(Store("n3").Inspect(new("waits")).Held);
