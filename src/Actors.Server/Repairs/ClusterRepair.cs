@@ -87,11 +87,18 @@ internal sealed class ClusterRepair(
             }
     }
 
-    private Routine CatchUps(StoreRepairer store) =>
-        new($"catch-up of store '{store.Store}'", health.Failures, async token =>
+    /// <summary>Each catch-up reads the rows of the writes in flight, so a busy cluster waits for up to 100,000 votes.</summary>
+    internal static TimeSpan PauseAt(double votesPerSecond) =>
+        StoreRepairer.Interval * (votesPerSecond < 500 ? 1 : Math.Clamp(50_000 / votesPerSecond, 1, 5));
+
+    private Routine CatchUps(StoreRepairer store)
+    {
+        var began = time.GetTimestamp();
+        return new($"catch-up of store '{store.Store}'", health.Failures, async token =>
         {
-            await store.CatchUpAsync(token);
-            return new PassResult.Done();
+            (var seconds, began) = (time.GetElapsedTime(began).TotalSeconds, time.GetTimestamp());
+            var round = await store.CatchUpAsync(token);
+            return new PassResult.Done(PauseAt(round is { HasAllNodes: true } ? round.Backlog / Math.Max(1, seconds) : 0));
         })
         {
             First = StoreRepairer.Interval,
@@ -100,6 +107,7 @@ internal sealed class ClusterRepair(
             Retry = failures => Math.Min(failures, 4) * StoreRepairer.Interval,
             IsDue = (waited, pause) => waited >= pause && IsOn && calls.Coordinates,
         };
+    }
 
     private Routine Scans(StoreRepairer store) =>
         new($"anti-entropy pass of store '{store.Store}'", health.Failures, async token =>

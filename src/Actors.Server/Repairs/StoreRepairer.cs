@@ -10,7 +10,7 @@ namespace Actors.Server.Repairs;
 /// <summary>Runs the rounds for one kind of store, and publishes which nodes are behind.</summary>
 internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth health, WriteOnceOptions options, TimeProvider time)
 {
-    /// <summary>The pause between two catch-ups, and between two reports of a long one.</summary>
+    /// <summary>The shortest pause between two catch-ups, and between two reports of a long one.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     /// <summary>One round fails whenever a node restarts, which says nothing about the other nodes.</summary>

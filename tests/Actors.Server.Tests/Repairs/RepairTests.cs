@@ -137,6 +137,10 @@ public sealed class RepairTests : IAsyncDisposable
         Assert.Equal([next], SlotsOf("n3", log));
     }
 
+    [Theory, InlineData(0, 2), InlineData(5_000, 10), InlineData(25_000, 4), InlineData(200_000, 2)]
+    public void A_busy_cluster_pauses_longer_while_its_journals_have_room(int votesPerSecond, int seconds) =>
+        Assert.Equal(TimeSpan.FromSeconds(seconds), ClusterRepair.PauseAt(votesPerSecond));
+
     private static Proposal Value() => new(ProposalId.New(), new(new byte[100], ""));
 
     private IHost Build(string node) =>

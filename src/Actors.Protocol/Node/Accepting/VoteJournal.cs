@@ -64,10 +64,14 @@ internal sealed class VoteJournal
     {
         if (first < Head!.First || first >= end || end > Head.End)
             throw new OtherConfigurationException("Another node compares the replicas at the same time.");
-        List<byte> answer = [0];
-        for (var chunk = first; chunk < end && answer[0] < byte.MaxValue && answer.Count < ChunkBytes; chunk++, answer[0]++)
-            answer.AddRange(_chunks[(int)(chunk - Head.First)]);
-        return [.. answer];
+        var (start, count, bytes) = ((int)(first - Head.First), 0, 0);
+        do bytes += _chunks[start + count++].Length;
+        while (count < Math.Min(end - first, byte.MaxValue) && bytes + _chunks[start + count].Length <= ChunkBytes);
+        var answer = new byte[1 + bytes];
+        answer[0] = (byte)count;
+        for (int chunk = start, at = 1; at < answer.Length; at += _chunks[chunk++].Length)
+            _chunks[chunk].CopyTo(answer, at);
+        return answer;
     }
 
     /// <summary>Drops the chunks of an earlier head.</summary>
