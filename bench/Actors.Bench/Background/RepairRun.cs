@@ -1,3 +1,4 @@
+using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
@@ -24,6 +25,9 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
         CallersMax = 64;
 
     private static readonly SiloCluster s_silos = Silos with { Sweeps = false, RepairsOnOrder = true };
+
+    /// <summary>The first, small catch-up falls into the warm-up. The window has the next pause, and its catch-up.</summary>
+    private static readonly LoadTimes s_cycle = new(TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(14));
 
     public static Comparison Sizes { get; } =
         new(
@@ -88,7 +92,12 @@ internal sealed class RepairRun(int states, BenchSettings settings, Progress pro
             foreach (var system in (string[])[On, Off, Off, On, Off, On, On, Off])
             {
                 await SwitchAsync(system);
-                windows.Add(await WriteAsync(running, CallersMax) with { System = system });
+                windows.Add(
+                    await SiloCluster.OrderAsync(running, new SiloOrder.Write(StoringGrains.WriteOnce, CallersMax, s_cycle)) with
+                    {
+                        System = system,
+                    }
+                );
             }
             foreach (var system in windows.GroupBy(window => window.System))
                 Add(new(Round, system.Key, Healthy, CallersMax, system.Average(window => window.OpsS)), Healthy);

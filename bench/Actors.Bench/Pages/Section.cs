@@ -39,6 +39,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Compared(ColdComparison.Comparison, "--cold", "10000000"),
         Compared(CloudComparison.Comparison, "--cloud", "1000000"),
         Compared(BackgroundComparison.Comparison, "--background", "100000"),
+        Compared(RepairRun.Sizes, "--repair", "1000000"),
         Compared(GuestComparison.Comparison, "--storage", "--layout", "guests"),
         Compared(RestartComparison.Comparison, "--restart"),
         Compared(ActivationComparison.Comparison, "--activations"),
