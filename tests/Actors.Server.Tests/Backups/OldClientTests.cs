@@ -32,7 +32,10 @@ public sealed class OldClientTests
         await map.SetAsync("color", "green"u8.ToArray(), cancellationToken: Token);
         await using var held = await locks.AcquireAsync("front", cancellationToken: Token);
         await registers.ProposeAsync(Key, new Proposal(ProposalId.New(), new RegisterValue("shipped"u8.ToArray(), "text/plain")), Token);
-        var watching = map.WatchAsync("none", cancellationToken: Token).CountAsync(Token).AsTask();
+        // A watch needs a quorum to begin.
+        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var watching = map.WatchAsync("color", cancellationToken: Token).CountAsync(_ => begun.TrySetResult(), Token).AsTask();
+        await await Task.WhenAny(begun.Task, watching);
 
         await Task.WhenAll(nodes.Nodes.Keys.Select(nodes.KillAsync));
         await nodes.RestoreAsync(backup, node => Build(nodes, node, restore: true));

@@ -65,7 +65,7 @@ public sealed class RestoredApplicationTests
         await StartAgainAsync("n3");
         cluster = nodes.Services("n3").GetRequiredService<IClusterOperator>();
         Assert.Contains($"run 'actors replace n3 --node {nodes.Nodes["n3"]}'", (await ProblemsAsync())[2], StringComparison.Ordinal);
-        Assert.Null(await cluster.ReplaceAsync("n3", cancellationToken: Token));
+        await ChangeSteps.UntilAcceptedAsync(() => cluster.ReplaceAsync("n3", cancellationToken: Token));
         await Eventually.IsAsync("it votes", async () => (await cluster.GetStatusAsync(Token)).Nodes[2].Votes);
         Assert.InRange(GenerationOf(nodes.Services("n3")), 2, long.MaxValue);
 

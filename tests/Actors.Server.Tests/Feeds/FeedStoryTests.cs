@@ -99,7 +99,7 @@ public sealed class FeedStoryTests
 
         await nodes.StopAsync("second");
         await _mirror.HasAsync(node, "a=1 b=1 c=2");
-        var leader = (await node.GetRequiredService<IStateFeeds>().ListAsync(End))[0].Silo;
+        var leader = (await StatusOfLeaderAsync(node.GetRequiredService<IStateFeeds>())).Silo;
         await nodes.StopAsync(leader is "a" ? "b" : "a");
         await Eventually.IsAsync("the other rows leave", () => Task.FromResult(_mirror.Rows == $"{leader}=1"));
     }
@@ -118,7 +118,7 @@ public sealed class FeedStoryTests
         _mirror.Plant(keys[0]);
         await feeds.RebuildAsync(_mirror.Name, End);
         await feeds.WaitAsync(_mirror.Name, _mirror.IdOf("good").Grain, End);
-        var status = (await feeds.ListAsync(End))[0];
+        var status = await StatusOfLeaderAsync(feeds);
         Assert.Equal((keys.Count, "1000=0 good=1"), (status.SetAsideCount, _mirror.Rows));
         var unnamed = keys.Select(key => $"{_mirror.IdOf(key).Grain}").Except(status.SetAside.Select(state => state.Grain)).First();
         var leader = silo.GetRequiredService<RunningFeeds>().Find(_mirror.Name)!;
@@ -170,5 +170,13 @@ public sealed class FeedStoryTests
             await nodes.StartAsync((builder, node) => _mirror.AddTo(builder.UseWriteOnceLocalhost(port, nodes.DataOf(node))));
             return nodes.Services("n1");
         }
+    }
+
+    /// <summary>If the leader answers late, a list shows the stored record instead.</summary>
+    private static async Task<FeedStatus> StatusOfLeaderAsync(IStateFeeds feeds)
+    {
+        FeedStatus status = null!;
+        await Eventually.IsAsync("the leader answers", async () => (status = (await feeds.ListAsync(End))[0]).Phase != FeedPhase.Waiting);
+        return status;
     }
 }

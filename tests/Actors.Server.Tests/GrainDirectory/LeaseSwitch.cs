@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Membership;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 
 namespace Actors.Server.Tests;
 
@@ -15,7 +17,11 @@ internal sealed class LeaseSwitch(IServiceProvider silo)
     {
         _ask ??= _lease.Ask;
         _lease.Ask = _ => throw new TimeoutException("No quorum answers.");
-        return Eventually.IsAsync("the silo has no lease", () => Task.FromResult(!_lease.IsHeld));
+        // The answer to an earlier question may still renew the lease.
+        var (began, length) = (Stopwatch.GetTimestamp(), silo.GetRequiredService<IOptions<SiloLeaseOptions>>().Value.Length);
+        return Eventually.IsAsync("the silo has no lease", () =>
+            Task.FromResult(Stopwatch.GetElapsedTime(began) > length && !_lease.IsHeld)
+        );
     }
 
     public void GiveBack() => _lease.Ask = _ask!;

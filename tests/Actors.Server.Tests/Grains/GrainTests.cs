@@ -28,7 +28,11 @@ public sealed class GrainTests(ClusterFixture fixture)
     [Fact]
     public async Task A_proposer_grain_proposes_through_the_node_it_is_named_after()
     {
-        foreach (var view in await Cluster.Inspector("n1").GetNodesAsync())
+        IReadOnlyList<NodeView> views = [];
+        await Eventually.IsAsync("all nodes answer in time", async () =>
+            (views = await Cluster.Inspector("n1").GetNodesAsync()).All(view => view.Answers)
+        );
+        foreach (var view in views)
         {
             var (proposer, key) = (Cluster.Grains("n1").GetGrain<IProposerGrain>(view.Node), $"proposer/{Guid.NewGuid():N}");
             Assert.Equal(view.Incarnation, await proposer.GetIncarnationAsync());

@@ -5,7 +5,8 @@ public sealed class HealthyNodes : IAsyncLifetime
 {
     internal NodeSet Nodes { get; } = new();
 
-    public async ValueTask InitializeAsync() => await Nodes.StartAsync((silo, node) => silo.UseWriteOnce(o => Nodes.Fill(o, node)));
+    public async ValueTask InitializeAsync() =>
+        await Nodes.StartAsync((silo, node) => silo.UseWriteOnce(o => Nodes.Fill(o, node)).WithLongTimeouts());
 
     public ValueTask DisposeAsync() => Nodes.DisposeAsync();
 }

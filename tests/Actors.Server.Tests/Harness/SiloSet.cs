@@ -82,7 +82,8 @@ internal sealed class SiloSet : SiloHosts
                 silo.ConfigureEndpoints(IPAddress.Loopback, _ports[name][0], _ports[name][1]);
                 silo.Configure<ClusterMembershipOptions>(options =>
                 {
-                    options.ProbeTimeout = TimeSpan.FromMilliseconds(500);
+                    // A silo of a busy machine may be silent for seconds, and three missed probes declare it dead.
+                    options.ProbeTimeout = TimeSpan.FromSeconds(2);
                     options.TableRefreshTimeout = TimeSpan.FromSeconds(1);
                     options.IAmAliveTablePublishTimeout = TimeSpan.FromSeconds(2);
                 });
@@ -91,6 +92,8 @@ internal sealed class SiloSet : SiloHosts
                 {
                     foreach (var node in Names)
                         options.Nodes.Add(node, TransportOf(node));
+                    // A change of the nodes asks each node only once.
+                    options.MessageTimeout = options.ConnectTimeout = TimeSpan.FromSeconds(4);
                     options.Join = _joining.Contains(name);
                     options.DataDirectory = DirectoryOf(name);
                     options.StartTimeout = TimeSpan.Zero;

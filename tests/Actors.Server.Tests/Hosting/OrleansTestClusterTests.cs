@@ -23,6 +23,7 @@ public sealed class OrleansTestClusterTests
         await using var cluster = builder.Build();
         await cluster.DeployAsync();
         var added = (InProcessSiloHandle)await cluster.StartAdditionalSiloAsync();
+        await BusyMachine.KnowEachOtherAsync(cluster.Silos.Cast<InProcessSiloHandle>().Select(silo => silo.ServiceProvider));
         Assert.DoesNotContain(added.Name, Nodes.Keys);
         Assert.Equal(1, await cluster.GrainFactory.GetGrain<ICartGrain>("Ada").AddAsync(1));
         Assert.Equal(3, await added.ServiceProvider.GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("Ada").AddAsync(2));

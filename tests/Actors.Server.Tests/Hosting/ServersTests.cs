@@ -20,6 +20,7 @@ public sealed class ServersTests
         using var files = new TempDirectory();
         await layout.Nodes.StartAsync(node => layout.Server(node));
         await Task.WhenAll(layout.StartGuestAsync("a"), layout.StartGuestAsync("b"));
+        await BusyMachine.KnowEachOtherAsync(layout.Nodes.Nodes.Keys.Concat(["a", "b"]).Select(layout.Nodes.Services));
         var grains = layout.Get<IGrainFactory>("a");
         string[] guests = [layout.Get<ILocalSiloDetails>("a").Name, layout.Get<ILocalSiloDetails>("b").Name];
 
@@ -32,7 +33,7 @@ public sealed class ServersTests
         Assert.Contains(await grains.GetGrain<ILedgerGrain>(Path.Combine(files.Path, "ledger")).AppendAsync(), guests);
         foreach (var echo in Enumerable.Range(0, 30))
             Assert.Contains(await grains.GetGrain<IEchoGrain>(echo).WhereAsync(), guests);
-        Assert.Equal("backup-missing", Assert.Single((await layout.StatusAsync("n1")).Problems).Name);
+        await LacksOnlyBackupAsync(layout);
 
         await grains.GetGrain<IVisitGrain>("ada").SetAsync("once");
         await Task.WhenAll(layout.Nodes.StopAsync("a"), layout.Nodes.StopAsync("b"));
@@ -46,11 +47,11 @@ public sealed class ServersTests
         Assert.Contains("Only the application can write", written.Refusal, StringComparison.Ordinal);
         foreach (var state in states)
             Assert.Equal(StateChangeOutcome.Cleared, (await data.ChangeStateAsync(new(state.Id, null, state.ETag), Token)).Outcome);
-        Assert.Null((await layout.Get<IClusterOperator>("n3").CompactAsync(null, Token)).Problem);
+        await CompactAsync(layout);
         Assert.DoesNotContain(layout.Get<RegisterHost>("n1").Node.ReadPage(null, int.MaxValue).Registers, row =>
             row.Key.Value.Contains("shopper", StringComparison.Ordinal)
         );
-        Assert.Equal("backup-missing", Assert.Single((await layout.StatusAsync("n1")).Problems).Name);
+        await LacksOnlyBackupAsync(layout);
         Assert.Equal(HealthStatus.Healthy, (await layout.ReadinessAsync("n1")).Status);
     }
 
@@ -102,9 +103,9 @@ public sealed class ServersTests
         var data = three.Get<ISiloData>("n2");
         var archived = (await ListAsync(data, "shopper"))[1];
         Assert.Equal(StateChangeOutcome.Cleared, (await data.ChangeStateAsync(new(archived.Id, null, archived.ETag), Token)).Outcome);
-        Assert.Null((await three.Get<IClusterOperator>("n3").CompactAsync(null, Token)).Problem);
+        await CompactAsync(three);
         await FindAsync(three);
-        Assert.Equal("backup-missing", Assert.Single((await three.StatusAsync("n1")).Problems).Name);
+        await LacksOnlyBackupAsync(three);
 
         static async Task FindAsync(Layout layout)
         {
@@ -115,8 +116,16 @@ public sealed class ServersTests
         }
     }
 
-    private static async Task<IReadOnlyList<StoredState>> ListAsync(ISiloData data, string type) =>
-        (await data.ListStatesAsync(type, null, 10, withBytes: true, Token)).States;
+    private static async Task LacksOnlyBackupAsync(Layout layout) =>
+        Assert.Equal("backup-missing", Assert.Single((await layout.Get<IClusterOperator>("n1").GetCompleteStatusAsync()).Problems).Name);
+
+    private static Task CompactAsync(Layout layout) =>
+        Eventually.IsAsync("no node misses the sweep", async () =>
+            (await layout.Get<IClusterOperator>("n3").CompactAsync(null, Token)).Problem is null
+        );
+
+    private static Task<List<StoredState>> ListAsync(ISiloData data, string type) =>
+        data.ListAllStatesAsync(type, pageSize: 10, withBytes: true);
 
     private static Task GuestsHaveLeftAsync(Layout layout) =>
         ChangeSteps.WaitAsync(() =>

@@ -27,6 +27,7 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
     {
         var nodes = healthy.Nodes;
         await nodes.StartGuestAsync("guest");
+        await BusyMachine.KnowEachOtherAsync(nodes.Nodes.Keys.Append("guest").Select(nodes.Services));
         var (guest, node) = (nodes.Services("guest"), nodes.Services("n1"));
 
         var shipped = Text("shipped");

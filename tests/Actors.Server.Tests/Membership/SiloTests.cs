@@ -11,6 +11,7 @@ public sealed class SiloTests
         await using var silos = await SiloSet.StartAsync();
         foreach (var name in silos.Names)
             await SeesActiveAsync(silos, name, silos.Names);
+        await BusyMachine.KnowEachOtherAsync(silos.Names.Select(silos.Services));
         using var client = await silos.StartClientAsync();
         var grains = client.Services.GetRequiredService<IGrainFactory>();
         Assert.Equal(silos.Names, await SilosOfGrainsAsync(grains));

@@ -33,9 +33,10 @@ public sealed class DiskReserveTests
         await nodes.StartAsync(
             (silo, node) =>
                 silo.UseWriteOnce(o => nodes.Fill(o, node))
+                    .WithLongTimeouts()
                     .Services.AddSingleton<DiskSpace>(_ => _free.GetOrAdd(node, Disk) is var free ? (Disk - free, free) : default)
         );
-        await nodes.StartGuestAsync("guest", _ => { });
+        await nodes.StartGuestAsync("guest", silo => silo.WithLongTimeouts());
         var (registers, guest) = (Registers("n1"), Registers("guest"));
         var storage = nodes.Services("n1").GetRequiredKeyedService<IGrainStorage>("Default");
         var (grain, state) = (GrainId.Create("cart", "ada"), new GrainState<List<string>>(["book"]));
@@ -86,7 +87,7 @@ public sealed class DiskReserveTests
         );
 
         var warning = Assert.Single(log.All, line => line.Level == LogLevel.Warning && line.Text.Contains("DiskReserveBytes"));
-        var status = await nodes.Services("n1").GetRequiredService<IClusterOperator>().GetStatusAsync(Token);
+        var status = await nodes.Services("n1").GetRequiredService<IClusterOperator>().GetCompleteStatusAsync();
         foreach (var text in new[] { warning.Text, $"{Assert.Single(status.Problems, problem => problem.Name == "disk-nearly-full")}" })
             Assert.All([reserve, "grain state", "lower Orleans:Clustering:DiskReserveBytes"], part => Assert.Contains(part, text));
     }

@@ -1,7 +1,5 @@
 using Actors.ClusterClient.Direct;
 using Actors.Operations;
-using Actors.Server.Clustering.Hosting;
-using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -21,15 +19,12 @@ public sealed class OperatedNodes : IAsyncLifetime
             NodeSet.Build(builder =>
             {
                 builder.Logging.AddProvider(Log);
-                builder.UseOrleans(silo => silo.UseWriteOnce(o => Nodes.Fill(o, node)));
-                // What an operator asks is asked of each node once.
-                builder.Services.Configure<WriteOnceClusteringOptions>(o => o.MessageTimeout = o.ConnectTimeout = TimeSpan.FromSeconds(10));
-                builder.Services.Configure<WriteOnceOptions>(o => o.MessageTimeout = o.Proposer.NoQuorumAfter = TimeSpan.FromSeconds(10));
+                builder.UseOrleans(silo => silo.UseWriteOnce(o => Nodes.Fill(o, node)).WithLongTimeouts());
                 builder.Services.AddClusterSingleton<Work>("jobs");
                 builder.Services.AddSchedule<Report>("report", "0 0 29 2 *");
             })
         );
-        await Nodes.StartGuestAsync("guest");
+        await Nodes.StartGuestAsync("guest", silo => silo.WithLongTimeouts());
     }
 
     public ValueTask DisposeAsync() => Nodes.DisposeAsync();

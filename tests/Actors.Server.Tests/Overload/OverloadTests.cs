@@ -175,7 +175,10 @@ public sealed class OverloadTests
         await using var nodes = new NodeSet(3);
         await nodes.StartAsync(
             (builder, node) =>
-                builder.UseWriteOnce(options => nodes.Fill(options, node)).Services.AddSingleton<IClusterInspector, BusyNodes>()
+                builder
+                    .UseWriteOnce(options => nodes.Fill(options, node))
+                    .WithLongTimeouts()
+                    .Services.AddSingleton<IClusterInspector, BusyNodes>()
         );
         var reports = nodes.Services("n1").GetRequiredService<NodeReports>();
         BusyNodes.LateRounds.Value = new(1);

@@ -19,6 +19,9 @@ public sealed class RelayClusterTests
         await using var tail = followed.TailAsync(0, Token).SelectMany(slot => slot.Entries).GetAsyncEnumerator(Token);
         var running = nodes.Nodes.Keys.ToList();
 
+        // The tail has begun before a node is killed.
+        await followed.AppendAsync("ordered", Token);
+        Assert.True(await tail.MoveNextAsync());
         var next = tail.MoveNextAsync();
         var first = await RelayingAsync();
         running.Remove(first);

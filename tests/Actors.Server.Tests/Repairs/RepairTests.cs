@@ -80,8 +80,10 @@ public sealed class RepairTests : IAsyncDisposable
     {
         await _nodes.StartAsync(Build);
         var (key, one, other) = (new RegisterKey("twice"), Value(), Value());
-        await SendAsync(key, new Learn(one), "n1");
-        await SendAsync(key, new Learn(other), "n2");
+        await SyncAsync();
+        // Both at once: a repair in between would copy the first decision to the other nodes.
+        using var together = new Barrier(2);
+        await Task.WhenAll(LearnAsync("n1", one), LearnAsync("n2", other));
 
         Assert.Contains("'twice' has two decided values", (await SyncAsync()).Refusal);
 
@@ -89,6 +91,14 @@ public sealed class RepairTests : IAsyncDisposable
             (await StatusAsync()).Problems.Any(each => each.Name == ProblemNames.ReplicasDiffer)
         );
         Assert.Equal([one, other, null], _nodes.Nodes.Keys.Select(node => Store(node).Inspect(key).Held));
+
+        Task LearnAsync(string node, Proposal value) =>
+            Store(node)
+                .DoAsync(own =>
+                {
+                    Assert.True(together.SignalAndWait(Hang.OfWait));
+                    own.Process([new(key, new Learn(value))], default);
+                });
     }
 
     [Fact(Timeout = Hang.AfterMs)]

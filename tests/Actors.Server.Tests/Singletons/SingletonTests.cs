@@ -13,7 +13,8 @@ public sealed class SingletonTests
     public async Task Another_node_leads_with_a_greater_token_after_the_leader_died()
     {
         var board = new Board();
-        await using var cluster = await DeployAsync(board, TimeSpan.FromSeconds(2), isBeforeTheSilo: false);
+        // A leader that stalls beyond its lease may overlap with the next one.
+        await using var cluster = await DeployAsync(board, TimeSpan.FromSeconds(6), isBeforeTheSilo: false);
         var first = await LeaderAsync(board);
         await cluster.KillSiloAsync(cluster.Silo(first.Node));
         // On a busy machine, any term may end with its short lease.

@@ -29,13 +29,15 @@ public sealed class ListHistoryTests
             await Assert.ThrowsAsync<NotSupportedException>(() => ListAsync(nodes.Services(silo)));
         await nodes.StopAsync("n3");
         await WriteAsync(guest, "missed-by-n3", new(new()), "1");
-        await nodes.StartAsync("n3", Build(nodes, "n3"));
+        // In a later format, the repair would fill the gap at any moment.
+        await nodes.StartAsync("n3", Build(nodes, "n3", FormatRange.Third));
         await Eventually.IsAsync("all list", () =>
             Task.FromResult(nodes.Nodes.Keys.All(node => ((ILogRegisters)Host(node)).Format >= FormatRange.Second))
         );
 
         Assert.Contains("missed-by-n3 is listed as absent", ProblemOfOwnStore(Host("n3")), StringComparison.Ordinal);
         Assert.Null(await ListAsync(nodes.Services("n3")));
+        await nodes.UpgradeAsync();
 
         using var end = CancellationTokenSource.CreateLinkedTokenSource(End);
         Task[] load =

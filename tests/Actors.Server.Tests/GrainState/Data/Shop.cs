@@ -30,17 +30,13 @@ public sealed class Shop : IAsyncLifetime
                     silo.Services.PostConfigure<GrainTypeOptions>(o =>
                         o.Classes.ExceptWith(node == "n2" ? NotOnSecond : [typeof(InvoiceGrain)])
                     );
-                    // No vote is late, so no list has a reason to write.
-                    silo.Configure<Hosting.WriteOnceOptions>(o => o.MessageTimeout = TimeSpan.FromSeconds(10));
                 });
             })
         );
         await Nodes.StartGuestAsync("guest", silo =>
             SealingStorage.Add(Configure(silo).AddMemoryGrainStorage("old").AddWriteOnceGrainStorage("invoices", o => o.MoveFrom = "old"))
         );
-        await Eventually.IsAsync("the silos know each other", () =>
-            Task.FromResult(Nodes.Nodes.Keys.Append("guest").All(silo => Get<IClusterManifestProvider>(silo).Current.Silos.Count == 4))
-        );
+        await BusyMachine.KnowEachOtherAsync(Nodes.Nodes.Keys.Append("guest").Select(Nodes.Services));
     }
 
     public ValueTask DisposeAsync() => Nodes.DisposeAsync();
@@ -51,7 +47,8 @@ public sealed class Shop : IAsyncLifetime
     private static ISiloBuilder Configure(ISiloBuilder silo)
     {
         silo.Services.PostConfigure<GrainTypeOptions>(o => o.Classes.Remove(typeof(PramGrain)));
-        return silo.UseWriteOnceReminders().AddWriteOnceGrainStorage("archive");
+        // No vote is late, so no list has a reason to write.
+        return silo.WithLongTimeouts().UseWriteOnceReminders().AddWriteOnceGrainStorage("archive");
     }
 }
 

@@ -17,14 +17,8 @@ public sealed partial class StoredDataTests
         await text.SetAsync("tea");
 
         Assert.Equal(2, (await shop.Get<IGrainStates>("n2").CountAsync("keeper", End)).States);
-        Assert.Equal(2, (await shop.Operator.ListStatesAsync("keeper`1", null, 10, withBytes: false, End)).States.Count);
-        var (paged, after) = (0, default(string));
-        do
-        {
-            var page = await shop.Operator.ListStatesAsync("keeper", after, 1, withBytes: false, End);
-            (paged, after) = (paged + page.States.Count, page.Next);
-        } while (after is not null);
-        Assert.Equal(2, paged);
+        Assert.Equal(2, (await shop.Operator.ListAllStatesAsync("keeper`1", pageSize: 10, withBytes: false)).Count);
+        Assert.Equal(2, (await shop.Operator.ListAllStatesAsync("keeper", pageSize: 1, withBytes: false)).Count);
         var stored = await states.ListAsync<List<int>>("keeper", End).SingleAsync(End);
         Assert.Equal((number.GetGrainId(), 7), (stored.Id.Grain, stored.State[0]));
 

@@ -251,18 +251,10 @@ public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
         async Task<BackupData> OpenAsync() => new(await BackupFile.OpenAsync(new MemoryStream(file.ToArray()), End));
     }
 
-    private static async Task<List<(GrainStateId Id, string ETag, int Size, string Text)>> ListAsync(IStoredData data)
-    {
-        var states = new List<(GrainStateId, string, int, string)>();
-        string? after = null;
-        do
-        {
-            var page = await data.ListStatesAsync("shopper", after, 3, withBytes: true, End);
-            states.AddRange(page.States.Select(each => (each.Id, each.ETag, each.Size, Encoding.UTF8.GetString(each.Bytes!.Value.Span))));
-            after = page.Next;
-        } while (after is not null);
-        return states;
-    }
+    private static async Task<List<(GrainStateId Id, string ETag, int Size, string Text)>> ListAsync(IStoredData data) =>
+        (await data.ListAllStatesAsync("shopper", pageSize: 3, withBytes: true)).ConvertAll(each =>
+            (each.Id, each.ETag, each.Size, Encoding.UTF8.GetString(each.Bytes!.Value.Span))
+        );
 
     private static GrainStateId WishesOf(string key) => new(GrainId.Create("shopper", key), "wishes");
 

@@ -15,11 +15,7 @@ public sealed class GuestExpiryTests
                     .Services.PostConfigure<Orleans.Configuration.GrainTypeOptions>(o => o.Classes.Remove(typeof(VisitGrain)))
         );
         await nodes.StartGuestAsync("guest", silo => silo.AddWriteOnceGrainStorage("visits", o => o.ExpireAfter = TimeSpan.FromSeconds(1)));
-        await Eventually.IsAsync("the nodes know the guest's classes", () =>
-            Task.FromResult(
-                nodes.Nodes.Keys.All(node => nodes.Services(node).GetRequiredService<IClusterManifestProvider>().Current.Silos.Count == 4)
-            )
-        );
+        await BusyMachine.KnowEachOtherAsync(nodes.Nodes.Keys.Append("guest").Select(nodes.Services));
         var visit = nodes.Services("guest").GetRequiredService<IGrainFactory>().GetGrain<IVisitGrain>("ada");
         await visit.SetAsync("first");
 

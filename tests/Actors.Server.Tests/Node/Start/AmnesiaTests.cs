@@ -229,7 +229,8 @@ public sealed class AmnesiaTests
         await using var nodes = await BareNodes.StartImpatientAsync();
         var key = NodeKeys.Stores("n1");
         while (nodes["n2"].Registers.Inspect(key).Chosen is null)
-            await nodes["n2"].Registers.LearnAsync(key, (await nodes["n2"].Registers.ReadAsync(key, CancellationToken.None)).Proposal!);
+            if ((await nodes["n2"].Registers.ReadAsync(key, CancellationToken.None)).Proposal is { } stores)
+                await nodes["n2"].Registers.LearnAsync(key, stores);
         await Task.WhenAll(nodes.StopAsync("n1"), nodes.StopAsync("n3"));
         Directory.Delete(nodes.DirectoryOf("n1"), recursive: true);
         await nodes.StartAsync("n1");
