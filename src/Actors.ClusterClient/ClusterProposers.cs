@@ -141,15 +141,16 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
 
     private async Task<ClusterProposer?> BeginAsync()
     {
-        var started = time.GetTimestamp();
+        var (started, attempts) = (time.GetTimestamp(), 0);
         var route = _first.Any();
         string? refusal = null;
+        // On a slow link, every handshake is late. So the earlier attempts stay open beside the next one.
+        Dictionary<Task<Handshake>, ClientEndpoint> open = [];
         do
         {
             try
             {
-                var endpoint = routes(route);
-                var handshake = await endpoint.HandshakeAsync().WaitAsync(HandshakeMax, time).ConfigureAwait(false);
+                var (endpoint, handshake) = await GreetAsync(routes(route), open).ConfigureAwait(false);
                 if (!handshake.IsOfMember())
                     throw new SiloUnavailableException($"Node '{handshake.Node}' is not in the cluster.");
                 refusal = FormatRange.Present.Refusal(handshake.Format);
@@ -174,7 +175,19 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
             }
             if (refusal is not null)
                 throw new InvalidOperationException(refusal);
-        } while (time.GetElapsedTime(started) < BeginMax);
+            // A pause of this process must not use up the attempts.
+        } while (++attempts < BeginMax / HandshakeMax || time.GetElapsedTime(started) < BeginMax);
         return null;
+    }
+
+    /// <summary>Adds an attempt to the open ones, and takes out the first that ends.</summary>
+    private async Task<(ClientEndpoint, Handshake)> GreetAsync(ClientEndpoint next, Dictionary<Task<Handshake>, ClientEndpoint> open)
+    {
+        var attempt = next.HandshakeAsync();
+        attempt.Ignore();
+        open[attempt] = next;
+        var ended = await Task.WhenAny(open.Keys).WaitForAnswerAsync(HandshakeMax, time).ConfigureAwait(false);
+        open.Remove(ended, out var endpoint);
+        return (endpoint!, await ended.ConfigureAwait(false));
     }
 }

@@ -42,6 +42,7 @@ internal sealed class Routes : IDisposable
     private long _searchedAt;
     private Task _search = Task.CompletedTask;
     private int _tried;
+    private bool _isDisposed;
     private volatile bool _isOver;
     private long _heardAt;
     private volatile DirectConnection? _heardOver;
@@ -122,6 +123,8 @@ internal sealed class Routes : IDisposable
 
     public void Dispose()
     {
+        lock (_lock)
+            _isDisposed = true;
         foreach (var link in _direct)
             link?.Dispose();
     }
@@ -180,7 +183,10 @@ internal sealed class Routes : IDisposable
         var missing = Enumerable.Range(0, _own.Length).Where(IsMissing).ToList();
         var known = missing.Select(node => _own[node]).OfType<Route>().Select(route => route.Endpoint);
         var fresh = Enumerable.Range(0, 2 * missing.Count).Select(_ => _routes(_tried++ % Max));
-        await Task.WhenAll([.. known.Concat(fresh).Select(HandshakeAsync)]).ConfigureAwait(false);
+        // A late handshake still counts.
+        await Task.WhenAll([.. known.Concat(fresh).Select(HandshakeAsync)])
+            .WaitAsync(HandshakeMax, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         lock (_lock)
         {
             _searchedAt = _time.GetTimestamp();
@@ -202,7 +208,7 @@ internal sealed class Routes : IDisposable
     {
         try
         {
-            Learn(endpoint, await endpoint.HandshakeAsync().WaitAsync(HandshakeMax, _time).ConfigureAwait(false));
+            Learn(endpoint, await endpoint.HandshakeAsync().ConfigureAwait(false));
         }
         catch (Exception)
         {
@@ -227,6 +233,8 @@ internal sealed class Routes : IDisposable
     {
         lock (_lock)
         {
+            if (_isDisposed)
+                return;
             if (handshake.Fingerprint != _fingerprint)
                 End();
             if (_isOver || !handshake.IsOfMember())

@@ -96,7 +96,7 @@ internal sealed partial class PaxosNode
         try
         {
             return await SendAsync(node, request, cancellationToken)
-                .WaitAsync(_settings.MessageTimeout, _settings.Time, cancellationToken)
+                .WaitForAnswerAsync(_settings.MessageTimeout, _settings.Time, cancellationToken)
                 .ConfigureAwait(false);
         }
         finally

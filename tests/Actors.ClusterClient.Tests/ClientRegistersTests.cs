@@ -87,6 +87,14 @@ public sealed class ClientRegistersTests
     }
 
     [Fact]
+    public async Task A_client_whose_handshakes_are_all_slow_connects()
+    {
+        _nodes.HandshakeDelay = () => Task.Delay(TimeSpan.FromMilliseconds(700), _time);
+        var call = Registers.ProposeAsync(Key, Own, Cancel);
+        Assert.Equal(Own, (await AdvanceAsync(call)).Proposal);
+    }
+
+    [Fact]
     public async Task A_client_that_no_node_greets_says_why()
     {
         _nodes.NodeOf = _ => "n4";

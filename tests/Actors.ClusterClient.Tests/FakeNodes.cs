@@ -38,6 +38,8 @@ internal sealed class FakeNodes
     /// <summary>Nodes whose gateway answers nothing, while the other nodes reach them.</summary>
     public HashSet<string> Silent { get; } = [];
 
+    public Func<Task> HandshakeDelay { get; set; } = () => Task.CompletedTask;
+
     /// <summary>What a node that is asked to wait answers with.</summary>
     public Func<Task<Proposal?>> Waits { get; set; } = () => new TaskCompletionSource<Proposal?>().Task;
 
@@ -105,7 +107,7 @@ internal sealed class FakeNodes
                     if (method.Name == nameof(IClientEndpointGrain.HandshakeAsync))
                         return Gone.Contains(endpoint) ? Task.FromException<Handshake>(Unavailable(endpoint))
                             : Silent.Contains(endpoint) ? new TaskCompletionSource<Handshake>().Task
-                            : Task.FromResult(new Handshake(endpoint, Fingerprint, [.. _acceptors.Keys], 3, _epoch, Format));
+                            : DelayAsync(new Handshake(endpoint, Fingerprint, [.. _acceptors.Keys], 3, _epoch, Format));
                     var (fingerprint, to) = ((string)arguments[0]!, (string)arguments[1]!);
                     if (Gone.Contains(endpoint) || Gone.Contains(to))
                         return Task.FromException<BatchAnswer>(Unavailable(to));
@@ -117,6 +119,12 @@ internal sealed class FakeNodes
                 }
             }
         );
+
+    private async Task<Handshake> DelayAsync(Handshake handshake)
+    {
+        await HandshakeDelay().ConfigureAwait(false);
+        return handshake;
+    }
 
     private byte[] Process(string node, string endpoint, byte[] batch)
     {

@@ -1,3 +1,5 @@
+using Actors.Runtime;
+
 namespace Actors.ClusterClient.Relay;
 
 /// <summary>Chooses the node that relays decisions to a client: the one that did so last, or the first to answer that has not just failed.
@@ -51,7 +53,7 @@ internal sealed class RelayNodes(Func<long, Task<RelayNode?>> greet, TimeProvide
         {
             var greeting = greet(route);
             greeting.Ignore();
-            return await greeting.WaitAsync(RelaySession.Patience, time).ConfigureAwait(false);
+            return await greeting.WaitForAnswerAsync(RelaySession.Patience, time).ConfigureAwait(false);
         }
         catch (Exception)
         {

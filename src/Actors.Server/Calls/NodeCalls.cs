@@ -1,3 +1,4 @@
+using Actors.Runtime;
 using Orleans.Runtime.Messaging;
 
 namespace Actors.Server.Calls;
@@ -36,7 +37,7 @@ internal static class NodeCalls
         {
             var call = ask(abandoned.Token);
             call.Ignore();
-            return new(node, await call.WaitAsync(timeout, time, cancellationToken).ConfigureAwait(false));
+            return new(node, await call.WaitForAnswerAsync(timeout, time, cancellationToken).ConfigureAwait(false));
         }
         catch (Exception exception)
         {

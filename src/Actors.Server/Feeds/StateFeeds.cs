@@ -5,6 +5,7 @@ using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Runtime;
 using Actors.Server.Calls;
 using Actors.Server.Data;
 using Actors.Server.Declarations;
@@ -182,7 +183,7 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
         {
             var answer = nodes.At(candidate.Address).ReportAsync(feed, waited, grain);
             answer.Ignore();
-            return await answer.WaitAsync(waited is not null ? FeedLeader.WaitMax + Patience : Patience, time);
+            return await answer.WaitForAnswerAsync(waited is not null ? FeedLeader.WaitMax + Patience : Patience, time);
         }
         catch (Exception)
         {

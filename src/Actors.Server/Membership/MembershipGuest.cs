@@ -5,6 +5,7 @@ using Actors.ClusterClient;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node.Identity;
+using Actors.Runtime;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Transport;
@@ -180,7 +181,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     {
         try
         {
-            var handshake = await GreetAsync(node).WaitAsync(_options.MessageTimeout, _time, cancellationToken);
+            var handshake = await GreetAsync(node).WaitForAnswerAsync(_options.MessageTimeout, _time, cancellationToken);
             return FormatRange.Present.Refusal(handshake.Format) is { } refusal ? throw new ClusteringException(refusal) : null;
         }
         catch (HttpRequestException exception) when (exception.StatusCode == HttpStatusCode.Conflict)

@@ -65,8 +65,8 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
     public async Task<ClusterStatus> AskNodesAsync(CancellationToken cancellationToken)
     {
         var status = await SurveyAsync(cancellationToken);
-        // Under overload, one pause of a process outlasts a message's timeout. Such a cluster is busy, and has not lost its quorum.
-        if (!status.Decides && problems.IsMember && status.Nodes.Any(node => node.State == NodeState.Refusing))
+        // Under overload, one pause of a process outlasts a message's timeout. Such a node is busy, and still votes.
+        if (problems.IsMember && status.Nodes.Any(node => node.State == NodeState.Refusing))
             status = await SurveyAsync(cancellationToken);
         var order = status.Decides ? await ReadOrderAsync(status.Format, cancellationToken) : node.Hold.Known;
         var timeline = status.Decides ? await node.OwnBackups.Timeline.GlanceAsync() : node.OwnBackups.Timeline.Last;

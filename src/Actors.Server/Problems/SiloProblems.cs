@@ -1,5 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Operations;
+using Actors.Runtime;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Problems;
@@ -61,7 +62,7 @@ internal sealed partial class SiloProblems
             // A source that hangs gets no second call, so it holds one thread at most.
             if (source.Call is not { IsCompleted: false })
                 source.Call = Task.Run(() => CallAsync(source.Part));
-            var found = await source.Call.WaitAsync(_patience * 1.5, _time);
+            var found = await source.Call.WaitForAnswerAsync(_patience * 1.5, _time);
             source.Seen = found
                 .DistinctBy(KeyOf)
                 .ToDictionary(KeyOf, finding => finding.Since ?? source.Seen.GetValueOrDefault(KeyOf(finding), now));

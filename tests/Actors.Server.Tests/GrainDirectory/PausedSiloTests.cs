@@ -1,6 +1,9 @@
 namespace Actors.Server.Tests;
 
 /// <summary>Three real processes, one of which stands still for longer than its lease, as a virtual machine that is moved may.</summary>
+/// <remarks>Beside their starts, a garbage collection of this process takes seconds, and the silos of other tests miss probes.</remarks>
+[Collection(nameof(PausedSiloTests))]
+[CollectionDefinition(nameof(PausedSiloTests), DisableParallelization = true)]
 public sealed class PausedSiloTests
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];

@@ -1,3 +1,4 @@
+using Actors.Runtime;
 using Actors.Server.Declarations;
 using Microsoft.Extensions.Logging;
 using Orleans.Core.Internal;
@@ -23,7 +24,7 @@ internal sealed partial class ActiveGrains(
     {
         try
         {
-            return await AskAsync(id.ToString()).WaitAsync(Patience, time);
+            return await AskAsync(id.ToString()).WaitForAnswerAsync(Patience, time);
         }
         catch (Exception exception)
         {
