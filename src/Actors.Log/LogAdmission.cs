@@ -10,12 +10,12 @@ internal sealed class LogAdmission(AdmissionGate? gate, string log, CallTime tim
 {
     private readonly AdmissionLane _lane = new(gate, time, $"Log '{log}'");
 
-    /// <summary>Makes an append when its turn has come.</summary>
+    /// <summary>Waits for the turn of an append.</summary>
     /// <param name="id">The caller's id; null if the append draws one in its turn. An id expires as the log moves on, so a caller's id
     /// cannot wait behind a long line.</param>
-    /// <exception cref="RegisterException">The append was not admitted, or its time is over.</exception>
-    public Task<T> AppendAsync<T>(EntryId? id, int bytes, Func<CancellationToken, Task<T>> append, CancellationToken cancellationToken) =>
+    /// <exception cref="RegisterException">The append was not admitted.</exception>
+    public ValueTask<AdmissionTurn> EnterAsync(EntryId? id, int bytes, CancellationToken cancellationToken) =>
         id is not null && _lane.Flow.Waiting.Bytes is >= LogDriver.WaitingSizeMax and var waiting
-            ? Task.FromException<T>(new LogFullException(log, waiting))
-            : _lane.RunAsync(bytes, append, cancellationToken);
+            ? throw new LogFullException(log, waiting)
+            : _lane.EnterAsync(bytes, finishesWork: false, cancellationToken);
 }

@@ -135,12 +135,12 @@ internal sealed class LogDriver : IAsyncDisposable
     /// <summary>Completes when the turn of the entry has come. If a caller stops waiting, its entry is withdrawn, unless it is under way or
     /// another caller waits for it.</summary>
     /// <exception cref="LogFullException">Too many entries wait.</exception>
-    public async Task<AppliedEntry> AppendAsync(EntryId id, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
+    public Task<AppliedEntry> AppendAsync(EntryId id, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
         _peer.OnOwn();
         var turn = Queue(new LogEntry(id, payload));
         Pump();
-        return await TurnAsync(id, turn, cancellationToken).ConfigureAwait(false);
+        return TurnAsync(id, turn, cancellationToken);
     }
 
     /// <summary>Completes when all slots below <paramref name="next"/> are applied.</summary>

@@ -23,7 +23,7 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
 
     public Task<long> AppendAsync(T entry, CancellationToken cancellationToken) => AdmitAsync(entry, null, cancellationToken);
 
-    private async Task<long> AdmitAsync(T entry, EntryId? id, CancellationToken cancellationToken)
+    private async Task<long> AdmitAsync(T entry, EntryId? given, CancellationToken cancellationToken)
     {
         var payload = JsonSerializer.SerializeToUtf8Bytes(entry, json);
         if (payload.Length > SlotBatch.BytesMax)
@@ -32,23 +32,27 @@ internal sealed class ReplicatedLog<T>(IRegisters registers, string name, LogOpt
                 nameof(entry)
             );
         await ClusterRoom.RequireAsync(registers).ConfigureAwait(false);
-        return await _admission
-            .AppendAsync(id, payload.Length, token => SendAsync(payload, id, token), cancellationToken)
-            .ConfigureAwait(false);
+        using var turn = await _admission.EnterAsync(given, payload.Length, cancellationToken).ConfigureAwait(false);
+        try
+        {
+            var driver = await DriverAsync(turn.Token).ConfigureAwait(false);
+            var id = given ?? new(Guid.NewGuid(), driver.Next);
+            return SlotOf(id, await driver.AppendAsync(id, payload, turn.Token).ConfigureAwait(false));
+        }
+        catch (Exception failure)
+        {
+            turn.OnFailure(failure);
+            throw;
+        }
     }
 
-    private async Task<long> SendAsync(byte[] payload, EntryId? given, CancellationToken cancellationToken)
-    {
-        var driver = await DriverAsync(cancellationToken).ConfigureAwait(false);
-        var id = given ?? new(Guid.NewGuid(), driver.Next);
-        var applied = await driver.AppendAsync(id, payload, cancellationToken).ConfigureAwait(false);
-        return applied.Admission != Admission.Expired
+    private long SlotOf(EntryId id, AppliedEntry applied) =>
+        applied.Admission != Admission.Expired
             ? applied.FirstSlot
             : throw new UnknownOutcomeException(
                 $"Log '{name}': entry {id.Value} has been tried since slot {id.Since}, and now is slot {applied.FirstSlot}: this attempt "
                     + "had no effect, and the outcome of earlier attempts is no longer known. Read the log from there on."
             );
-    }
 
     public async IAsyncEnumerable<LogSlot<T>> ReadAsync(long from, long to, [EnumeratorCancellation] CancellationToken cancellationToken)
     {

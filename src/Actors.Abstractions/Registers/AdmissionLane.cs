@@ -14,8 +14,24 @@ internal sealed class AdmissionLane(AdmissionGate? gate, CallTime time, string s
     /// <param name="call">Its token is cancelled by the caller, or when the time that the wait has left is over.</param>
     /// <param name="finishesWork">Whether the call goes first.</param>
     /// <exception cref="RegisterException">The call was not admitted, or its time is over.</exception>
-    public Task RunAsync(int bytes, Func<CancellationToken, Task> call, bool finishesWork, CancellationToken cancellationToken = default) =>
-        gate is null ? call(cancellationToken) : AdmitAsync(new(gate, Flow, bytes, time.WaitMax, finishesWork), call, cancellationToken);
+    public async Task RunAsync(
+        int bytes,
+        Func<CancellationToken, Task> call,
+        bool finishesWork,
+        CancellationToken cancellationToken = default
+    )
+    {
+        using var turn = await EnterAsync(bytes, finishesWork, cancellationToken).ConfigureAwait(false);
+        try
+        {
+            await call(turn.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            turn.OnFailure(failure);
+            throw;
+        }
+    }
 
     /// <inheritdoc cref="RunAsync(int, Func{CancellationToken, Task}, bool, CancellationToken)"/>
     public async Task<T> RunAsync<T>(int bytes, Func<CancellationToken, Task<T>> call, CancellationToken cancellationToken = default)
@@ -25,47 +41,36 @@ internal sealed class AdmissionLane(AdmissionGate? gate, CallTime time, string s
         return admitted!.Result;
     }
 
+    /// <summary>Waits for the turn of a call. Appends make the call themselves: they are so cheap that each further await shows.</summary>
+    /// <exception cref="RegisterException">The call was not admitted.</exception>
+    public ValueTask<AdmissionTurn> EnterAsync(int bytes, bool finishesWork, CancellationToken cancellationToken)
+    {
+        if (gate is null)
+            return new(new AdmissionTurn(null, null, cancellationToken));
+        var ticket = new AdmissionGate.Ticket(gate, Flow, bytes, time.WaitMax, finishesWork);
+        return gate.TryEnter(ticket) ? new(new AdmissionTurn(ticket, null, cancellationToken)) : WaitAsync(ticket, cancellationToken);
+    }
+
     /// <summary>The error of a call that was not admitted.</summary>
     public RegisterException Refusal(bool isOverloaded) =>
         isOverloaded
             ? UnknownOutcomeException.Overloaded(subject)
             : new NoQuorumException($"{subject}: too few nodes answer, so this attempt was not sent.", "Retry when more nodes are up.");
 
-    private async Task AdmitAsync(AdmissionGate.Ticket ticket, Func<CancellationToken, Task> call, CancellationToken token)
+    private async ValueTask<AdmissionTurn> WaitAsync(AdmissionGate.Ticket ticket, CancellationToken token)
     {
-        using var place = ticket;
-        if (!gate!.TryEnter(ticket) && await gate.WaitAsync(ticket, token).ConfigureAwait(false) is { } refusal)
-            throw Refusal(refusal.IsOverloaded);
         try
         {
+            if (await gate!.WaitAsync(ticket, token).ConfigureAwait(false) is { } refusal)
+                throw Refusal(refusal.IsOverloaded);
             // Each part of a large value has the timeout to itself.
             var isShort = time.LeftOf(ticket) < time.Timeout && ticket.Steps == 1;
-            await (isShort ? WithinAsync(time.LeftOf(ticket), call, token) : call(token)).ConfigureAwait(false);
+            return new(ticket, isShort ? new(subject, time.LeftOf(ticket), gate.Time, token) : null, token);
         }
-        catch (Exception failure) when (failure is RegisterException or OperationCanceledException)
+        catch
         {
-            ticket.IsAnswered = false;
-            if (failure is NoQuorumException)
-                ticket.OnNoQuorum();
+            ticket.Dispose();
             throw;
-        }
-    }
-
-    private async Task WithinAsync(TimeSpan left, Func<CancellationToken, Task> call, CancellationToken token)
-    {
-        using var deadline = new CancellationTokenSource(left, gate!.Time);
-        using var link = token.Register(deadline.Cancel);
-        try
-        {
-            await call(deadline.Token).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException ended) when (deadline.IsCancellationRequested && !token.IsCancellationRequested)
-        {
-            throw new UnknownOutcomeException(
-                $"{subject}: the call has waited for its turn, and then got no answer before its deadline.",
-                "A write may still take effect.",
-                ended
-            );
         }
     }
 }

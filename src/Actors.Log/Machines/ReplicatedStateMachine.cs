@@ -155,11 +155,18 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
                 $"A command has at most {SlotBatch.BytesMax} bytes of JSON; this one has {payload.Length}.",
                 nameof(command)
             );
-        return await (
-            HasLeases
-                ? SendAsync(payload, id, cancellationToken)
-                : _commands.AppendAsync(id, payload.Length, token => SendAsync(payload, id, token), cancellationToken)
-        ).ConfigureAwait(false);
+        if (HasLeases)
+            return await SendAsync(payload, id, cancellationToken).ConfigureAwait(false);
+        using var turn = await _commands.EnterAsync(id, payload.Length, cancellationToken).ConfigureAwait(false);
+        try
+        {
+            return await SendAsync(payload, id, turn.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            turn.OnFailure(failure);
+            throw;
+        }
     }
 
     private async Task<TResult> SendAsync(byte[] payload, EntryId? given, CancellationToken cancellationToken)

@@ -67,10 +67,21 @@ internal sealed class QueueLog : IAsyncDisposable
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     public Task AppendAsync(EntryId id, ReadOnlyMemory<byte> entry) => AdmitAsync(id, entry);
 
-    private Task<AppliedEntry> AdmitAsync(EntryId? id, ReadOnlyMemory<byte> entry) =>
-        _admission.AppendAsync(id, entry.Length, deadline => SendAsync(id, entry, deadline), CancellationToken.None);
+    private async Task AdmitAsync(EntryId? id, ReadOnlyMemory<byte> entry)
+    {
+        using var turn = await _admission.EnterAsync(id, entry.Length, CancellationToken.None).ConfigureAwait(false);
+        try
+        {
+            await SendAsync(id, entry, turn.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            turn.OnFailure(failure);
+            throw;
+        }
+    }
 
-    private async Task<AppliedEntry> SendAsync(EntryId? given, ReadOnlyMemory<byte> entry, CancellationToken deadline)
+    private async Task SendAsync(EntryId? given, ReadOnlyMemory<byte> entry, CancellationToken deadline)
     {
         var id = given ?? new(Guid.NewGuid(), await NextAsync(deadline).ConfigureAwait(false));
         AppliedEntry applied;
@@ -87,7 +98,6 @@ internal sealed class QueueLog : IAsyncDisposable
                 $"Queue '{_slots.Name}': an event was retried for so long that the outcome of its earlier attempts is no longer known. If "
                     + "you send it again, subscribers may get it twice."
             );
-        return applied;
 
         async Task<AppliedEntry> AskAsync(CancellationToken token) =>
             await (await DriverAsync(token).ConfigureAwait(false)).AppendAsync(id, entry, token).ConfigureAwait(false);
