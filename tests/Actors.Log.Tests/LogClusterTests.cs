@@ -3,11 +3,13 @@ using Actors.Infrastructure;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
+using static Actors.Log.Tests.WithSilos;
 
 namespace Actors.Log.Tests;
 
 /// <summary>A log on real silos, from their nodes and from a client, while nodes come and go.</summary>
 /// <param name="fixture">For tests that break nothing.</param>
+[Collection<WithSilos>]
 public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<ClusterFixture>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -86,6 +88,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         using var client = await cluster.ConnectAsync();
         var registers = new ClientRegisters(client.Services.GetRequiredService<IClusterClient>());
         await using var reader = registers.Log<string>("orders");
+        await RepeatAsync(() => reader.LengthAsync(Token));
         var tail = TailAsync(reader, 240);
         await using var writer = registers.Log<string>("orders");
         var done = 0;
@@ -116,7 +119,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
             var before = Volatile.Read(ref done);
             await cluster.StopAsync(victim, abruptly: true);
             while (Volatile.Read(ref done) < before + 20 && !appends.IsCompleted)
-                await Task.Yield();
+                await Task.Delay(1, Token);
             await cluster.StartAsync(victim);
         }
         await appends;
@@ -139,7 +142,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         for (var i = 0; i < 20; i++)
             await log.AppendAsync($"{i}", Token);
         var slots = new LogSlots(cluster.Registers("n2"), "orders");
-        await slots.TrimAsync(15, Token);
+        await Eventually.IsAsync("all nodes confirm the trim", async () => await slots.TrimAsync(15, Token) == cluster.Nodes.Count);
         foreach (var disk in cluster.Disks.Values)
             Assert.All(disk.Durable.Keys.Where(key => SlotKey.TryParse(key, out _)), key =>
                 Assert.True(string.CompareOrdinal(key.Value, slots.Key(15).Value) >= 0)
@@ -168,21 +171,5 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
                 break;
         }
         return seen;
-    }
-
-    /// <summary>As a caller does who was told "no quorum" or "unknown outcome", or lost the node.</summary>
-    private static async Task<T> RepeatAsync<T>(Func<Task<T>> call)
-    {
-        while (true)
-        {
-            try
-            {
-                return await call();
-            }
-            catch (Exception exception) when (exception is RegisterException or OrleansException or TimeoutException)
-            {
-                Token.ThrowIfCancellationRequested();
-            }
-        }
     }
 }

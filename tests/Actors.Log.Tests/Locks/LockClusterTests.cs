@@ -5,6 +5,7 @@ using Actors.Simulation.Worlds;
 namespace Actors.Log.Tests;
 
 /// <summary>Locks on real silos.</summary>
+[Collection<WithSilos>]
 public sealed class LockClusterTests
 {
     private static readonly TimeSpan Lease = TimeSpan.FromHours(1);

@@ -2,10 +2,12 @@ using Actors.ClusterClient;
 using Actors.Log.KeyValues;
 using Actors.Log.Machines;
 using Microsoft.Extensions.DependencyInjection;
+using static Actors.Log.Tests.WithSilos;
 
 namespace Actors.Log.Tests;
 
 /// <summary>A counter driven from all sides while nodes are killed and come back, with snapshots and trimming on the way.</summary>
+[Collection<WithSilos>]
 public sealed class StateMachineClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -37,7 +39,17 @@ public sealed class StateMachineClusterTests
         await using KeyValueMap watched = new(registers, options: Maps.Options),
             written = new(cluster.Registers("n1"), options: Maps.Options);
         await RepeatAsync(() => written.TransactAsync(_ => { }, cancellationToken: Token));
-        var watch = watched.WatchAsync("", after: 0, Token).UntilAsync(change => change.Key == "end");
+        await RepeatAsync(() => watched.GetAsync("begin", Token));
+        var watching = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var watch = watched
+            .WatchAsync("", after: 0, Token)
+            .UntilAsync(change =>
+            {
+                watching.TrySetResult();
+                return change.Key == "end";
+            });
+        await RepeatAsync(() => written.SetAsync("begin", [1], cancellationToken: Token));
+        await await Task.WhenAny(watching.Task, watch);
 
         var increments = Task.WhenAll(IncrementAsync(remote), IncrementAsync(remote), IncrementAsync(local), IncrementAsync(local));
         foreach (var victim in new[] { "n2", "n3", "n2" })
@@ -45,7 +57,7 @@ public sealed class StateMachineClusterTests
             var before = Volatile.Read(ref done);
             await cluster.StopAsync(victim, abruptly: true);
             while (Volatile.Read(ref done) < before + 40 && !increments.IsCompleted)
-                await Task.Yield();
+                await Task.Delay(1, Token);
             for (var i = 0; i < 10; i++)
             {
                 var id = await RepeatAsync(() => written.NewIdAsync(null, Token));
@@ -56,7 +68,7 @@ public sealed class StateMachineClusterTests
         await RepeatAsync(() => written.SetAsync("end", [1], cancellationToken: Token));
         var changes = await watch;
         Assert.Equal(Enumerable.Range(1, changes.Count).Select(version => (long)version), changes.Select(change => change.Version));
-        Assert.InRange(changes.Count, 31, 40);
+        Assert.InRange(changes.Count, 32, 41);
         var sums = await increments;
         Assert.All(sums, own => Assert.Equal(own.Order(), own));
         Assert.Equal(Enumerable.Range(1, 4 * each).Select(sum => (long)sum), sums.SelectMany(own => own).Order());
@@ -69,19 +81,4 @@ public sealed class StateMachineClusterTests
 
     private static ReplicatedStateMachine<long, int, long> Counter(IRegisters registers) =>
         new(registers, "counter", 0, (sum, add) => (sum + add, sum + add), new StateMachineOptions { SnapshotDistance = 32 });
-
-    private static async Task<T> RepeatAsync<T>(Func<Task<T>> call)
-    {
-        while (true)
-        {
-            try
-            {
-                return await call();
-            }
-            catch (Exception exception) when (exception is RegisterException or OrleansException or TimeoutException)
-            {
-                Token.ThrowIfCancellationRequested();
-            }
-        }
-    }
 }

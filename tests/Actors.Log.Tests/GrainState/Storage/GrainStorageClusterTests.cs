@@ -1,8 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
+using static Actors.Log.Tests.WithSilos;
 
 namespace Actors.Log.Tests;
 
 /// <summary>A grain whose state outlives the node that it was on.</summary>
+[Collection<WithSilos>]
 public sealed class GrainStorageClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -15,34 +17,31 @@ public sealed class GrainStorageClusterTests
         var grains = client.Services.GetRequiredService<IClusterClient>();
         var (acknowledged, attempts) = (new int[5], new int[5]);
         var done = 0;
+        Task<long> AddAsync(int number, int amount) =>
+            grains.GetGrain<ISumGrain>($"{number}").AddAsync(amount).WaitAsync(TimeSpan.FromSeconds(5), Token);
+
         async Task IncrementAsync(int number)
         {
             for (var i = 0; i < 20; i++)
-                while (true)
+            {
+                // A call that fails may have added too.
+                var sum = await RepeatAsync(() =>
                 {
                     attempts[number]++;
-                    try
-                    {
-                        var sum = await grains.GetGrain<ISumGrain>($"{number}").AddAsync(1).WaitAsync(TimeSpan.FromSeconds(5), Token);
-                        Assert.InRange(sum, ++acknowledged[number], attempts[number]);
-                        Interlocked.Increment(ref done);
-                        break;
-                    }
-                    catch (Exception exception) when (exception is OrleansException or TimeoutException or RegisterException)
-                    {
-                        // The node is gone, or two activations met: whether it was added is unknown.
-                        Token.ThrowIfCancellationRequested();
-                    }
-                }
+                    return AddAsync(number, 1);
+                });
+                Assert.InRange(sum, ++acknowledged[number], attempts[number]);
+                Interlocked.Increment(ref done);
+            }
         }
 
         var increments = Task.WhenAll(Enumerable.Range(0, 5).Select(IncrementAsync));
         while (Volatile.Read(ref done) < 25 && !increments.IsFaulted)
-            await Task.Yield();
+            await Task.Delay(1, Token);
         await cluster.StopAsync("n2", abruptly: true);
         await increments;
         for (var number = 0; number < 5; number++)
-            Assert.InRange(await grains.GetGrain<ISumGrain>($"{number}").AddAsync(0), acknowledged[number], attempts[number]);
+            Assert.InRange(await RepeatAsync(() => AddAsync(number, 0)), acknowledged[number], attempts[number]);
     }
 
     [Theory(Timeout = Hang.AfterMs)]
