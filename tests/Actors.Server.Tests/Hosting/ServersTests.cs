@@ -119,10 +119,8 @@ public sealed class ServersTests
     private static async Task LacksOnlyBackupAsync(Layout layout) =>
         Assert.Equal("backup-missing", Assert.Single((await layout.Get<IClusterOperator>("n1").GetCompleteStatusAsync()).Problems).Name);
 
-    private static Task CompactAsync(Layout layout) =>
-        Eventually.IsAsync("no node misses the sweep", async () =>
-            (await layout.Get<IClusterOperator>("n3").CompactAsync(null, Token)).Problem is null
-        );
+    private static async Task CompactAsync(Layout layout) =>
+        Assert.Null((await layout.Get<IClusterOperator>("n3").CompactAsync(null, Token)).Problem);
 
     private static Task<List<StoredState>> ListAsync(ISiloData data, string type) =>
         data.ListAllStatesAsync(type, pageSize: 10, withBytes: true);
