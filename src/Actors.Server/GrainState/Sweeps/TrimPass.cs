@@ -39,6 +39,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
         _trimmed,
         _liveBytes;
     private string? _namesStayBecause;
+    private Exception? _repairFailure;
 
     /// <summary>The most states that wait in memory. If there are more, their part of the stores is read again.</summary>
     public int WaitingMax { get; init; } = 100_000;
@@ -71,6 +72,8 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             {
                 if (pass.IsUrgent && _missed.Count == 0 && log.Undecided is { } vote)
                     undecided.Add(vote);
+                if (undecided.Count == ClearedMax)
+                    await HandOverAsync(isLast: false);
                 _liveBytes += log.Bytes;
                 Remember(log);
                 continue;
@@ -86,7 +89,7 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             await TrimStatesAsync(from log in cleared where log.HasOldSlots select (log.Name, log.Needed));
             try
             {
-                var failed = isLast ? await FindFailedAsync(undecided) : [];
+                var failed = isLast || undecided.Count == ClearedMax ? await FindFailedAsync(TakeUndecided()) : [];
                 if (collector is not null)
                     _namesStayBecause = await collector([.. cleared.Select(log => log.Cleared!), .. failed], isLast, pass.Token)
                         ?? _namesStayBecause;
@@ -97,6 +100,13 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
                 pass.Fail(exception.Message, exception);
             }
             cleared.Clear();
+        }
+
+        ClearedLog[] TakeUndecided()
+        {
+            ClearedLog[] taken = [.. undecided];
+            undecided.Clear();
+            return taken;
         }
     }
 
@@ -152,9 +162,16 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     {
         foreach (var some in states.Chunk(RepairedMax))
         {
-            // After a failure, the refused trim is reported.
-            if (Repair is not null)
-                await Repair.RepairAsync(some.Select(each => each.Log), pass.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            try
+            {
+                if (Repair is not null)
+                    await Repair.RepairAsync(some.Select(each => each.Log), pass.Token);
+            }
+            catch (Exception exception) when (!pass.Token.IsCancellationRequested)
+            {
+                // It matters only if a node then refuses its trim.
+                _repairFailure = exception;
+            }
             await pass.ForEachAsync(some, each => TrimStateAsync(each.Log, each.Needed));
         }
     }
@@ -193,7 +210,11 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
     private void OnTrimmed(int nodes)
     {
         if (nodes < host.Nodes.Count - _missed.Count)
-            pass.Fail($"Only {nodes} of {host.Nodes.Count} nodes have answered a trim.");
+            pass.Fail(
+                $"Only {nodes} of {host.Nodes.Count} nodes have answered a trim."
+                    + (_repairFailure is { } failure ? $" The repair before it has failed: {failure.Message}" : ""),
+                _repairFailure
+            );
         else
             Interlocked.Increment(ref _trimmed);
     }
