@@ -43,6 +43,7 @@ internal static class DamageMark
         if (place is not "" && !place.StartsWith(FilePrefix, StringComparison.Ordinal))
         {
             database.Read(new RegisterKey(place));
+            database.ReadOwn(new RegisterKey(place));
             // Up to 0.6, the damage may begin after the key.
             database.ReadPage(new RegisterKey(place), StoreVerification.PageBytes);
         }

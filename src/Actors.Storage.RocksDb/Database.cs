@@ -76,7 +76,7 @@ internal sealed partial class Database : IDisposable
 
     /// <summary>A record, which may not exist.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>
-    public PinnedRecord Get(ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
+    public PinnedRecord Get(scoped ReadOnlySpan<byte> key, ColumnFamily family, Snapshot? frozen = null)
     {
         nint error = 0;
         var found = rocksdb_get_pinned_cf(_handle, frozen?.Reading ?? _reading, family.Handle, key, key.Length, ref error);
@@ -85,7 +85,7 @@ internal sealed partial class Database : IDisposable
     }
 
     /// <summary>Like <see cref="Get"/> for a register, but false if that would read a file, or fail.</summary>
-    public bool TryGetCached(ReadOnlySpan<byte> key, out PinnedRecord record)
+    public bool TryGetCached(scoped ReadOnlySpan<byte> key, out PinnedRecord record)
     {
         nint error = 0;
         record = new(rocksdb_get_pinned_cf(_handle, _cached, Registers.Handle, key, key.Length, ref error));

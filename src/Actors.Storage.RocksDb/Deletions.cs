@@ -6,6 +6,8 @@ internal sealed record KeyRange(byte[] First, byte[] Last)
     /// <summary>No key is empty, and UTF-8 has no byte 255.</summary>
     public static readonly KeyRange All = new([0], [byte.MaxValue]);
 
+    public bool Contains(ReadOnlySpan<byte> key) => key.SequenceCompareTo(First) >= 0 && key.SequenceCompareTo(Last) <= 0;
+
     /// <summary>The least range with the keys of both.</summary>
     public KeyRange And(KeyRange? other) =>
         other is null

@@ -2,17 +2,28 @@ using static Actors.Storage.RocksDb.Native;
 
 namespace Actors.Storage.RocksDb;
 
-/// <summary>A record in RocksDB's memory, until it is disposed of.</summary>
-/// <param name="handle">0 if there is no such record.</param>
-internal readonly ref struct PinnedRecord(nint handle)
+/// <summary>A record in RocksDB's memory, until it is disposed of; or a copy of one.</summary>
+internal readonly ref struct PinnedRecord
 {
-    public bool Exists => handle != 0;
+    private readonly nint _handle;
 
-    public unsafe ReadOnlySpan<byte> Bytes => new((void*)rocksdb_pinnableslice_value(handle, out var length), (int)length);
+    /// <param name="handle">0 if there is no such record.</param>
+    public unsafe PinnedRecord(nint handle)
+    {
+        _handle = handle;
+        if (handle != 0)
+            Bytes = new((void*)rocksdb_pinnableslice_value(handle, out var length), (int)length);
+    }
+
+    public PinnedRecord(ReadOnlySpan<byte> copy) => Bytes = copy;
+
+    public bool Exists => _handle != 0 || !Bytes.IsEmpty;
+
+    public ReadOnlySpan<byte> Bytes { get; }
 
     public void Dispose()
     {
-        if (Exists)
-            rocksdb_pinnableslice_destroy(handle);
+        if (_handle != 0)
+            rocksdb_pinnableslice_destroy(_handle);
     }
 }

@@ -4,7 +4,7 @@ using static Actors.Storage.RocksDb.Native;
 namespace Actors.Storage.RocksDb;
 
 /// <summary>Goes through the records of a family in the order of their keys.</summary>
-internal sealed class RecordIterator : IDisposable
+internal sealed class RecordIterator : IRecordIterator, IDisposable
 {
     private readonly nint _options = rocksdb_readoptions_create();
     private readonly nint _first,

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Text;
-using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 
 namespace Actors.Storage.RocksDb;
@@ -17,22 +16,12 @@ internal static class RegisterRecord
         return SealedRecord.Seal(key, buffer);
     }
 
-    /// <exception cref="StoreException">The record is damaged or has an unknown format.</exception>
-    internal static AcceptorState Read(ReadOnlySpan<byte> key, ReadOnlySpan<byte> record, string directory)
+    /// <summary>Decodes the content of a record.</summary>
+    /// <exception cref="InvalidDataException">The content is damaged.</exception>
+    internal static AcceptorState ReadState(ReadOnlySpan<byte> content)
     {
-        try
-        {
-            var input = new WireReader(SealedRecord.Unseal(key, record));
-            var state = PaxosCodec.ReadState(ref input);
-            return input.AtEnd ? state : throw new InvalidDataException("The record is longer than its content.");
-        }
-        catch (Exception exception) when (exception is InvalidDataException or ArgumentException)
-        {
-            throw new StoreException(
-                $"Register '{Encoding.UTF8.GetString(key)}' is damaged in the store at '{directory}': {exception.Message} "
-                    + $"Nothing may be answered for it. {StoreAdvice.Damaged}",
-                exception
-            );
-        }
+        var input = new WireReader(content);
+        var state = PaxosCodec.ReadState(ref input);
+        return input.AtEnd ? state : throw new InvalidDataException("The record is longer than its content.");
     }
 }

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
@@ -24,11 +23,12 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     private readonly ReaderWriterLockSlim _gate = new();
     private readonly StoreDirectory _directory;
     private readonly RocksDbStoreOptions _options;
-    private readonly ArrayBufferWriter<byte> _record = new(512);
+    private readonly RegisterBatch.Buffers _buffers = new();
     private readonly ReopenBackoff _backoff = new();
     private StoreMeta _meta;
     private RegisterDatabase? _database;
     private SlotSweep? _sweep;
+    private RowConversion? _conversion;
     private volatile StoreVerification _verification;
     private volatile StoreCompaction _compaction;
     private volatile Exception? _failure;
@@ -58,6 +58,9 @@ public sealed class RocksDbRegisterStore : IRegisterStore
 
     /// <summary>Completes when all slots forgotten so far are deleted and their space is freed.</summary>
     internal Task Sweeping => _sweep!.Running;
+
+    /// <summary>Completes when the states of earlier releases have their rows, or the store has closed.</summary>
+    internal Task Converting => _conversion?.Running ?? Task.CompletedTask;
 
     /// <summary>Scrubs the store. Each opening has its own.</summary>
     internal StoreVerification Verification => _verification;
@@ -160,98 +163,77 @@ public sealed class RocksDbRegisterStore : IRegisterStore
 
     /// <inheritdoc/>
     public void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable) =>
-        WriteBatch(batch, durable, counts: durable, []);
+        Commit(batch, durable, counts: durable);
 
     /// <inheritdoc/>
-    public void Note(RegisterKey key, AcceptorState state) => WriteBatch([new(key, state)], durable: true, counts: false, []);
+    public void Note(RegisterKey key, AcceptorState state) => Commit([new(key, state)], durable: true, counts: false);
 
     void IRegisterStore.WriteAndTrim(
         IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch,
         bool durable,
         IReadOnlyCollection<SlotKey> floors
-    )
-    {
-        var trims = new List<(SlotKey First, SlotKey Below)>(floors.Count);
-        foreach (var below in floors)
-            if (FloorOf(below) is var first && below.Slot > first.Slot)
-                trims.Add((first, below));
-        if (batch.Count + trims.Count > 0)
-            WriteBatch(batch, durable, counts: durable, trims);
-    }
-
-    private void WriteBatch(
-        IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch,
-        bool durable,
-        bool counts,
-        List<(SlotKey First, SlotKey Below)> trims
-    )
-    {
-        ArgumentNullException.ThrowIfNull(batch);
-        Change(database =>
+    ) => Commit(batch, durable, counts: durable, changes =>
         {
-            using var writes = new WriteBatch();
-            Dictionary<string, long>? floors = null;
-            foreach (var (first, below) in trims)
-                if (_sweep!.TryDeleteAtOnce(first, below, writes))
-                {
-                    Put(writes, below.FloorKey, TrimmedSlot.FloorState(below));
-                    (floors ??= [])[below.Log] = below.Slot;
-                }
-            foreach (var (key, state) in batch)
-                // The trims delete only what is stored already.
-                if (floors is null || !SlotKey.IsBelow(floors, key))
-                    Put(writes, key, state);
-            if (writes.Count > 0 || durable)
-                Commit(database, writes, durable, counts);
-            foreach (var (first, below) in trims)
-                if (floors?.ContainsKey(below.Log) != true)
-                {
-                    using var floor = new WriteBatch();
-                    Put(floor, below.FloorKey, TrimmedSlot.FloorState(below));
-                    _sweep!.Raise(first, below, floor);
-                }
-            return Sequence;
+            foreach (var below in floors)
+                changes.Trim(below);
         });
-    }
-
-    /// <returns>The sequence afterwards.</returns>
-    private long Commit(RegisterDatabase database, WriteBatch writes, bool durable, bool counts)
-    {
-        if (counts)
-            writes.Put(StoreSequence.Key, StoreSequence.ToRecord(Sequence + 1, _record), database.Meta);
-        database.Write(writes, durable);
-        return counts ? ++Sequence : Sequence;
-    }
 
     /// <inheritdoc/>
-    public void Trim(SlotKey below) => ((IRegisterStore)this).WriteAndTrim([], durable: false, [below]);
+    public void Trim(SlotKey below) => Commit([], durable: false, counts: false, changes => changes.Trim(below));
 
     bool IRegisterStore.CanPurge => true;
 
     void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>
-        Change(database =>
+        Commit(records, durable: true, counts: true, changes =>
         {
-            using var writes = new WriteBatch();
             foreach (var log in logs)
-            {
-                _sweep!.Cancel(log, writes);
-                database.DeleteLog(writes, log);
-            }
-            foreach (var (key, state) in records)
-                Put(writes, key, state);
-            return Commit(database, writes, durable: true, counts: true);
+                changes.Purge(log);
         });
 
     void IRegisterStore.Delete(IReadOnlyList<RegisterKey> keys, KeyValuePair<RegisterKey, AcceptorState> record) =>
-        Change(database =>
+        Commit([record], durable: false, counts: false, changes =>
         {
-            using var writes = new WriteBatch();
             // The earlier record too, so that compactions remove it from the files: it names a key, which may have a grain's id.
             foreach (var key in keys.Append(record.Key))
-                writes.Delete(Encoding.UTF8.GetBytes(key.Value));
-            Put(writes, record.Key, record.Value);
-            return Commit(database, writes, durable: false, counts: false);
+                changes.Delete(key);
         });
+
+    void IRegisterStore.UseRows()
+    {
+        if (!_meta.HasRows)
+            Change(database =>
+            {
+                database.WriteMeta(_meta with { HasRows = true });
+                (_meta, database.HasRows) = (_meta with { HasRows = true }, true);
+                return _conversion = new RowConversion(database, _sweep!);
+            });
+    }
+
+    /// <param name="registers">What to write.</param>
+    /// <param name="durable">Whether to sync it.</param>
+    /// <param name="counts">Whether the write raises <see cref="Sequence"/>.</param>
+    /// <param name="delete">Adds what the write deletes first.</param>
+    private void Commit(
+        IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> registers,
+        bool durable,
+        bool counts,
+        Action<RegisterBatch>? delete = null
+    )
+    {
+        ArgumentNullException.ThrowIfNull(registers, "batch");
+        Change(database =>
+        {
+            using var alone = database.Changing.EnterScope();
+            using var batch = new RegisterBatch(database, _sweep!, _buffers);
+            delete?.Invoke(batch);
+            foreach (var (key, state) in registers)
+                batch.Put(key, state);
+            if (counts)
+                batch.Records.Put(StoreSequence.Key, StoreSequence.ToRecord(Sequence + 1, _buffers.Record), database.Meta);
+            batch.Write(durable);
+            return counts ? ++Sequence : Sequence;
+        });
+    }
 
     /// <inheritdoc/>
     public long RaiseIncarnation() =>
@@ -315,14 +297,6 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         }
     }
 
-    private SlotKey FloorOf(SlotKey log) => new(log.Log, TrimmedSlot.FloorOf(Read(log.FloorKey)));
-
-    private void Put(WriteBatch writes, RegisterKey key, AcceptorState state)
-    {
-        var name = RegisterRecord.Key(key, stackalloc byte[RegisterKey.MaxBytes]);
-        writes.Put(name, RegisterRecord.Write(name, state, _record));
-    }
-
     [MemberNotNull(nameof(_meta), nameof(_compaction), nameof(_verification))]
     private void Use(RegisterDatabase database, StoreMeta meta)
     {
@@ -331,12 +305,14 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         _sweep = new SlotSweep(database);
         try
         {
+            _conversion = meta.HasRows ? new RowConversion(database, _sweep) : null;
             _compaction = new StoreCompaction(_directory, database, _sweep);
             _verification = new StoreVerification(_directory, database, scrubsNow: _options.VerifyOnOpen);
         }
         catch
         {
-            // The sweep may run already, and the caller frees the database.
+            // These may run already, and the caller frees the database.
+            _conversion?.Dispose();
             _sweep.Dispose();
             throw;
         }
@@ -346,9 +322,10 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     {
         _compaction.Dispose();
         _verification.Dispose();
+        _conversion?.Dispose();
         _sweep?.Dispose();
         _database?.Dispose();
-        (_sweep, _database) = (null, null);
+        (_conversion, _sweep, _database) = (null, null, null);
     }
 
     private RegisterDatabase Database

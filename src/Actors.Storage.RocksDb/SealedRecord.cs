@@ -13,10 +13,10 @@ internal static class SealedRecord
     internal const int HeaderBytes = 5;
 
     /// <summary>Starts a record in an empty buffer. The caller appends the content, then <see cref="Seal"/> completes the record.</summary>
-    internal static void Begin(ArrayBufferWriter<byte> buffer)
+    internal static void Begin(ArrayBufferWriter<byte> buffer, byte format = Format)
     {
         buffer.ResetWrittenCount();
-        buffer.GetSpan(HeaderBytes)[0] = Format;
+        buffer.GetSpan(HeaderBytes)[0] = format;
         buffer.Advance(HeaderBytes);
     }
 
@@ -29,12 +29,12 @@ internal static class SealedRecord
 
     /// <summary>The content of a record.</summary>
     /// <exception cref="InvalidDataException">It is no record of this format and key.</exception>
-    internal static ReadOnlySpan<byte> Unseal(ReadOnlySpan<byte> key, ReadOnlySpan<byte> record)
+    internal static ReadOnlySpan<byte> Unseal(ReadOnlySpan<byte> key, ReadOnlySpan<byte> record, byte format = Format)
     {
         if (record.Length < HeaderBytes)
             throw new InvalidDataException($"A record has at least {HeaderBytes} bytes; this one has {record.Length}.");
-        if (record[0] != Format)
-            throw new InvalidDataException($"Expected record format {Format}, found {record[0]}.");
+        if (record[0] != format)
+            throw new InvalidDataException($"Expected record format {format}, found {record[0]}.");
         var content = record[HeaderBytes..];
         if (BinaryPrimitives.ReadUInt32LittleEndian(record[1..]) != Checksum(key, content))
             throw new InvalidDataException("The checksum does not match.");

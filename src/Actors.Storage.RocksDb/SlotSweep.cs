@@ -63,25 +63,26 @@ internal sealed class SlotSweep : IDisposable
         return true;
     }
 
-    /// <summary>Writes the floor of a log, and has the slots below it deleted later.</summary>
-    /// <param name="first">The earlier floor.</param>
-    /// <param name="below">The new floor.</param>
-    /// <param name="writes">The batch that writes the new floor.</param>
-    public void Raise(SlotKey first, SlotKey below, WriteBatch writes)
+    /// <summary>Writes a batch that raises floors, and has the slots below them deleted later.</summary>
+    /// <param name="ranges">The slots, each from the earlier floor of its log.</param>
+    /// <param name="writes">The batch.</param>
+    /// <param name="durable">Whether the batch is synced.</param>
+    public void Write(List<(SlotKey First, SlotKey Below)> ranges, WriteBatch writes, bool durable)
     {
         // The lock covers the write. Otherwise a sweep that ends at the earlier floor could delete the mark of this one.
         lock (_lock)
         {
-            if (!_ranges.ContainsKey(below.Log))
-                writes.Put(SweepMark.Key(below.Log), SweepMark.ToRecord(first), _database.Meta);
-            _database.Write(writes, durable: false);
-            Begin(first, below);
+            foreach (var (first, _) in ranges.Where(range => !_ranges.ContainsKey(range.First.Log)))
+                writes.Put(SweepMark.Key(first.Log), SweepMark.ToRecord(first), _database.Meta);
+            _database.Write(writes, durable);
+            foreach (var (first, below) in ranges)
+                Begin(first, below);
         }
     }
 
-    /// <summary>Ends the deletions in a log that is about to be purged: they would reach the slots of its next life.</summary>
+    /// <summary>Ends the deletions in a log that is about to lose its floor: they would reach the slots of its next life.</summary>
     /// <param name="log">The log.</param>
-    /// <param name="writes">The batch that purges it.</param>
+    /// <param name="writes">The batch that deletes the floor.</param>
     public void Cancel(string log, WriteBatch writes)
     {
         lock (_lock)

@@ -45,6 +45,7 @@ internal static class StoreOpening
         {
             database = RegisterDatabase.Open(directory, options);
             var meta = check(database);
+            database.HasRows = meta.HasRows;
             DamageMark.RemoveIfMended(directory, database);
             return (database, meta);
         }

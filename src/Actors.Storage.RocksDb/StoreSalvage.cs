@@ -47,7 +47,8 @@ internal sealed class StoreSalvage : IDisposable
     public IReadOnlyList<(KeyRange Keys, string Cause)> Losses => _losses;
 
     /// <summary>Whether a key is among the <see cref="Losses"/>.</summary>
-    public bool MayHaveLost(RegisterKey key) => MayHaveLost(Encoding.UTF8.GetBytes(key.Value));
+    public bool MayHaveLost(RegisterKey key) =>
+        MayHaveLost(Encoding.UTF8.GetBytes(key.Value)) || (RowOf(key) is { } row && MayHaveLost(row));
 
     /// <inheritdoc cref="IRegisterStore.Read"/>
     public AcceptorState Read(RegisterKey key)
@@ -76,8 +77,26 @@ internal sealed class StoreSalvage : IDisposable
             _database?.Dispose();
     }
 
-    private bool MayHaveLost(byte[] key) =>
-        _losses.Exists(loss => loss.Keys.First.SequenceCompareTo(key) <= 0 && key.SequenceCompareTo(loss.Keys.Last) <= 0);
+    /// <summary>The key of the row that may have a slot or a floor; null if the register is none of a state.</summary>
+    private static byte[]? RowOf(RegisterKey key) =>
+        PurgeList.TrySplitState(key, out var log, out _) ? StateRow.KeyOf(log, new byte[StateRow.KeyBytesMax]).ToArray() : null;
+
+    private long ReadFloorInRow(RegisterKey floor)
+    {
+        try
+        {
+            if (RowOf(floor) is { } row)
+                foreach (var record in ReadRecords(row, [.. row, 0]))
+                    return new StateRow(row, record.Value).Floor;
+        }
+        catch (InvalidDataException)
+        {
+            OnDamaged(RowOf(floor)!);
+        }
+        return 0;
+    }
+
+    private bool MayHaveLost(byte[] key) => _losses.Exists(loss => loss.Keys.Contains(key));
 
     /// <returns>Whether any block of any table is damaged.</returns>
     private bool FindGaps()
@@ -107,8 +126,17 @@ internal sealed class StoreSalvage : IDisposable
         return sequence.Exists ? StoreSequence.FromRecord(sequence.Bytes, _directory.Path) : 0;
     }
 
-    /// <summary>Reads from one edge of a gap to the next, each time without the tables that are damaged there.</summary>
     private IEnumerable<(RegisterKey Key, AcceptorState State, int Bytes)> ReadRange(byte[] from, byte[] end)
+    {
+        using var records = new Survivors(this, end);
+        for (var registers = new RegisterIterator(records, from, end, ReadFloorInRow, (key, _) => OnDamaged(key)); registers.MoveNext(); )
+            if (Decode(registers) is { } row)
+                yield return row;
+    }
+
+    /// <summary>Reads from one edge of a gap to the next, each time without the tables that are damaged there. Yields the iterator at each
+    /// record.</summary>
+    private IEnumerable<RecordIterator> ReadRecords(byte[] from, byte[] end)
     {
         while (from.SequenceCompareTo(end) < 0)
         {
@@ -118,8 +146,7 @@ internal sealed class StoreSalvage : IDisposable
                 .Aggregate(end, (least, edge) => edge.SequenceCompareTo(from) > 0 && edge.SequenceCompareTo(least) < 0 ? edge : least);
             using var records = _database.Iterate(_database.Registers, end: next, tables: number => !skipped.Contains(number));
             for (records.Seek(from); records.IsValid; records.Next())
-                if (Decode(records) is { } row)
-                    yield return row;
+                yield return records;
             // The iterator may run into a gap that lies beyond this part. Any other error would drop records in silence.
             if (records.FindError() is { } error && !(_errors.TryGetValue(error, out var first) && first.SequenceCompareTo(next) >= 0))
                 throw Unreadable(new IOException(error));
@@ -127,19 +154,24 @@ internal sealed class StoreSalvage : IDisposable
         }
     }
 
-    private (RegisterKey, AcceptorState, int)? Decode(RecordIterator records)
+    private (RegisterKey, AcceptorState, int)? Decode(RegisterIterator registers)
     {
         try
         {
-            var state = RegisterRecord.Read(records.Key, records.Value, _directory.Path);
-            return (RegisterKey.FromUtf8(records.Key), state, records.Key.Length + records.Value.Length);
+            var state = registers.State;
+            return (RegisterKey.FromUtf8(registers.Key), RegisterRecord.ReadState(state), registers.Key.Length + state.Length);
         }
-        catch (StoreException)
+        catch (InvalidDataException)
         {
-            if (records.Key.ToArray() is var key && !MayHaveLost(key))
-                _losses.Add((new(key, key), "the record does not match its checksum"));
+            OnDamaged(registers.Key.ToArray());
             return null;
         }
+    }
+
+    private void OnDamaged(byte[] key)
+    {
+        if (!MayHaveLost(key))
+            _losses.Add((new(key, key), "the record does not match its checksum"));
     }
 
     private StoreException Unreadable(Exception cause) =>
@@ -152,4 +184,27 @@ internal sealed class StoreSalvage : IDisposable
                 ),
             cause
         );
+
+    /// <summary>The readable records before a key.</summary>
+    private sealed class Survivors(StoreSalvage store, byte[] end) : IRecordIterator, IDisposable
+    {
+        private IEnumerator<RecordIterator>? _records;
+
+        public bool IsValid { get; private set; }
+
+        public ReadOnlySpan<byte> Key => _records!.Current.Key;
+
+        public ReadOnlySpan<byte> Value => _records!.Current.Value;
+
+        public void Seek(ReadOnlySpan<byte> key)
+        {
+            Dispose();
+            _records = store.ReadRecords(key.ToArray(), end).GetEnumerator();
+            Next();
+        }
+
+        public void Next() => IsValid = _records!.MoveNext();
+
+        public void Dispose() => _records?.Dispose();
+    }
 }

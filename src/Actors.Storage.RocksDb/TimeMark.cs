@@ -7,6 +7,7 @@ namespace Actors.Storage.RocksDb;
 internal sealed class TimeMark(byte[] key)
 {
     internal static readonly TimeMark Compacted = new([.. "compacted"u8]),
+        Converted = new([.. "converted"u8]),
         Verified = new([.. "verified"u8]);
 
     /// <summary>Null if there was none. A damaged record only costs another one.</summary>

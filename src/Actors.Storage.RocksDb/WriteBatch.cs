@@ -31,6 +31,14 @@ internal sealed class WriteBatch : IDisposable
             return;
         }
         rocksdb_writebatch_delete(Handle, key, key.Length);
+        NoteDeletion(key);
+    }
+
+    /// <summary>Adds a key to <see cref="Deleted"/>, because its earlier records have a value that must leave the files.</summary>
+    public void NoteDeletion(ReadOnlySpan<byte> key)
+    {
+        if (Deleted?.Contains(key) == true)
+            return;
         var name = key.ToArray();
         Deleted = new KeyRange(name, name).And(Deleted);
     }

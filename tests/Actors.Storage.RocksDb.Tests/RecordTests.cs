@@ -59,7 +59,7 @@ public sealed class RecordTests : IDisposable
 
     [Fact]
     public void An_unknown_format_of_the_store_is_refused() =>
-        AssertMetaRefused(batch => batch.Put(StoreMeta.Key, new byte[] { 2 }, Meta), "has format 2");
+        AssertMetaRefused(batch => batch.Put(StoreMeta.Key, new byte[] { 3 }, Meta), "has format 3");
 
     private ColumnFamily Meta { get; set; }
 

@@ -15,20 +15,34 @@ public sealed class StoreFuzzTests
 
     [Fact]
     public void Registers() =>
-        Check(
+        Check<InvalidDataException>(
             Key,
-            bytes => RegisterRecord.Read(Key, bytes, "."),
+            bytes => RegisterRecord.ReadState(SealedRecord.Unseal(Key, bytes)),
             Record(new AcceptorState(new Ballot(7, new ProposerId("n1", 1, 1)), new AcceptedPair(Ballot.Fast, Winner), null)),
             Record(AcceptorState.Initial with { Chosen = Winner })
         );
 
     [Fact]
+    public void Rows_of_states()
+    {
+        var row = new StateRowBuilder();
+        row.Begin(floor: 300, ownEnd: 200);
+        row.TryPut(300, AcceptorState.Initial with { Chosen = Winner });
+        row.TryPut(301, Sample.Promised(7));
+        Check<InvalidDataException>(Key, bytes => row.Load(new(Key, bytes)), row.Seal(Key).ToArray());
+    }
+
+    [Fact]
     public void What_a_store_says_of_itself() =>
-        Check(StoreMeta.Key.ToArray(), bytes => StoreMeta.FromRecord(bytes, "."), new StoreMeta(Guid.NewGuid(), "n1", 1_000).ToRecord());
+        Check<StoreException>(
+            StoreMeta.Key.ToArray(),
+            bytes => StoreMeta.FromRecord(bytes, "."),
+            new StoreMeta(Guid.NewGuid(), "n1", 1_000).ToRecord()
+        );
 
     [Fact]
     public void Counts_of_writes() =>
-        Check(
+        Check<StoreException>(
             StoreSequence.Key.ToArray(),
             bytes => StoreSequence.FromRecord(bytes, "."),
             StoreSequence.ToRecord(1L << 40, new ArrayBufferWriter<byte>())
@@ -36,7 +50,11 @@ public sealed class StoreFuzzTests
 
     [Fact]
     public void What_is_to_be_deleted() =>
-        Check(Sweep, bytes => SweepMark.FromRecord(Sweep, bytes, "."), SweepMark.ToRecord(new SlotKey("membership/actors", 1L << 40)));
+        Check<StoreException>(
+            Sweep,
+            bytes => SweepMark.FromRecord(Sweep, bytes, "."),
+            SweepMark.ToRecord(new SlotKey("membership/actors", 1L << 40))
+        );
 
     /// <summary>Nothing in a write-ahead log is an exception: it is a batch, a hole, or damage. The bytes are a file, and then the contents
     /// of good records.</summary>
@@ -84,14 +102,11 @@ public sealed class StoreFuzzTests
     }
 
     /// <summary>Both as it is and sealed again.</summary>
-    private static void Check(byte[] key, Action<byte[]> read, params byte[][] records)
+    private static void Check<TRefusal>(byte[] key, Action<byte[]> read, params byte[][] records)
+        where TRefusal : Exception
     {
-        Fuzz.Check<StoreException>(read, 64, records);
-        Fuzz.Check<StoreException>(
-            content => read(Seal(key, content)),
-            64,
-            [.. records.Select(record => record[SealedRecord.HeaderBytes..])]
-        );
+        Fuzz.Check<TRefusal>(read, 64, records);
+        Fuzz.Check<TRefusal>(content => read(Seal(key, content)), 64, [.. records.Select(record => record[SealedRecord.HeaderBytes..])]);
     }
 
     private static byte[] Record(AcceptorState state) => RegisterRecord.Write(Key, state, new ArrayBufferWriter<byte>()).ToArray();

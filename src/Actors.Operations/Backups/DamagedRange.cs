@@ -28,6 +28,6 @@ public sealed class DamagedRange
             Cause = cause,
         };
 
-    /// <summary>A bound may be a key with a zero appended, or end within a character.</summary>
-    private static string TextOf(byte[] bound) => Encoding.UTF8.GetString(bound).TrimEnd('\0');
+    /// <summary>A bound may be a key with a zero appended, be that of a state's row, or end within a character.</summary>
+    private static string TextOf(byte[] bound) => Encoding.UTF8.GetString(bound.AsSpan().TrimEnd([byte.MinValue, byte.MaxValue]));
 }

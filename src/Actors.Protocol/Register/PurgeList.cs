@@ -50,6 +50,23 @@ internal static class PurgeList
             ? key.Value.AsSpan(States.Length) is var rest && (rest.Count('/') == 3 || rest.StartsWith(GrainLogKinds.Hashed))
             : key.Value.StartsWith(KeySpace.Log + GrainLogKinds.Names, StringComparison.Ordinal);
 
+    /// <summary>Whether a log is that of a grain's state, or of its long name. Its slots are <see cref="Covers">covered</see>.</summary>
+    public static bool IsOfState(ReadOnlySpan<char> log) =>
+        log.StartsWith(GrainLogKinds.States)
+            ? log[GrainLogKinds.States.Length..] is var rest && (rest.Count('/') == 2 || rest.StartsWith(GrainLogKinds.Hashed))
+            : log.StartsWith(GrainLogKinds.Names);
+
+    /// <summary>Reads the key of a slot or of the floor of such a log; false for any other key. A floor has no slot.</summary>
+    public static bool TrySplitState(RegisterKey key, out ReadOnlySpan<char> log, out long? slot)
+    {
+        slot = null;
+        if (SlotKey.IsFloor(key))
+            log = key.Value.AsSpan(KeySpace.LogFloor.Length);
+        else if (SlotKey.TrySplit(key, out log, out var number))
+            slot = number;
+        return IsOfState(log);
+    }
+
     /// <summary>The log of a slot or a floor, if that log may be purged; null for any other key.</summary>
     public static string? LogOf(RegisterKey key) =>
         SlotKey.IsFloor(key) && key.Value[KeySpace.LogFloor.Length..] is var log && IsCovered(log) ? log

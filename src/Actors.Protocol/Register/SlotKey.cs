@@ -15,7 +15,9 @@ public readonly record struct SlotKey
 
     private const string Prefix = KeySpace.Log,
         FloorPrefix = KeySpace.LogFloor;
-    private const int Digits = 16;
+
+    /// <summary>How many digits a slot has in its key.</summary>
+    internal const int Digits = 16;
 
     /// <param name="log">The name of the log: 1 to <see cref="LogBytesMax"/> bytes of UTF-8.</param>
     /// <param name="slot">0 to <see cref="SlotMax"/>.</param>
@@ -73,6 +75,10 @@ public readonly record struct SlotKey
             slot = (10 * slot) + (digit - '0');
         return true;
     }
+
+    /// <summary>The slot before a slot of a grain's state; null for the first slot, and for any other register.</summary>
+    internal static SlotKey? StateSlotBefore(RegisterKey key) =>
+        PurgeList.TrySplitState(key, out var log, out var slot) && slot > 0 ? new(log.ToString(), slot.Value - 1) : null;
 
     /// <summary>Whether a register is a slot below the floor of its log, among some floors by the names of their logs.</summary>
     internal static bool IsBelow(Dictionary<string, long> floors, RegisterKey key) =>

@@ -21,14 +21,17 @@ internal static class TrimmedSlot
     public static readonly AcceptorState State = AcceptorState.Initial with { Chosen = Proposal };
 
     /// <summary>The local record of a node that has forgotten all slots below a given one.</summary>
-    public static AcceptorState FloorState(SlotKey below)
+    public static AcceptorState FloorState(SlotKey below) => FloorState(below.Slot);
+
+    /// <inheritdoc cref="FloorState(SlotKey)"/>
+    public static AcceptorState FloorState(long below)
     {
         var bytes = new byte[sizeof(long)];
-        BinaryPrimitives.WriteInt64BigEndian(bytes, below.Slot);
+        BinaryPrimitives.WriteInt64BigEndian(bytes, below);
         return AcceptorState.Initial with { Chosen = new Proposal(Proposal.Id, new RegisterValue(bytes, ContentType)) };
     }
 
-    /// <summary>The slot in a <see cref="FloorState"/>; 0 if nothing was ever forgotten.</summary>
+    /// <summary>The slot in a <see cref="FloorState(long)"/>; 0 if nothing was ever forgotten.</summary>
     public static long FloorOf(AcceptorState state) =>
         state.Chosen is { } chosen ? BinaryPrimitives.ReadInt64BigEndian(chosen.Value.Bytes.Span) : 0;
 }

@@ -61,6 +61,8 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public void Trim(SlotKey below) => store.Trim(below);
 
+    void IRegisterStore.UseRows() => store.UseRows();
+
     bool IRegisterStore.CanPurge => store.CanPurge;
 
     void IRegisterStore.Purge(IReadOnlyList<string> logs, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> records) =>

@@ -110,6 +110,11 @@ public interface IRegisterStore : IDisposable
     /// <summary>Whether <see cref="FindLastSlot"/> would read no file.</summary>
     internal bool HasCachedLastSlot(SlotKey floor) => true;
 
+    /// <summary>No release before 0.7 will open the store any more. So it may keep each grain's state in one row, unseen by its
+    /// callers.</summary>
+    /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
+    internal void UseRows() { }
+
     /// <summary>Whether it has <see cref="Purge"/>. Nothing is purged in a cluster with a store that has not.</summary>
     internal bool CanPurge => false;
 

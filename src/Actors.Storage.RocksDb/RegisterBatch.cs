@@ -1,0 +1,223 @@
+using System.Buffers;
+using System.Runtime.InteropServices;
+using System.Text;
+using Actors.Protocol.Node;
+using Actors.Protocol.Register;
+
+namespace Actors.Storage.RocksDb;
+
+/// <summary>Turns changes of registers and logs into one write. All changes of a state meet in its <see cref="StateRow"/>.</summary>
+/// <remarks>It reads the rows that it rewrites, so its user holds <see cref="RegisterDatabase.Changing"/> until the write.</remarks>
+/// <param name="buffers">Memory that the batches of one thread share.</param>
+internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, RegisterBatch.Buffers buffers) : IDisposable
+{
+    private readonly Dictionary<string, StateChange> _states = [];
+    private readonly List<(SlotKey First, SlotKey Below)> _unswept = [];
+
+    // The new floors of the logs without a row.
+    private Dictionary<string, long>? _floors;
+
+    /// <summary>The records so far. The caller may add those of another family.</summary>
+    public WriteBatch Records { get; } = new();
+
+    /// <summary>Raises the floor of a log, and deletes the slots below it. Call it before <see cref="Put"/>, once for a log.</summary>
+    /// <exception cref="StoreException">The log cannot be read.</exception>
+    public void Trim(SlotKey below)
+    {
+        if (database.HasRows && PurgeList.IsOfState(below.Log))
+            ChangeOf(below.Log).Below = below.Slot;
+        else if (TrimmedSlot.FloorOf(database.Read(below.FloorKey)) is var floor && floor < below.Slot)
+        {
+            (_floors ??= [])[below.Log] = below.Slot;
+            PutOwn(below.FloorKey, TrimmedSlot.FloorState(below));
+            DeleteOwn(below.Log, floor, below.Slot);
+        }
+    }
+
+    /// <summary>Writes a register, unless this batch trims it.</summary>
+    public void Put(RegisterKey key, AcceptorState state)
+    {
+        if (!TryAddToRow(key, state) && (_floors is null || !SlotKey.IsBelow(_floors, key)))
+            PutOwn(key, state);
+    }
+
+    /// <summary>Deletes a register or a floor.</summary>
+    public void Delete(RegisterKey key)
+    {
+        if (SlotKey.IsFloor(key))
+            sweep.Cancel(key.Value[KeySpace.LogFloor.Length..], Records);
+        if (!TryAddToRow(key, null))
+            DeleteOwn(key);
+    }
+
+    /// <summary>Deletes the floor of a log and all its slots, also any below the floor: without it, they would count again.</summary>
+    /// <exception cref="StoreException">The log cannot be read.</exception>
+    public void Purge(string log)
+    {
+        sweep.Cancel(log, Records);
+        var first = new SlotKey(log, 0);
+        var hasRow = database.TryLoadRow(log, buffers.Row);
+        if (hasRow)
+            DeleteRow(log);
+        else if (database.HasAllRows && PurgeList.IsOfState(log))
+            return;
+        DeleteOwn(first.FloorKey);
+        if (!hasRow || buffers.Row.OwnEnd > 0)
+            foreach (var (slot, _) in database.ReadOwnSlots(first, int.MaxValue, decodes: false))
+                DeleteOwn(new SlotKey(log, slot).Key);
+    }
+
+    /// <summary>Gives a state its row, unless it has one.</summary>
+    public void Convert(string log) => ChangeOf(log);
+
+    /// <summary>Writes all changes.</summary>
+    /// <exception cref="StoreException">A row cannot be read.</exception>
+    /// <exception cref="IOException">It is unknown what is on disk.</exception>
+    public void Write(bool durable)
+    {
+        try
+        {
+            foreach (var (log, change) in _states)
+                Rewrite(log, change, buffers.Row);
+            if (_unswept.Count > 0)
+                sweep.Write(_unswept, Records, durable);
+            else if (Records.Count > 0 || durable)
+                database.Write(Records, durable);
+            database.BusyRows.OnWritten();
+        }
+        catch
+        {
+            database.BusyRows.Clear();
+            throw;
+        }
+    }
+
+    public void Dispose() => Records.Dispose();
+
+    private bool TryAddToRow(RegisterKey key, AcceptorState? state)
+    {
+        if (!database.HasRows || !PurgeList.TrySplitState(key, out var log, out var slot))
+            return false;
+        var change = ChangeOf(log);
+        change.Registers.Add((key, slot, state));
+        change.LastSlot = Math.Max(change.LastSlot, slot ?? 0);
+        return true;
+    }
+
+    private StateChange ChangeOf(ReadOnlySpan<char> log) =>
+        CollectionsMarshal.GetValueRefOrAddDefault(_states.GetAlternateLookup<ReadOnlySpan<char>>(), log, out _) ??= new();
+
+    private void Rewrite(string log, StateChange change, StateRowBuilder row)
+    {
+        if (!database.TryLoadRow(log, row))
+            BeginRow(log, row);
+        var (floor, wasBusy, below) = (row.Floor, row.IsBusy, change.Below > row.Floor ? change.Below : 0);
+        if (below > 0)
+        {
+            row.SetFloor(below, isBusy: change.LastSlot > below);
+            DeleteOwn(log, floor, Math.Min(below, row.OwnEnd));
+        }
+        foreach (var (key, slot, state) in change.Registers)
+            if (slot is null)
+                row.SetFloor(TrimmedSlot.FloorOf(state ?? AcceptorState.Initial));
+            else if (state is null && !row.Remove(slot.Value))
+                DeleteOwn(key);
+            else if (state is not null && slot >= below && !row.TryPut(slot.Value, state))
+                PutOwn(key, state);
+        if (row.IsBusy ? !wasBusy : wasBusy || row.Floor != floor)
+            WriteFloor(log, row);
+        // The row has the name of its grain, so it leaves with the last slot.
+        if (row.IsEmpty && change.Registers.Exists(each => each.State is null) && !HasOtherSlots(log, change))
+            DeleteRow(log);
+        else if (row.IsChanged)
+            PutRow(log, row, staysBusy: wasBusy && row.IsBusy);
+    }
+
+    private void PutRow(string log, StateRowBuilder row, bool staysBusy)
+    {
+        var name = StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]);
+        var record = row.Seal(name);
+        Records.Put(name, record);
+        if (row.HasDropped)
+            Records.NoteDeletion(name);
+        if (staysBusy)
+            database.BusyRows.Stage(log, record);
+        else
+            database.BusyRows.Remove(log);
+    }
+
+    private void DeleteRow(string log)
+    {
+        Records.Delete(StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]));
+        database.BusyRows.Remove(log);
+    }
+
+    /// <summary>Begins a row with what the log has from before the rows. A few small slots move into it.</summary>
+    private void BeginRow(string log, StateRowBuilder row)
+    {
+        row.Begin();
+        if (database.HasAllRows)
+            return;
+        var first = new SlotKey(log, 0);
+        var floor = TrimmedSlot.FloorOf(database.ReadOwn(first.FloorKey));
+        var slots = database.ReadOwnSlots(first, StateRowBuilder.InlineMax + 1, decodes: true);
+        if (slots.Count > StateRowBuilder.InlineMax || slots.Exists(each => each.State.ValueBytes > StateRowBuilder.ValueBytesMax))
+        {
+            row.Begin(floor, ownEnd: slots[0].Slot + 1);
+            return;
+        }
+        row.Begin(floor);
+        foreach (var (slot, state) in slots)
+            if (slot < floor || row.TryPut(slot, state))
+                DeleteOwn(new SlotKey(log, slot).Key);
+    }
+
+    /// <summary>Whether a log has slots in their own records that a change does not delete.</summary>
+    private bool HasOtherSlots(string log, StateChange change) =>
+        buffers.Row.OwnEnd > 0
+        && database
+            .ReadOwnSlots(new(log, 0), change.Registers.Count + 1, decodes: false)
+            .Exists(stored => !change.Registers.Exists(each => each.Slot == stored.Slot));
+
+    private void WriteFloor(string log, StateRowBuilder row)
+    {
+        var key = new SlotKey(log, 0).FloorKey;
+        if (row.Floor > 0)
+            PutOwn(key, row.IsBusy ? StateRow.BusyFloor : TrimmedSlot.FloorState(row.Floor));
+        else
+            DeleteOwn(key);
+    }
+
+    private void PutOwn(RegisterKey key, AcceptorState state)
+    {
+        var name = RegisterRecord.Key(key, stackalloc byte[RegisterKey.MaxBytes]);
+        Records.Put(name, RegisterRecord.Write(name, state, buffers.Record));
+    }
+
+    private void DeleteOwn(RegisterKey key) => Records.Delete(Encoding.UTF8.GetBytes(key.Value));
+
+    private void DeleteOwn(string log, long first, long below)
+    {
+        if (first < below && !sweep.TryDeleteAtOnce(new(log, first), new(log, below), Records))
+            _unswept.Add((new(log, first), new(log, below)));
+    }
+
+    internal sealed record Buffers
+    {
+        public StateRowBuilder Row { get; } = new();
+
+        public ArrayBufferWriter<byte> Record { get; } = new(512);
+    }
+
+    private sealed class StateChange
+    {
+        /// <summary>The floor that a trim asks for; 0 for none.</summary>
+        public long Below { get; set; }
+
+        /// <summary>The last slot among <see cref="Registers"/>. A trim below an earlier slot rides on its write.</summary>
+        public long LastSlot { get; set; }
+
+        /// <summary>The floor has no slot, and a deletion has no state.</summary>
+        public List<(RegisterKey Key, long? Slot, AcceptorState? State)> Registers { get; } = new(1);
+    }
+}
