@@ -62,6 +62,7 @@ internal interface IClientEndpointGrain : IGrainWithIntegerKey
 /// <param name="Remaining">How many acceptors a register has in the next epoch, if those are fewer; null otherwise.</param>
 /// <param name="Direct">The <c>host:port</c> at which the node takes direct connections; null if it takes none.</param>
 /// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
+/// <param name="Colocates">See <see cref="ClusterLayout.Colocates"/>.</param>
 [GenerateSerializer, Immutable, Alias("actors.greeting")]
 internal sealed record Handshake(
     [property: Id(0)] string Node,
@@ -72,7 +73,8 @@ internal sealed record Handshake(
     [property: Id(5)] int Format = FormatRange.First,
     [property: Id(6)] int? Remaining = null,
     [property: Id(7)] string? Direct = null,
-    [property: Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null
+    [property: Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null,
+    [property: Id(9), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Colocates = false
 )
 {
     /// <summary>The handshake of a node in a layout.</summary>
@@ -86,14 +88,15 @@ internal sealed record Handshake(
             layout.Format,
             layout.Quorums.Remaining,
             direct,
-            layout.Zones.Count > 0 ? layout.Zones.ToDictionary() : null
+            layout.Zones.Count > 0 ? layout.Zones.ToDictionary() : null,
+            layout.Colocates
         );
 
     /// <summary>Whether the node is one of that layout. A node that was removed answers until it is stopped.</summary>
     public bool IsOfMember() => Nodes.Contains(Node);
 
     /// <exception cref="ArgumentException">The handshake describes no valid layout.</exception>
-    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format, Remaining, Zones);
+    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format, Remaining, Zones, Colocates);
 }
 
 /// <summary>A node's answer to a client's batch.</summary>

@@ -43,7 +43,11 @@ internal sealed partial class PaxosNode : IDisposable
         var ids = new ProposerIds(Name, Incarnation, Random.Shared);
         _proposers = new NodeProposers(settings, _rules, ids, AskVotesAsync, VotesAsync, Metrics, _logger);
         _acceptors = new AcceptorLoop(
-            new AcceptorEngine(store, start, Layout.Epoch, AwaitedBy(settings.Succession)) { Repairs = { Brings = IsRepaired } },
+            new AcceptorEngine(store, start, Layout.Epoch, AwaitedBy(settings.Succession))
+            {
+                Keeps = Keeps,
+                Repairs = { Brings = IsRepaired },
+            },
             _proposers.OnChosen,
             OnViolated,
             OnVoting,
@@ -197,8 +201,9 @@ internal sealed partial class PaxosNode : IDisposable
 
     private Predicate<RegisterKey>? AwaitedBy(Succession? succession) => succession?.AwaitedBy(Name, InheritanceRecord.Of(_store.Read));
 
-    private bool IsRepaired(RegisterKey key) =>
-        Layout is { Format: >= FormatRange.Fourth } layout && layout.Keeps(layout.IndexOf(Name), key);
+    private bool Keeps(RegisterKey key) => Layout is var layout && layout.Keeps(layout.IndexOf(Name), key);
+
+    private bool IsRepaired(RegisterKey key) => Layout.Format >= FormatRange.Fourth && Keeps(key);
 
     private void OnVoting(string? problem)
     {

@@ -9,13 +9,13 @@ public class ScaleTests
     [Theory]
     [InlineData(12)]
     [InlineData(99)]
-    public void The_work_of_a_node_falls_as_three_by_the_number_of_nodes_but_its_floors_stay(int size)
+    public void The_work_of_a_node_falls_as_three_by_the_number_of_nodes(int size)
     {
         var (three, more) = (Load.RunOn(3), Load.RunOn(size));
-        Assert.All([Cost.Votes, Cost.SyncedBytes, Cost.StoredValues], cost =>
+        Assert.All([Cost.Votes, Cost.SyncedBytes, Cost.StoredValues, Cost.Floors, Cost.Trims, Cost.LastSlotReads], cost =>
             Assert.InRange(more.Average(node => node[cost]) / three.Average(node => node[cost]) / (3.0 / size), 0.8, 1.2)
         );
         Assert.All(more, node => Assert.InRange(node[Cost.Votes], 1, 2 * Load.Grains * Load.Writes * 3 / size));
-        Assert.All(more, node => Assert.Equal(Load.Grains, node[Cost.Floors]));
+        Assert.All(more, node => Assert.Equal(0, node[Cost.SlotReads]));
     }
 }

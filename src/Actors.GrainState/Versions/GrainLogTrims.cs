@@ -11,8 +11,8 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     /// <summary>The number of slots between two trims that go to all nodes.</summary>
     public const int Every = 16;
 
-    /// <summary>A trim and the decision that it stores would take a third of the CPU time of a small write. So the trims of such a state
-    /// are <see cref="Interval"/> apart, unless one is due for <see cref="Every"/>.</summary>
+    /// <summary>A trim and the decision that it stores would take a third of the CPU time of a small write. So where trims cannot ride on
+    /// accepts, those of such a state are <see cref="Interval"/> apart, unless one is due for <see cref="Every"/>.</summary>
     private const int SmallBytesMax = 4 * 1024;
 
     /// <summary>A trim of more slots goes to all nodes.</summary>
@@ -31,8 +31,8 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     private bool _waits;
 
     /// <summary>The writer has won a slot with a version of a state. Parts are forgotten with their version.</summary>
-    public void OnVersion(long before, long latest, RegisterValue record, long? replacedFrom = null) =>
-        OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length, replacedFrom);
+    public void OnVersion(long before, long latest, RegisterValue record, long? replacedFrom = null, bool hasRidden = false) =>
+        OnWritten(before, latest, StateRecord.FirstSlotOf(record, latest), record.Bytes.Length, replacedFrom, hasRidden);
 
     /// <summary>The writer has won a slot. Unless readers ask for the last slot, it trims only now and then.</summary>
     /// <param name="before">The slot that counted before.</param>
@@ -40,7 +40,8 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     /// <param name="needed">The first slot that is still needed.</param>
     /// <param name="bytes">The size of the value.</param>
     /// <param name="replacedFrom">The first slot of the version before, with its parts; null for <paramref name="before"/>.</param>
-    public void OnWritten(long before, long latest, long needed, int bytes, long? replacedFrom = null)
+    /// <param name="hasRidden">Whether the accept has trimmed all below the slot before <paramref name="latest"/>.</param>
+    public void OnWritten(long before, long latest, long needed, int bytes, long? replacedFrom = null, bool hasRidden = false)
     {
         var isDue = latest / Every > before / Every;
         if (!slots.ReadsLast)
@@ -53,9 +54,14 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         long floor;
         lock (_lock)
         {
-            var isOwn = before == _latest;
-            (_latest, _needed, _writtenAt) = (latest, needed, time.GetTimestamp());
-            if (isOwn && !isDue && needed == latest && bytes <= SmallBytesMax && _trimmedAt is { } at && time.GetElapsedTime(at) < Interval)
+            var (isOwn, now) = (before == _latest, time.GetTimestamp());
+            var mayWait = hasRidden
+                ? time.GetElapsedTime(_writtenAt, now) < Interval
+                : !isDue && bytes <= SmallBytesMax && _trimmedAt is { } at && time.GetElapsedTime(at, now) < Interval;
+            (_latest, _needed, _writtenAt) = (latest, needed, now);
+            if (hasRidden)
+                _floor = latest - 1;
+            if (isOwn && needed == latest && mayWait)
             {
                 if (!_waits)
                     _ = TrimLaterAsync();
@@ -64,6 +70,8 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
             }
             // Another writer's slot stays for one more write: that writer may still ask whether it has won.
             floor = isOwn ? needed : Math.Min(needed, before);
+            if (hasRidden && floor <= _floor)
+                return;
             from =
                 isDue || latest - (replacedFrom ?? before) != 1 ? null
                 : isOwn ? _floor

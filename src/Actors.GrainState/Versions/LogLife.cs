@@ -29,7 +29,10 @@ internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time
     /// <summary>The key for one proposal in this life.</summary>
     /// <param name="slot">The slot.</param>
     /// <param name="won">The key under which the writer has last won a slot, which makes it the owner of the next one.</param>
-    public SystemKey KeyAt(long slot, SystemKey? won = null) => new(slots.SlotAt(slot), won);
+    /// <param name="followsVersion">See <see cref="SystemKey.FollowsVersion"/>. Readers that cannot ask for the last slot need old
+    /// slots.</param>
+    public SystemKey KeyAt(long slot, SystemKey? won = null, bool followsVersion = false) =>
+        new(slots.SlotAt(slot), won) { FollowsVersion = followsVersion && slots.ReadsLast };
 
     /// <summary>Proposes until the slot is decided, or the nodes refuse this life: see <see cref="Outcome.IsRefused"/>.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>

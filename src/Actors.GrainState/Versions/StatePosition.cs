@@ -54,6 +54,9 @@ internal sealed class StatePosition
     /// <summary>The slot for which it proposes next. No slot between this and <see cref="Version"/> has a version.</summary>
     public long Next { get; set; }
 
+    /// <summary>Whether the slot before <see cref="Next"/> has all of the version.</summary>
+    public bool FollowsVersion => FirstSlot == Next - 1;
+
     /// <summary>The key under which it has last won a slot; null if it has won none since its read.</summary>
     public SystemKey? Won { get; set; }
 

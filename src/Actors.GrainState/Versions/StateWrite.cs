@@ -49,7 +49,8 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
                 await ReadAgainAsync().ConfigureAwait(false);
         } while (!HasWon);
         position.ETag = state is null ? null : StateETag.Of(position.Version, _id);
-        position.Life.Trims.OnVersion(before.Slot, position.Version, _record!, before.FirstSlot);
+        var hasRidden = position.Won is { HasTrimmed: true } won && won.Slot.Slot == position.Version;
+        position.Life.Trims.OnVersion(before.Slot, position.Version, _record!, before.FirstSlot, hasRidden);
     }
 
     private void DrawId()
@@ -76,7 +77,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
         {
             // Before it is sent, because it may win from then on.
             position.Open.Add(_id);
-            var key = position.Life.KeyAt(position.Next, position.Won);
+            var key = position.Life.KeyAt(position.Next, position.Won, position.FollowsVersion);
             var outcome = await position.Life.ProposeAsync(key, new Proposal(_id, _record!)).ConfigureAwait(false);
             if (!TryAdvance(key, _id, outcome))
                 return false;

@@ -11,7 +11,12 @@ internal sealed record Prepare(Ballot Ballot) : AcceptorMessage;
 
 /// <summary>Phase 2a: accept <paramref name="Proposal"/> at <paramref name="Ballot"/>.
 /// <see cref="Protocol.Register.Ballot.Fast"/> has no phase 1.</summary>
-internal sealed record Accept(Ballot Ballot, Proposal Proposal) : AcceptorMessage;
+internal sealed record Accept(Ballot Ballot, Proposal Proposal) : AcceptorMessage
+{
+    /// <summary>Whether a <see cref="Trim"/> rides on it: the slot before is a decided version of a state, without parts. An acceptor that
+    /// holds that slot forgets all earlier ones.</summary>
+    public bool Trims { get; init; }
+}
 
 /// <summary>A hint that <paramref name="Proposal"/> is chosen. It need not be durable, because it can always be learned again.</summary>
 internal sealed record Learn(Proposal Proposal) : AcceptorMessage
@@ -34,7 +39,7 @@ internal sealed record Read : AcceptorMessage;
 /// <summary>Report your generation, if you can purge: see <see cref="PurgeList"/>.</summary>
 internal sealed record ReadGeneration : AcceptorMessage;
 
-/// <summary>Report the last slot that you hold of the log of the slot that receives this, without a promise. It goes to all nodes, because
-/// each slot has its own acceptors.</summary>
+/// <summary>Report the last slot that you hold of the log of the slot that receives this, without a promise. It goes to each node that is an
+/// acceptor of any slot.</summary>
 /// <param name="WithValue">Whether the reply has the value, or only its <see cref="ValueDigest"/>.</param>
 internal sealed record ReadLast(bool WithValue) : AcceptorMessage;

@@ -28,7 +28,8 @@ internal static class PaxosCodec
         ConfirmKind = 6,
         ReadLastKind = 7,
         ReadLastDigestKind = 8,
-        ReadGenerationKind = 9;
+        ReadGenerationKind = 9,
+        TrimmingAcceptKind = 10;
     private const byte PromiseKind = 1,
         AcceptedKind = 2,
         NackKind = 3,
@@ -79,7 +80,7 @@ internal static class PaxosCodec
                 Write(output, prepare.Ballot);
                 break;
             case Accept accept:
-                output.WriteByte(AcceptKind);
+                output.WriteByte(accept.Trims ? TrimmingAcceptKind : AcceptKind);
                 Write(output, accept.Ballot);
                 Write(output, accept.Proposal);
                 break;
@@ -114,6 +115,7 @@ internal static class PaxosCodec
         {
             PrepareKind => new Prepare(ReadProposedBallot(ref input)),
             AcceptKind => new Accept(ReadProposedBallot(ref input), ReadProposal(ref input)),
+            TrimmingAcceptKind => new Accept(ReadProposedBallot(ref input), ReadProposal(ref input)) { Trims = true },
             LearnKind => new Learn(ReadProposal(ref input)),
             ReadKind => new Read(),
             TrimKind => new Trim(),

@@ -29,8 +29,18 @@ public sealed class SystemKey
     /// acceptor that another writer waits.</summary>
     internal bool IsShared { get; init; }
 
+    /// <summary>Whether the slot before is a decided version of a state, and no earlier slot is needed.</summary>
+    internal bool FollowsVersion { get; init; }
+
+    /// <summary>Whether the accepts under this key have trimmed the log below that version: see <see cref="Accept.Trims"/>.</summary>
+    internal bool HasTrimmed { get; private set; }
+
     /// <inheritdoc/>
     public override string ToString() => Key.Value;
+
+    /// <summary>Whether the accepts under this key trim the log.</summary>
+    /// <param name="rides">Whether the cluster's accepts can.</param>
+    internal bool TakeTrim(bool rides) => HasTrimmed = FollowsVersion && rides;
 
     /// <summary>Whether a proposal under this key may be sent at <see cref="Ballot.Owner"/>. True at most once, because a retry or a
     /// wrapper may bring another value.</summary>

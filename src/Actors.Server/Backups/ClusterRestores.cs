@@ -72,7 +72,7 @@ internal sealed class ClusterRestores(
     {
         var logs = Require(attempt).Logs ?? throw new ClusteringException("All nodes have the whole backup.");
         RequireServiceId(Require(attempt).ServiceLogs, page);
-        // The floors come first in a backup. All nodes must know them before they get the slots.
+        // The floors come first in a backup. The nodes must know them before they get the slots.
         if (page.Registers.Where(register => SlotKey.IsFloor(register.Key)).ToList() is { Count: > 0 } floors)
             await StoreAsync(floors);
         var decisions = page.Registers.Where(register => !SlotKey.IsFloor(register.Key)).Select(StateRecord.Restored);

@@ -49,8 +49,11 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
         return [];
     }
 
+    /// <summary>The node that leads the restore knows only its own floors, so it may send the trimmed slots of a colocated state.</summary>
     private static bool IsKept(PaxosNode store, RegisterKey key) =>
-        SlotKey.IsFloor(key) || store.Layout.AcceptorsOf(key).Contains(store.Layout.IndexOf(store.Name));
+        store.Layout is var layout
+        && layout.Keeps(layout.IndexOf(store.Name), key)
+        && !(layout.IsColocated(key) && SlotKey.TryParse(key, out var slot) && slot.Slot < store.FloorOf(slot));
 
     private static Guid IdOf(byte[] asked) => JsonSerializer.Deserialize(asked, WireJson.Default.Guid);
 }

@@ -38,16 +38,24 @@ internal sealed partial class AutomaticChanges(
     /// <summary>Steps fail for a while when nodes restart. So many failures in a row, about a minute, are worth a warning.</summary>
     internal const int FailuresPerWarning = 60;
 
-    /// <summary>The configuration with which a new cluster begins to serve. If all nodes are there, it has their latest format at once, and
-    /// callers meet no change.</summary>
-    public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken)
+    /// <summary>The configuration with which a new cluster begins to serve.</summary>
+    public async Task<ClusterConfiguration> FindFirstAsync(CancellationToken cancellationToken) =>
+        First(await ask(cancellationToken), all(), reconfiguration.Formats.Max);
+
+    /// <summary>If all nodes are there, the cluster has their latest format at once, and callers meet no change. An empty cluster of over
+    /// three nodes does not wait for all: it could not colocate once it has states.</summary>
+    /// <param name="nodes">The nodes that answer.</param>
+    /// <param name="all">How many nodes there are.</param>
+    /// <param name="latest">The latest format of this node.</param>
+    internal static ClusterConfiguration First(IReadOnlyList<NodeDescription> nodes, int all, int latest)
     {
-        var nodes = await ask(cancellationToken);
         var format = nodes.Min(node => node.Formats?.Max ?? FormatRange.First);
-        return ClusterConfiguration.First.In(nodes.Count == all() ? format : FormatRange.First) with
+        var colocates = all > 3 && nodes.Count > all / 2 && format >= FormatRange.Fourth && nodes.All(node => node.IsEmpty);
+        return ClusterConfiguration.First.In(nodes.Count == all || colocates ? format : FormatRange.First) with
         {
             AwaitsZones = nodes.Any(node => node.Zone is not null),
-            SetUpWith = format == reconfiguration.Formats.Max ? format : 0,
+            SetUpWith = format == latest ? format : 0,
+            Colocates = colocates,
         };
     }
 

@@ -52,7 +52,8 @@ internal sealed class NodeReporter(
             asker is null ? FindDetails() with { Behind = settings.FindBehind() } : null,
             paxos.IsPaused,
             settings.Options.NamedZone,
-            store.Names
+            store.Names,
+            cluster.Configuration.Epoch == 0 && store.Others is [_, ..] others && !others.Any(other => other.HasVoted)
         );
 
     /// <summary>The descriptions of this node, and of the other nodes that answer in time.</summary>

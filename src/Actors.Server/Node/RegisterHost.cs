@@ -195,7 +195,7 @@ internal sealed class RegisterHost(
 
     void ILogRegisters.TrimRecent(SlotKey below, int slots) => Node.Proposer.TrimRecent(below, slots);
 
-    /// <summary>The floor in this node's own store, which suffices because some trims of each log reach every node.</summary>
+    /// <summary>The floor in this node's own store. It is 0 for a state of which the node is no acceptor.</summary>
     public long FloorOf(SlotKey log) => Node.FloorOf(log);
 
     /// <remarks>The caller may be on the thread of the sockets, which must not wait for the disk.</remarks>

@@ -29,6 +29,7 @@ namespace Actors.Server.Transport;
 /// <param name="IsPaused">Whether its stores vote, and <paramref name="NotVotingReason"/> only tells why its silo waits.</param>
 /// <param name="Zone">The zone in its settings; null if they name none. Only the decided zone places registers.</param>
 /// <param name="Stores">The names of its stores; null from 0.5 and earlier releases.</param>
+/// <param name="IsEmpty">Whether it is in epoch 0, and has a store for the application that has never voted.</param>
 internal sealed record NodeDescription(
     string Node,
     ClusterIdentity Cluster,
@@ -51,7 +52,8 @@ internal sealed record NodeDescription(
     NodeDetails? Details = null,
     bool IsPaused = false,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Zone = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Stores = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Stores = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsEmpty = false
 )
 {
     /// <summary>The names of its stores; null if that is not known. An earlier release shows its registers once they run.</summary>

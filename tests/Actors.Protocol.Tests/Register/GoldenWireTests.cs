@@ -49,6 +49,7 @@ public sealed class GoldenWireTests
         ("read last digest", new ReadLast(WithValue: false)),
         ("last slot none", new LastSlot(-1, AcceptorState.Initial)),
         ("last slot digest", new LastSlot(300, ValueDigest.Of(AcceptorState.Initial with { Chosen = Nothing }))),
+        ("accept that trims", new Accept(Ballot.Fast, Nothing) { Trims = true }),
     ];
 
     private static string GoldenFile => Path.Combine(AppContext.BaseDirectory, "Golden", $"wire-v{PaxosCodec.Version}.txt");

@@ -203,6 +203,34 @@ public sealed class AutomaticChangesTests
             };
     }
 
+    [Theory]
+    [InlineData(5, true, FormatRange.Fourth, true)]
+    [InlineData(5, false, FormatRange.Fourth, false)]
+    [InlineData(5, true, FormatRange.Third, false)]
+    [InlineData(7, true, FormatRange.Fourth, false)]
+    public void A_large_cluster_is_set_up_to_colocate_only_by_a_majority_of_empty_nodes_of_this_release(
+        int all,
+        bool isEmpty,
+        int format,
+        bool colocates
+    )
+    {
+        var identity = ClusterIdentity.New("c", ["n1", "n2", "n3"]);
+        var node = new NodeDescription("n1", identity, default, 1, null, true, false, false, false, 1, null, null, null)
+        {
+            Formats = FormatRange.Present,
+            IsEmpty = true,
+        };
+
+        var first = AutomaticChanges.First(
+            [node, node with { Node = "n2" }, node with { Node = "n3", Formats = new(FormatRange.First, format), IsEmpty = isEmpty }],
+            all,
+            FormatRange.Fourth
+        );
+
+        Assert.Equal((colocates, colocates ? FormatRange.Fourth : FormatRange.First), (first.Colocates, first.Format));
+    }
+
     private static async Task<BareNodes> StartAsync(FormatRange formats)
     {
         var nodes = new BareNodes { Formats = formats };

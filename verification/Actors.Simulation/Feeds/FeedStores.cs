@@ -33,7 +33,7 @@ internal sealed class FeedStores
     public FeedStores(Random random)
     {
         _random = random;
-        Layout = new(Enumerable.Range(1, random.Next(3, 5)).Select(node => $"n{node}"), acceptors: 3);
+        Layout = new(Enumerable.Range(1, random.Next(3, 5)).Select(node => $"n{node}"), acceptors: 3, colocates: random.Next(2) == 0);
         History = Logs.ToDictionary(log => log, _ => new List<FeedVersion> { new(-1, 0) });
         Restore(Latest());
     }
@@ -62,7 +62,7 @@ internal sealed class FeedStores
             return false;
         if (!_writes.TryGetValue(log, out var write))
             _writes[log] = write = (ProposalOf(_random.Next(3) == 0 ? 0 : ++_ids), []);
-        Send(node, slot.Key, new Accept(Ballot, write.Proposal));
+        Send(node, slot.Key, new Accept(Ballot, write.Proposal) { Trims = _random.Next(2) == 0 });
         write.Voters.Add(node);
         if (write.Voters.Count < Layout.Quorums.Classic)
             return false;

@@ -21,7 +21,7 @@ internal sealed class RepairCluster
         _random = random;
         var (nodes, acceptors) = random.Pick<(int, int)>([(3, 3), (3, 3), (3, 3), (4, 3), (5, 5), (6, 3)]);
         var zones = Enumerable.Range(1, nodes).ToDictionary(node => $"n{node}", node => $"z{node % 3}");
-        Layout = new(zones.Keys, acceptors, epoch: 1, FormatRange.Fourth, zones: nodes == 6 ? zones : null);
+        Layout = new(zones.Keys, acceptors, epoch: 1, FormatRange.Fourth, zones: nodes == 6 ? zones : null, colocates: random.Chance(0.5));
         Nodes = [.. Layout.Nodes.Select(NewNode)];
     }
 
@@ -104,7 +104,7 @@ internal sealed class RepairCluster
     /// <summary>Starts an empty cluster with the same names and epoch, which late repairs of the lost cluster still reach.</summary>
     public void StartAnew()
     {
-        Layout = new(Layout.Nodes, Layout.Quorums, Layout.Epoch, Layout.Format, Layout.Zones);
+        Layout = new(Layout.Nodes, Layout.Quorums, Layout.Epoch, Layout.Format, Layout.Zones, colocates: true);
         (Nodes, IsRestoring) = ([.. Layout.Nodes.Select(NewNode)], true);
         _votes.Clear();
         _purges.Clear();
@@ -129,9 +129,12 @@ internal sealed class RepairCluster
         var mayOwn = own is not null && Layout.Quorums.AllowsOwners && SlotKey.TryParse(key, out _) && _random.Chance(0.4);
         var step =
             mayOwn && _owned.Add((key, LifeOf(key, Generation))) ? proposer.BeginAsOwner() : proposer.Begin(fast: _random.Chance(0.5));
+        var trims = own is not null && TryRide(key);
         for (var phases = isReliable ? 8 : _random.Next(1, 5); phases > 0 && step.Send is { } message; phases--)
         {
             step = ProposerStep.Wait;
+            if (trims && message is Accept accept)
+                message = accept with { Trims = true };
             for (var i = 0; i < acceptors.Length; i++)
                 if (Send(acceptors[i], new(key, message, Generation), isReliable) is { } reply && step == ProposerStep.Wait)
                     step = proposer.Handle(i, reply);
@@ -142,6 +145,16 @@ internal sealed class RepairCluster
             foreach (var node in acceptors)
                 Send(node, new(key, new Learn(winner), Generation), isReliable: false);
         return step.Send is null ? step : null;
+    }
+
+    /// <summary>Whether a trim rides on the accepts of a slot.</summary>
+    private bool TryRide(RegisterKey key)
+    {
+        if (!Layout.TrimsRide || SlotKey.StateSlotBefore(key) is not { } version || !_random.Chance(0.5))
+            return false;
+        Forget(version.Log, version.Slot);
+        Count("riding trims");
+        return true;
     }
 
     private void SpreadPurge(bool isReliable)
@@ -180,6 +193,7 @@ internal sealed class RepairCluster
     private AcceptorReply Deliver(int node, RegisterMessage message)
     {
         Nodes[node].Acceptors.Repairs.Brings = key => !TakesAnyTrim && Layout.Keeps(node, key);
+        Nodes[node].Acceptors.Keeps = key => Layout.Keeps(node, key);
         var mustKeep = message.Message is Trim && Layout.Keeps(node, message.Key) && Nodes[node].HasVersion(message.Key);
         var reply = Nodes[node].Acceptors.Process([message], default).Replies[0];
         InvariantException.ThrowUnless(!mustKeep || Nodes[node].HasVersion(message.Key), $"the trim below '{message.Key}' left no version");

@@ -52,7 +52,7 @@ internal sealed class RepairOperator(RepairCluster cluster, SeededRandom random)
     {
         var now = cluster.Layout;
         var (nodes, acceptors, any, added) = (now.Nodes, now.Quorums.Acceptors, random.Pick(now.Nodes), $"n{now.Nodes.Count + 1}");
-        var zones = now.Zones.ToDictionary();
+        var (zones, colocates) = (now.Zones.ToDictionary(), now.Colocates || now.AcceptorsOfAll is not null);
         return random.Next(7) switch
         {
             0 when nodes.Count < NodesMax => To("nodes added", [.. nodes, added], acceptors, zones, added),
@@ -70,7 +70,7 @@ internal sealed class RepairOperator(RepairCluster cluster, SeededRandom random)
             params string[] renewed
         ) =>
             next.Count >= count && ZoneRules.Refusal(next, labels, count) is null
-                ? (name, new(now, new(next, count, now.Epoch + 1, now.Format, zones: labels), renewed))
+                ? (name, new(now, new(next, count, now.Epoch + 1, now.Format, zones: labels, colocates: colocates), renewed))
                 : DrawChange();
     }
 

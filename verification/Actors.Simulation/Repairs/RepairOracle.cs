@@ -73,7 +73,9 @@ internal sealed class RepairOracle(RepairCluster cluster)
     {
         var node = cluster.Nodes[index];
         if (ReplicaPages.IsState(key) && new SlotKey(PurgeList.LogOf(key)!, TrimmedSlot.FloorOf(row)).Key is var version)
-            return cluster.Layout.Keeps(index, version) && node.Store.Read(version).Held is null ? "before its version" : null;
+            return !cluster.Layout.Keeps(index, key) ? "on a node that is no acceptor"
+                : cluster.Layout.Keeps(index, version) && node.Store.Read(version).Held is null ? "before its version"
+                : null;
         return SlotKey.IsFloor(key) ? null
             : row.Chosen is null || !cluster.Decided.TryGetValue(row.Chosen, out var life) ? "without a decision"
             : life != cluster.LifeOf(key, node.Acceptors.Purges.Generation) ? "of another life"

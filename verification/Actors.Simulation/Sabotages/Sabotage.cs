@@ -106,6 +106,12 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("last-slot-before-inheriting", "report no last slot of a log that is yet to be inherited", () =>
             new LastSlotBeforeInheriting()
         ),
+        // Colocation.cs
+        new("ride-after-part", "let a trim ride on an accept whose slot follows a part of a state", () => new RideAfterPart()),
+        new("colocate-with-data", "begin to colocate in a cluster that has states and more nodes than acceptors", () =>
+            new ColocateWithData()
+        ),
+        new("inherit-state-without-floor", "inherit the slots of a colocated state, and not its floor", () => new StateWithoutFloor()),
         // Purges.cs
         new("late-accept", "accept a value that was meant for a purged life of its log", () => new LateMessage<Accept>()),
         new("late-learn", "learn a decision of a purged life", () => new LateMessage<Learn>()),

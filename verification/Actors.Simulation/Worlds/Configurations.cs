@@ -26,9 +26,9 @@ internal sealed class Configurations
         (_world, _random) = (world, world.Plan.Stream("configurations"));
         _members = new ClusterMembers(
             first.Nodes.ToDictionary(node => node, _ => Address),
-            new Dictionary<string, int> { [StoreIds.Clustering] = first.Quorums.Acceptors }
+            new Dictionary<string, int> { [StoreIds.Clustering] = first.Quorums.Acceptors, [world.Plan.Store] = first.Quorums.Acceptors }
         );
-        var decided = ClusterConfiguration.First;
+        var decided = ClusterConfiguration.First with { Colocates = world.Plan.Colocates };
         if (world.Plan.Zones is { AreDecided: true, AreFixed: false } zones)
             decided = decided with { Members = _members with { Zones = zones.Of(first.Nodes) } };
         _decided = [new Configuration(decided, LayoutOf(decided, first), null, Before: null)];
@@ -148,7 +148,7 @@ internal sealed class Configurations
 
     private void Add(ClusterConfiguration decided)
     {
-        var change = decided.SuccessionOf(StoreIds.Clustering, First.Layout)!;
+        var change = decided.SuccessionOf(_world.Plan.Store, First.Layout)!;
         var succession = new Succession(
             _world.Boundary.Places(change.Before),
             _world.Boundary.Places(change.Present),
@@ -165,10 +165,12 @@ internal sealed class Configurations
 
     private ClusterLayout LayoutOf(ClusterConfiguration decided, ClusterLayout first)
     {
-        var layout = decided.LayoutOf(StoreIds.Clustering, first);
+        var layout = decided.LayoutOf(_world.Plan.Store, first);
         // A sabotage has nodes believe in other ones.
         var quorums = layout.Quorums.Remaining is null ? _world.Boundary.Quorums(layout.Quorums.Acceptors) : layout.Quorums;
-        return _world.Boundary.Places(new ClusterLayout(layout.Nodes, quorums, layout.Epoch, zones: layout.Zones));
+        return _world.Boundary.Places(
+            new ClusterLayout(layout.Nodes, quorums, layout.Epoch, zones: layout.Zones, colocates: layout.Colocates)
+        );
     }
 
     private TimeSpan Step() => _world.Plan.Latency * (2 * _random.NextDouble());

@@ -15,5 +15,5 @@ internal sealed record Layouts(ClusterLayout Registers, ClusterLayout Clustering
 
     /// <summary>A layout as it is in an epoch with another format.</summary>
     public static ClusterLayout In(ClusterLayout layout, long epoch, int format) =>
-        new(layout.Nodes, layout.Quorums, epoch, format, layout.Zones) { ZoneMax = layout.ZoneMax };
+        new(layout.Nodes, layout.Quorums, epoch, format, layout.Zones, layout.Colocates) { ZoneMax = layout.ZoneMax };
 }

@@ -136,7 +136,7 @@ internal sealed class World
         var clustering = Plan.SetUpEarlier ? 3 : ClusterIdentity.New("world", names).Acceptors;
         var zones = Plan.Zones is { AreFixed: true } ? Plan.Zones.Settings : null;
         return new Layouts(
-            new ClusterLayout(names, Boundary.Quorums(Plan.Acceptors), zones: zones),
+            new ClusterLayout(names, Boundary.Quorums(Plan.Acceptors), zones: zones, colocates: Plan.Colocates),
             new ClusterLayout(names, Boundary.Quorums(clustering), zones: zones)
         );
     }

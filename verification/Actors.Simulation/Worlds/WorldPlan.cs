@@ -1,4 +1,5 @@
 using Actors.Protocol.Node;
+using Actors.Protocol.Node.Identity;
 using Actors.Simulation.Zones;
 
 namespace Actors.Simulation.Worlds;
@@ -8,6 +9,7 @@ internal sealed class WorldPlan
 {
     private static readonly double[] Likely = [.. Enum.GetValues<Fault>().Select(MostLikely)];
     private readonly double[] _probabilities = new double[FaultGate.Kinds];
+    private bool? _colocates;
     private int _members,
         _replacements,
         _moves;
@@ -129,6 +131,16 @@ internal sealed class WorldPlan
 
     /// <summary>The zones of the nodes; null if they have none: see <see cref="HaveZones"/>.</summary>
     public ZonePlan? Zones { get; private set; }
+
+    /// <summary>Whether the slots of a state have one set of acceptors. Default: in every other world with states.</summary>
+    public bool Colocates
+    {
+        get => !Clustered && (_colocates ?? ((Purges || Activations > 0) && Seed % 2 == 1));
+        set => _colocates = value;
+    }
+
+    /// <summary>The kind of store by which configurations place the registers of this world.</summary>
+    public string Store => Colocates ? StoreIds.Registers : StoreIds.Clustering;
 
     /// <summary>How many disks are lost for good, so that their nodes are replaced. Only where no other registers than those of callers
     /// matter.</summary>

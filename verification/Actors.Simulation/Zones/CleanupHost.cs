@@ -1,6 +1,5 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
-using Actors.Protocol.Node.Identity;
 using Actors.Simulation.Worlds;
 
 namespace Actors.Simulation.Zones;
@@ -15,7 +14,7 @@ internal sealed class CleanupHost(World world, SimulatedNode node, CleanupPass p
 
     public static void Begin(World world, SimulatedNode node)
     {
-        if (CleanupPass.Of(node.Present.Decided, StoreIds.Clustering, world.Changes.Configurations.First.Layout, node.Name) is { } pass)
+        if (CleanupPass.Of(node.Present.Decided, world.Plan.Store, world.Changes.Configurations.First.Layout, node.Name) is { } pass)
             new CleanupHost(world, node, pass).Ask();
     }
 

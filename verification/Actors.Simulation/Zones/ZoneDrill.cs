@@ -1,4 +1,3 @@
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Simulation.Worlds;
 
@@ -124,13 +123,9 @@ internal sealed class ZoneDrill(World world, Workload workload)
     private bool HasStaleCopy(SimulatedNode node) =>
         node.Disk.Rows.Any(row =>
             row.Value != AcceptorState.Initial
-            && (_keys.Contains(row.Key) || PurgeList.Covers(row.Key))
-            && !SlotKey.IsFloor(row.Key)
-            && !IsAcceptor(world.Layout, node, row.Key)
+            && (_keys.Contains(row.Key) || PurgeList.LogOf(row.Key) is not null)
+            && !world.Layout.Keeps(world.Layout.IndexOf(node.Name), row.Key)
         );
-
-    private static bool IsAcceptor(ClusterLayout layout, SimulatedNode node, RegisterKey key) =>
-        layout.AcceptorsOf(key).Contains(layout.IndexOf(node.Name));
 
     private void Await(string problem, Func<bool> isDone)
     {

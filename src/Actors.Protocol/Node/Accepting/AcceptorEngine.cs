@@ -57,6 +57,9 @@ internal sealed class AcceptorEngine
         private set;
     }
 
+    /// <summary>Whether the node keeps a row: see <see cref="ClusterLayout.Keeps"/>.</summary>
+    public Predicate<RegisterKey> Keeps { get; set; } = static _ => true;
+
     /// <summary>Takes what the store inherits from those of other nodes.</summary>
     public StoreInheritance Inheritance { get; }
 
@@ -227,6 +230,8 @@ internal sealed class AcceptorEngine
             if (step.Next is not { } next)
                 continue;
             _touched[key] = next;
+            if (message is Accept { Trims: true } && SlotKey.StateSlotBefore(key) is { } version && Current(version.Key).Held is not null)
+                trims.Add(version);
             if (isAwaited || !IsKept(key, state, next))
                 _changes[key] = next;
             if (next.Chosen is null ? next.Accepted != state.Accepted : next.Chosen != state.Held)
@@ -250,8 +255,11 @@ internal sealed class AcceptorEngine
     {
         if (!SlotKey.TryParse(key, out var below))
             return Learned.Instance;
+        // The sweep's trims reach all nodes, because a former acceptor has its slots until its cleanup.
+        if (!Keeps(below.FloorKey) && _memory.ReadLast(below.Log) == LastSlot.None)
+            return Learned.Instance;
         var isOfState = PurgeList.Covers(key);
-        var state = SlotKey.IsOfGrain(key) ? _touched.GetValueOrDefault(key) ?? _memory.Read(key) : null;
+        var state = SlotKey.IsOfGrain(key) ? Current(key) : null;
         var waits = isOfState && state is { Held: null } && Repairs.MustPrecede(below);
         // The floor of a state travels with its versions, and the sweep repeats its lost trims.
         if (waits || !isOfState)
@@ -263,6 +271,8 @@ internal sealed class AcceptorEngine
             KeepDecisionAtFloor(key, state);
         return Learned.Instance;
     }
+
+    private AcceptorState Current(RegisterKey key) => _touched.GetValueOrDefault(key) ?? _memory.Read(key);
 
     /// <summary>Comes first in a batch, so that all its messages meet one generation.</summary>
     private void ApplyLists(IReadOnlyList<RegisterMessage> messages)

@@ -66,12 +66,13 @@ internal sealed class AcceptorMemory(IRegisterStore store)
             ? TrimmedSlot.State
             : Remembered(key, expected) ?? (_probed.Count > 0 && _probed.Remove(key, out var probed) ? probed : store.Read(key));
 
-    /// <summary>Whether <see cref="Read"/> would read no file.</summary>
+    /// <summary>Whether <see cref="Read"/> and a write would read no file.</summary>
     public bool IsCached(RegisterKey key)
     {
         if (SlotKey.TrySplit(key, out var log, out var slot) && FindFloor(log, isCacheOnly: true) is var floor && !(slot >= floor))
             return floor is not null;
-        if (_recent.Has(key))
+        // A write of a state reads its row, whatever the acceptors remember.
+        if (!PurgeList.Covers(key) && _recent.Has(key))
             return true;
         if (store.ReadCached(key) is not { } state)
             return false;
@@ -135,8 +136,10 @@ internal sealed class AcceptorMemory(IRegisterStore store)
 
     /// <summary>Forgets deleted registers. If it remembers one, it forgets all: that happens once in a cleanup, because no message is
     /// about them any more.</summary>
-    public void Forget(IEnumerable<RegisterKey> keys)
+    public void Forget(IReadOnlyList<RegisterKey> keys)
     {
+        if (keys.Any(SlotKey.IsFloor))
+            _floors.Clear();
         if (keys.Any(key => _recent.Has(key) || _undecided.ContainsKey(key)))
             Clear();
     }

@@ -60,6 +60,8 @@ internal sealed class ColdReads(AcceptorMemory memory)
             if (sent.Message is ReadLast || slot.Slot < floor)
                 return;
         }
+        if (VersionKeptBy(sent) is { } version)
+            store.Read(version);
         store.Read(sent.Key);
     }
 
@@ -71,8 +73,12 @@ internal sealed class ColdReads(AcceptorMemory memory)
             ReadLast when SlotKey.TryParse(sent.Key, out var first) => memory.FindFloor(first.Log, isCacheOnly: true) is { } floor
                 && memory.Store.HasCachedLastSlot(new(first.Log, floor)),
             Trim when SlotKey.TryParse(sent.Key, out var below) => IsTrimCached(below, sent.Key),
-            _ => memory.IsCached(sent.Key),
+            _ => memory.IsCached(sent.Key) && (VersionKeptBy(sent) is not { } version || memory.IsCached(version)),
         };
+
+    /// <summary>The slot that an acceptor must hold before a trim rides on an accept.</summary>
+    private static RegisterKey? VersionKeptBy(RegisterMessage sent) =>
+        sent.Message is Accept { Trims: true } ? SlotKey.StateSlotBefore(sent.Key)?.Key : null;
 
     /// <summary>A trim reads the store, whatever the acceptors remember. A node that lacks the version looks for its last one.</summary>
     private bool IsTrimCached(SlotKey below, RegisterKey key) =>

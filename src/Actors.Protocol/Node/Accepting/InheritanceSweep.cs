@@ -146,7 +146,7 @@ internal sealed class InheritanceSweep
         var floors = new Dictionary<string, long>();
         foreach (var page in pages.Values)
         foreach (var (key, state) in page.Until(upto))
-            if (SlotKey.IsFloor(key))
+            if (SlotKey.IsFloor(key) && _succession.Inherits(_node, key))
             {
                 var log = key.Value[KeySpace.LogFloor.Length..];
                 floors[log] = Math.Max(floors.GetValueOrDefault(log), TrimmedSlot.FloorOf(state));

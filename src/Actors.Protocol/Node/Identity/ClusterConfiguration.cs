@@ -19,6 +19,8 @@ namespace Actors.Protocol.Node.Identity;
 /// move needs no command.</param>
 /// <param name="SetUpWith">The latest format of the release that has set up the cluster; 0 before 0.6, and if a node of an earlier release
 /// was seen then.</param>
+/// <param name="Colocates">See <see cref="ClusterLayout.Colocates"/>. It begins only where it moves no slot: in a cluster without data, and
+/// from an epoch in which all nodes are acceptors. Anywhere else, a slot could get three heirs at once.</param>
 internal sealed record ClusterConfiguration(
     long Epoch,
     IReadOnlyDictionary<string, long> Generations,
@@ -26,7 +28,8 @@ internal sealed record ClusterConfiguration(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Members = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ClusterMembers? Before = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool AwaitsZones = false,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int SetUpWith = 0
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] int SetUpWith = 0,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Colocates = false
 )
 {
     private const string ContentType = "application/vnd.actors.configuration+json";
@@ -114,6 +117,7 @@ internal sealed record ClusterConfiguration(
         {
             Members = members.With(node, address).Labelling(node, zone),
             Before = members,
+            Colocates = ColocatesAfter(members),
         };
 
     /// <summary>The next configuration, which removes a node.</summary>
@@ -134,6 +138,7 @@ internal sealed record ClusterConfiguration(
         {
             Members = members.With(acceptors),
             Before = members,
+            Colocates = ColocatesAfter(members),
         };
 
     /// <summary>The next configuration, which begins a move to other zones, and places all registers as before.</summary>
@@ -205,6 +210,9 @@ internal sealed record ClusterConfiguration(
 
     private ClusterConfiguration Next() => this with { Epoch = Epoch + 1, Before = null };
 
+    private bool ColocatesAfter(ClusterMembers members) =>
+        Colocates || (Format >= FormatRange.Fourth && members.Acceptors.GetValueOrDefault(StoreIds.Registers) == members.Nodes.Count);
+
     private ClusterLayout LayoutOf(string store, ClusterLayout first, ClusterMembers? members, long epoch) =>
         new(
             members?.Nodes.Keys ?? first.Nodes,
@@ -212,6 +220,7 @@ internal sealed record ClusterConfiguration(
             epoch,
             Format,
             members?.Remaining,
-            members?.Zones
+            members?.Zones,
+            Colocates && store != StoreIds.Clustering
         );
 }

@@ -27,6 +27,7 @@ internal sealed class ClusterLayout
     /// <param name="format">See <see cref="Format"/>.</param>
     /// <param name="remaining">The number of acceptors in the next epoch, if it is smaller; null otherwise.</param>
     /// <param name="zones">See <see cref="Zones"/>.</param>
+    /// <param name="colocates">See <see cref="Colocates"/>.</param>
     /// <exception cref="ArgumentException">A name is invalid or appears twice, or there are too few nodes or zones.</exception>
     public ClusterLayout(
         IEnumerable<string> nodes,
@@ -34,14 +35,16 @@ internal sealed class ClusterLayout
         long epoch = 0,
         int format = FormatRange.First,
         int? remaining = null,
-        IReadOnlyDictionary<string, string>? zones = null
+        IReadOnlyDictionary<string, string>? zones = null,
+        bool colocates = false
     )
         : this(
             nodes,
             remaining < acceptors ? QuorumSystem.Narrowing(acceptors, remaining.Value) : QuorumSystem.Of(acceptors),
             epoch,
             format,
-            zones
+            zones,
+            colocates
         ) { }
 
     /// <summary>Accepts quorums of any size, so that the simulation can show that wrong ones are unsafe.</summary>
@@ -50,11 +53,12 @@ internal sealed class ClusterLayout
         QuorumSystem quorums,
         long epoch = 0,
         int format = FormatRange.First,
-        IReadOnlyDictionary<string, string>? zones = null
+        IReadOnlyDictionary<string, string>? zones = null,
+        bool colocates = false
     )
     {
         ArgumentOutOfRangeException.ThrowIfNegative(epoch);
-        (Epoch, Format) = (epoch, format);
+        (Epoch, Format, Colocates) = (epoch, format, colocates);
         Nodes = [.. nodes.Order(StringComparer.Ordinal)];
         Quorums = quorums;
         var acceptors = quorums.Acceptors;
@@ -83,6 +87,8 @@ internal sealed class ClusterLayout
             text += $"\n{remaining}";
         if (Zones.Count > 0)
             text += $"\n{string.Join(',', Nodes.Select(ZoneOf))}";
+        if (colocates && _everybody is null)
+            text += "\ncolocates";
         Fingerprint = (long)(XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(text)) >> 1);
         _seeds = [.. Nodes.Select(name => (long)XxHash64.HashToUInt64(Encoding.UTF8.GetBytes(name)))];
     }
@@ -102,6 +108,13 @@ internal sealed class ClusterLayout
     /// <summary>The format that all nodes and clients write in this epoch: see <see cref="FormatRange"/>.</summary>
     public int Format { get; }
 
+    /// <summary>Whether the slots and the floor of a grain's state are placed by the name of its log, and so on one set of acceptors.
+    /// Otherwise each slot has its own acceptors, and every node has the floor. Both rules agree while all nodes are acceptors.</summary>
+    public bool Colocates { get; }
+
+    /// <summary>Whether an accept may trim a state: see <see cref="Accept.Trims"/>. Its acceptors must be those of the old slots.</summary>
+    public bool TrimsRide => Format >= FormatRange.Fourth && (Colocates || _everybody is not null);
+
     /// <summary>A 63-bit hash of the layout. Every batch carries it.</summary>
     public long Fingerprint { get; }
 
@@ -114,7 +127,7 @@ internal sealed class ClusterLayout
         if (_everybody is not null)
             return _everybody;
         Span<byte> bytes = stackalloc byte[RegisterKey.MaxBytes];
-        bytes = bytes[..Encoding.UTF8.GetBytes(key.Value, bytes)];
+        bytes = bytes[..Encoding.UTF8.GetBytes(Colocates && PurgeList.TrySplitState(key, out var log, out _) ? log : key.Value, bytes)];
         var ranked = new (ulong Hash, int Node)[Nodes.Count];
         for (var node = 0; node < ranked.Length; node++)
             ranked[node] = (XxHash64.HashToUInt64(bytes, _seeds[node]), node);
@@ -127,14 +140,21 @@ internal sealed class ClusterLayout
         return acceptors;
     }
 
+    /// <summary>Whether a key is a slot or the floor of a log that has one set of acceptors.</summary>
+    public bool IsColocated(RegisterKey key) => Colocates && PurgeList.TrySplitState(key, out _, out _);
+
+    /// <summary>The nodes that are acceptors of any slot of the log of a given slot. Do not change the array.</summary>
+    public int[] NodesOfLog(RegisterKey slot) =>
+        _everybody ?? (IsColocated(slot) ? AcceptorsOf(slot) : [.. Enumerable.Range(0, Nodes.Count)]);
+
     /// <summary>
-    /// Whether a node keeps a row. Every node keeps every floor: it may be an acceptor of any slot below, which would otherwise be open
-    /// again. It reads identity registers and its own records alone, when it starts, and passes lists of purges on to nodes that lag.
+    /// Whether a node keeps a row. It keeps a floor if it may be an acceptor of any slot below, which would otherwise be open again. It
+    /// reads identity registers and its own records alone, when it starts, and passes lists of purges on to nodes that lag.
     /// </summary>
     /// <param name="node">The index of the node.</param>
     /// <param name="key">The key of the row.</param>
     public bool Keeps(int node, RegisterKey key) =>
-        SlotKey.IsFloor(key)
+        (SlotKey.IsFloor(key) && !IsColocated(key))
         || KeySpace.KindOfAny(key) == KeyKind.Identity
         || PurgeList.GenerationOf(key) is not null
         || AcceptorsOf(key).Contains(node);

@@ -13,6 +13,7 @@ namespace Actors.Protocol.Node.Identity;
 /// <param name="Format">The format of that epoch; null for the first format.</param>
 /// <param name="Zones">See <see cref="ClusterLayout.Zones"/>. Null if there are none.</param>
 /// <param name="Remaining">See <see cref="QuorumSystem.Remaining"/>. Null before format <see cref="FormatRange.Second"/>.</param>
+/// <param name="Colocates">See <see cref="ClusterLayout.Colocates"/>.</param>
 internal sealed record StoreOwner(
     string Node,
     IReadOnlyList<string> Nodes,
@@ -20,7 +21,8 @@ internal sealed record StoreOwner(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] long Epoch = 0,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Format = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyDictionary<string, string>? Zones = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Remaining = null
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Remaining = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool Colocates = false
 )
 {
     /// <summary>Appended to the error message for a store that has never voted on a register of the application.</summary>
@@ -44,11 +46,19 @@ internal sealed record StoreOwner(
             layout.Epoch,
             format,
             layout.Zones.Count > 0 ? layout.Zones : null,
-            format >= FormatRange.Second ? layout.Quorums.Remaining : null
+            format >= FormatRange.Second ? layout.Quorums.Remaining : null,
+            layout.Colocates
         );
-        if (Of(store.Read) is { } bound && (bound.Epoch >= owner.Epoch || bound.Node != node))
-            return owner.Conflict(bound);
-        store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = owner.ToProposal() });
+        var bound = Of(store.Read);
+        if (bound is { Epoch: 0, Colocates: false } && bound.Nodes.Count > bound.Acceptors && layout.Colocates && store.Sequence > 0)
+            return "The store of registers has votes from before this cluster was set up, and the other nodes have begun with empty "
+                + "stores. The two place grain states differently, so it is not used. Start all nodes with their earlier stores.";
+        if (bound is null || (bound.Epoch < owner.Epoch && bound.Node == node))
+            store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = owner.ToProposal() });
+        else if (owner.Conflict(bound) is { } conflict)
+            return conflict;
+        if (layout.Format >= FormatRange.Fourth)
+            store.UseRows();
         return null;
     }
 
@@ -57,7 +67,7 @@ internal sealed record StoreOwner(
     public static StoreOwner? Of(Func<RegisterKey, AcceptorState> read) => OwnRecord.In(read(NodeKeys.Owner), NodeJson.Default.StoreOwner);
 
     /// <summary>The layout in which the store votes.</summary>
-    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format ?? FormatRange.First, Remaining, Zones);
+    public ClusterLayout ToLayout() => new(Nodes, Acceptors, Epoch, Format ?? FormatRange.First, Remaining, Zones, Colocates);
 
     private Proposal ToProposal() => OwnRecord.ToProposal(NodeKeys.Owner, this, NodeJson.Default.StoreOwner, ContentType);
 

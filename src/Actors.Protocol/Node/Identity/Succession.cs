@@ -45,16 +45,17 @@ internal sealed class Succession(ClusterLayout before, ClusterLayout present, IR
             || (present.AcceptorsOfAll is null && present.Regroups(before))
         );
 
-    /// <summary>Whether a node has to inherit a register.</summary>
+    /// <summary>Whether a node has to inherit a register or a floor. Any heir takes the floors that all nodes keep.</summary>
     public bool Inherits(string node, RegisterKey key) =>
-        IsAcceptor(present, node, key) && (IsNew(node) || IsNarrowing || !IsAcceptor(before, node, key));
+        (SlotKey.IsFloor(key) && !present.IsColocated(key))
+        || (IsAcceptor(present, node, key) && (IsNew(node) || IsNarrowing || !IsAcceptor(before, node, key)));
 
     /// <summary>A page of a source without the registers that an heir would ignore. In a step to other zones all nodes read all
     /// stores, and each inherits little.</summary>
     public StorePage PageFor(string heir, StorePage page) =>
         page with
         {
-            Registers = [.. page.Registers.Where(row => SlotKey.IsFloor(row.Key) || Inherits(heir, row.Key))],
+            Registers = [.. page.Registers.Where(row => Inherits(heir, row.Key))],
         };
 
     /// <summary>Estimates how many registers a node inherits, relative to the number of registers in a source's store.</summary>

@@ -3,8 +3,8 @@ using Actors.Protocol.Register;
 
 namespace Actors.Protocol.Node.Proposing;
 
-/// <summary>Brings each <see cref="LastSlotSearch"/> to its end: asks all nodes once, and gives up when no reply is worth waiting
-/// for.</summary>
+/// <summary>Brings each <see cref="LastSlotSearch"/> to its end: asks the nodes of its log once, and gives up when no reply is worth
+/// waiting for.</summary>
 /// <param name="self">The name of this node or client.</param>
 /// <param name="peers">The nodes.</param>
 /// <param name="rounds">Notices silent nodes.</param>
@@ -20,7 +20,7 @@ internal sealed class LastSlotReads(
     Action<Caller, SlotKey, Outcome> onEnded
 )
 {
-    /// <summary>In a larger cluster, reading the latest slots one by one takes fewer messages.</summary>
+    /// <summary>For a log on more nodes, reading the latest slots one by one takes fewer messages.</summary>
     private const int NodesMax = 16;
 
     /// <summary>How many acceptors of any slot send the value. One alone may have missed it, or have just died.</summary>
@@ -32,21 +32,19 @@ internal sealed class LastSlotReads(
     public void Begin(Caller caller, SlotKey log, TimeSpan deadline, TimeSpan now)
     {
         var (layout, key) = (peers.Layout, log.Key);
-        if (layout.Nodes.Count > NodesMax)
+        var nodes = layout.NodesOfLog(key);
+        if (nodes.Length > NodesMax)
         {
             onEnded(caller, log, Outcome.NoLastSlot);
             return;
         }
-        var read = new LastSlotRead(caller, log, new LastSlotSearch(layout, log.Log), layout.Nodes.Count, deadline)
-        {
-            Generation = generation.Of(key),
-        };
+        var read = new LastSlotRead(caller, log, new LastSlotSearch(layout, log.Log), nodes, deadline) { Generation = generation.Of(key) };
         rounds.SuspectSilent(read, now);
-        var values = layout.Nodes.Count - layout.Quorums.Acceptors + Copies;
-        foreach (var peer in peers.All.OrderBy(peer => (peer.Suspected, peer.Node != self, peer.RoundTrips.Distance)))
+        var values = nodes.Length - layout.Quorums.Acceptors + Copies;
+        foreach (var peer in PeersOf(read).OrderBy(peer => (peer.Suspected, peer.Node != self, peer.RoundTrips.Distance)))
         {
             var message = new RegisterMessage(key, values-- > 0 && !peer.Suspected ? OfValue : OfDigest, read.Generation);
-            peers.Post(peer.Index, new Envelope(read, peer.Index, message, now), suspectsToo: false, now);
+            peers.Post(peer.Index, new Envelope(read, read.PlaceOf(peer.Index), message, now), suspectsToo: false, now);
         }
         Wait(read, now);
     }
@@ -93,11 +91,14 @@ internal sealed class LastSlotReads(
             End(read, read.Search.Guess);
             return;
         }
-        var due = read.LateAt > now ? read.LateAt : now + peers.All.Where(peer => !peer.Suspected).Max(peer => peer.RoundTrips.Patience);
+        var due =
+            read.LateAt > now ? read.LateAt : now + PeersOf(read).Where(peer => !peer.Suspected).Max(peer => peer.RoundTrips.Patience);
         timers.Set(read, due < read.Deadline ? due : read.Deadline);
     }
 
-    private bool ExpectsReplies(LastSlotRead read) => peers.All.Any(peer => !peer.Suspected && read.Expects(peer.Index));
+    private bool ExpectsReplies(LastSlotRead read) => PeersOf(read).Any(peer => !peer.Suspected && read.Expects(peer.Index));
+
+    private IEnumerable<Peer> PeersOf(LastSlotRead read) => read.Acceptors.Select(node => peers.All[node]);
 
     /// <summary>Tells the acceptors a decision that none of them knew, so that the next read does not need them all. For an owner's
     /// votes, a majority suffices anyway.</summary>
@@ -123,8 +124,7 @@ internal sealed class LastSlotReads(
 
 /// <summary>One caller's question for the last slot of a log. No other caller joins it, because replies may be older than that
 /// one.</summary>
-internal sealed class LastSlotRead(Caller caller, SlotKey log, LastSlotSearch search, int nodes, TimeSpan deadline)
-    : Question([.. Enumerable.Range(0, nodes)])
+internal sealed class LastSlotRead(Caller caller, SlotKey log, LastSlotSearch search, int[] nodes, TimeSpan deadline) : Question(nodes)
 {
     private uint _over;
 
@@ -136,9 +136,12 @@ internal sealed class LastSlotRead(Caller caller, SlotKey log, LastSlotSearch se
     /// <inheritdoc cref="Operation.Generation"/>
     public long Generation { get; init; }
 
+    /// <summary>The place of a node among those that it asks.</summary>
+    public int PlaceOf(int node) => Array.IndexOf(Acceptors, node);
+
     /// <summary>A node has replied, or its batch has failed.</summary>
-    public void OnOver(int node) => _over |= 1u << node;
+    public void OnOver(int node) => _over |= 1u << PlaceOf(node);
 
     /// <summary>Whether the reply of a node may still come.</summary>
-    public bool Expects(int node) => IsAsked(node) && (_over & (1u << node)) == 0;
+    public bool Expects(int node) => PlaceOf(node) is var place && IsAsked(place) && (_over & (1u << place)) == 0;
 }

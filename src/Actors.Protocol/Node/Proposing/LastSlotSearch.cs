@@ -16,8 +16,14 @@ internal sealed class LastSlotSearch(ClusterLayout layout, string log)
 {
     private readonly LastSlot?[] _replies = new LastSlot?[layout.Nodes.Count];
 
+    // Those of all slots; null if each slot has its own.
+    private readonly int[]? _acceptors = layout.AcceptorsOfAll
+        ?? (new SlotKey(log, 0).Key is var first && layout.IsColocated(first) ? layout.AcceptorsOf(first) : null);
+
     /// <summary>Whether so many nodes have replied that they include a classic quorum of every slot.</summary>
-    public bool HasQuorums => layout.Covers(layout.Nodes.Where((_, node) => _replies[node] is not null));
+    public bool HasQuorums =>
+        _acceptors?.Count(node => _replies[node] is not null) >= layout.Quorums.Classic
+        || layout.Covers(layout.Nodes.Where((_, node) => _replies[node] is not null));
 
     /// <summary>The outcome without a proof: the latest slot that any node has shown and not forgotten.</summary>
     public Outcome Guess =>
@@ -72,5 +78,5 @@ internal sealed class LastSlotSearch(ClusterLayout layout, string log)
                 >= layout.Quorums.SizeAt(ballot)
         );
 
-    private int[] AcceptorsOf(long slot) => layout.AcceptorsOfAll ?? layout.AcceptorsOf(new SlotKey(log, slot).Key);
+    private int[] AcceptorsOf(long slot) => _acceptors ?? layout.AcceptorsOf(new SlotKey(log, slot).Key);
 }

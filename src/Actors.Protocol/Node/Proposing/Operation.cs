@@ -26,6 +26,9 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>The same, if its callers have named it. Otherwise it begins again whenever the nodes are in a later one.</summary>
     public long? Bound { get; init; }
 
+    /// <summary>Whether its accepts trim the log: see <see cref="Accept.Trims"/>.</summary>
+    public bool Trims { get; init; }
+
     /// <summary>Whether it ends because an acceptor is in a later generation.</summary>
     public bool IsRefused { get; private set; }
 

@@ -94,13 +94,7 @@ internal sealed class ProposerEngine
     {
         _now = now;
         var given = slot?.Key == key ? slot : null;
-        Join(
-            key,
-            proposal,
-            new Waiter(caller, now, now + timeout),
-            given?.Slot.Generation,
-            given?.TakeOwnership(_ids) == true ? given : null
-        );
+        Join(key, proposal, new Waiter(caller, now, now + timeout), given, owns: given?.TakeOwnership(_ids) == true);
     }
 
     /// <summary>Tells the register's value, or that it was undecided at some moment after this call.</summary>
@@ -194,12 +188,12 @@ internal sealed class ProposerEngine
         Spread(key, proposal);
     }
 
-    /// <summary>Makes all nodes forget the slots of a log below one: see <see cref="Register.Trim"/>. The messages travel with others. A
-    /// node that misses its message forgets the slots when the log is trimmed again.</summary>
+    /// <summary>Makes the nodes of a log forget its slots below one: see <see cref="Register.Trim"/>. The messages travel with others.
+    /// A node that misses its message forgets the slots when the log is trimmed again.</summary>
     public void Trim(SlotKey below, TimeSpan now)
     {
         _now = now;
-        _peers.Hint([.. Enumerable.Range(0, _peers.All.Count)], RegisterMessage.Trim(below), now);
+        _peers.Hint(_peers.Layout.NodesOfLog(below.Key), RegisterMessage.Trim(below), now);
     }
 
     /// <summary>Like <see cref="Trim"/>, but notifies only the acceptors of the last <paramref name="slots"/> slots below the floor.
@@ -234,8 +228,9 @@ internal sealed class ProposerEngine
         }
     }
 
-    private void Join(RegisterKey key, Proposal? own, Waiter waiter, long? bound = null, SystemKey? owned = null)
+    private void Join(RegisterKey key, Proposal? own, Waiter waiter, SystemKey? slot = null, bool owns = false)
     {
+        var bound = slot?.Slot.Generation;
         if (TellKnown(waiter.Caller, key))
             return;
         // A read whose messages were sent is not joined: it may report "undecided" for a moment before this caller came.
@@ -246,12 +241,21 @@ internal sealed class ProposerEngine
                 _timers.Set(operation, check);
             return;
         }
-        Open(key, own, new List<Waiter>(1) { waiter }, bound, owned);
+        Open(key, own, new List<Waiter>(1) { waiter }, bound, owns ? slot : null, trims: slot?.TakeTrim(_peers.Layout.TrimsRide) == true);
     }
 
-    private void Reopen(Operation ended) => Open(ended.Key, ended.Own, ended.Waiters, ended.Bound, wentOn: ended.MayHaveVotes);
+    private void Reopen(Operation ended) =>
+        Open(ended.Key, ended.Own, ended.Waiters, ended.Bound, wentOn: ended.MayHaveVotes, trims: ended.Trims);
 
-    private void Open(RegisterKey key, Proposal? own, List<Waiter> waiters, long? bound, SystemKey? owned = null, bool wentOn = false)
+    private void Open(
+        RegisterKey key,
+        Proposal? own,
+        List<Waiter> waiters,
+        long? bound,
+        SystemKey? owned = null,
+        bool wentOn = false,
+        bool trims = false
+    )
     {
         var proposer = new Proposer(_peers.Layout.Quorums, _ids.Next(), own);
         var operation = new Operation(key, own, proposer, _peers.Layout.AcceptorsOf(key), waiters)
@@ -259,6 +263,7 @@ internal sealed class ProposerEngine
             Generation = bound ?? _generation.Of(key),
             Bound = bound,
             WentOn = wentOn,
+            Trims = trims,
         };
         _open[key] = operation;
         _rounds.Begin(operation, owned, _now);

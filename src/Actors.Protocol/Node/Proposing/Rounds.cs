@@ -158,6 +158,8 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             operation.Rounds++;
         else if (operation.Latest is Read)
             operation.Repeats++;
+        if (operation.Trims && message is Accept accept)
+            message = accept with { Trims = true };
         operation.Begin(message);
         SetTimer(operation, now + peers.Patience(operation, random), now);
         // Skipping the suspects would leave no quorum, so they are asked too: the suspicion may be wrong.

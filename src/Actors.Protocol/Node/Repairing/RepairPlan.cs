@@ -23,7 +23,7 @@ internal sealed class RepairPlan
             var floor = new SlotKey(key.Value[KeySpace.LogFloor.Length..], states.Max(FloorOf));
             foreach (var (node, state) in nodes.Zip(states))
                 _floors[(node, key)] = FloorOf(state);
-            foreach (var node in nodes.Where((_, i) => FloorOf(states[i]) < floor.Slot))
+            foreach (var node in nodes.Where((node, i) => FloorOf(states[i]) < floor.Slot && layout.Keeps(node, key)))
                 // The stores are read at different moments. A node keeps its last version until a plan has the next one.
                 if (ReplicaPages.IsState(key) && !Decisions.ContainsKey(floor.Key))
                     Miss(node, key, floor.Slot);

@@ -220,7 +220,8 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
 
     private bool AreEqual(RegisterKey key, AcceptorState?[] states) =>
         SlotKey.IsFloor(key)
-            ? states.Min(RepairPlan.FloorOf) == states.Max(RepairPlan.FloorOf)
+            ? states.Max(RepairPlan.FloorOf) is var highest
+                && _nodes.Index().All(node => RepairPlan.FloorOf(states[node.Index]) == highest || !layout.Keeps(node.Item, key))
             : new Replicas(layout, key, _nodes, states).AreEqual;
 
     private RepairStep Store(IEnumerable<(int Node, Row Row)> repairs, RegisterKey[] open, long generation)

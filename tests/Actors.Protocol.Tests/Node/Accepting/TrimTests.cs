@@ -79,6 +79,43 @@ public sealed class TrimTests
         Assert.Equal(new Chosen(TrimmedSlot.Proposal), restarted.Process([To(4, new Read())], default).Replies[0]);
     }
 
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_trim_rides_on_an_accept_only_if_the_acceptor_holds_the_version_before_it(bool holds)
+    {
+        const string Log = "grains/Default/state/cart%2F1";
+        var (old, version) = (Proposal(), Proposal());
+        Ask(To(0, new Learn(old), Log));
+        if (holds)
+            Ask(To(1, new Learn(version), Log));
+
+        Assert.IsType<Accepted>(Ask(To(2, new Accept(Ballot.Fast, Proposal()) { Trims = true }, Log)));
+
+        Assert.Equal(new Chosen(holds ? TrimmedSlot.Proposal : old), Ask(To(0, new Read(), Log)));
+        Assert.Equal(holds ? version : null, _store.Read(new SlotKey(Log, 1).Key).Held);
+    }
+
+    [Fact]
+    public void No_trim_rides_on_an_accept_of_another_log()
+    {
+        _acceptors.Process([To(0, new Learn(Proposal())), To(1, new Learn(Proposal()))], default);
+        Ask(To(2, new Accept(Ballot.Fast, Proposal()) { Trims = true }));
+        Assert.NotEqual(new Chosen(TrimmedSlot.Proposal), Ask(To(0, new Read())));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public void A_node_that_is_no_acceptor_of_a_state_takes_its_trim_only_while_it_has_a_stale_slot(bool hasSlot)
+    {
+        const string Log = "grains/Default/state/cart%2F1";
+        _acceptors.Keeps = _ => false;
+        if (hasSlot)
+            Ask(To(0, new Learn(Proposal()), Log));
+
+        Assert.IsType<Learned>(Ask(To(3, new Trim(), Log)));
+
+        Assert.Equal(hasSlot ? 3 : 0, TrimmedSlot.FloorOf(_store.Read(new SlotKey(Log, 0).FloorKey)));
+        Assert.Null(_store.Read(new SlotKey(Log, 0).Key).Held);
+    }
+
     [Fact]
     public void A_vote_in_the_same_batch_is_written_first_and_forgotten_then()
     {
