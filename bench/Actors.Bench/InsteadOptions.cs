@@ -204,6 +204,11 @@ internal sealed class InsteadOptions
         HelpName = "REVISION",
     };
 
+    private readonly Option<bool> _steady = new("--steady")
+    {
+        Description = "Instead: build release 0.6 too, and compare steady writes of grain state with it. Needs root.",
+    };
+
     public IEnumerable<Option> All =>
         [
             _grow,
@@ -236,6 +241,7 @@ internal sealed class InsteadOptions
             _wan,
             _start,
             _against,
+            _steady,
         ];
 
     /// <summary>How many registers to store; null to compare systems.</summary>
@@ -295,6 +301,7 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_wan) ? new PlacesRun(Placed(silo), settings, progress)
         : parsed.GetValue(_start) ? new StartRun(new ActorsSystem(silo), settings, progress)
         : parsed.GetValue(_against) is { } revision ? new AgainstRun(revision, settings, progress)
+        : parsed.GetValue(_steady) ? new SteadyRun(settings, progress)
         : null;
 
     /// <summary>The systems whose servers can be in different places.</summary>

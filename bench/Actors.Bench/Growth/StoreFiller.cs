@@ -4,6 +4,7 @@ using System.Text;
 using Actors.Bench.Load;
 using Actors.Bench.Systems;
 using Actors.Bench.Systems.Actors;
+using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using Actors.Storage.RocksDb;
 using RocksDbSharp;
@@ -43,17 +44,20 @@ internal class StoreFiller(int count)
     }
 
     /// <summary>The same for nodes that have made their stores, and have stopped.</summary>
-    public async Task FillAsync(string directory, int stores, CancellationToken cancellationToken)
+    /// <param name="hasRows">False for the stores of release 0.6.</param>
+    public async Task FillAsync(string directory, int stores, CancellationToken cancellationToken, bool hasRows = true)
     {
         var (files, links) = (Path.Combine(directory, "files"), Path.Combine(directory, "links"));
         Directory.CreateDirectory(files);
         await Parallel.ForAsync(0, (count + RegistersPerFile - 1) / RegistersPerFile, cancellationToken, (file, _) =>
         {
-            Write(Path.Combine(files, $"{file:x8}.sst"), file * RegistersPerFile);
+            Write(Path.Combine(files, $"{file:x8}.sst"), file * RegistersPerFile, hasRows);
             return ValueTask.CompletedTask;
         });
         foreach (var (node, store) in ActorsSystem.Stores(directory).Take(stores))
         {
+            if (hasRows)
+                await UseRowsAsync(store, node);
             // A store takes the files that it is given away.
             var how = SharesFiles || node == ActorsHosts.NameOf(0) ? "--link" : "--reflink=never";
             await Tool.RunAsync("cp", ["--recursive", how, files, links], "cp", "apt-get install coreutils", cancellationToken);
@@ -73,18 +77,39 @@ internal class StoreFiller(int count)
     /// <summary>A text with nothing in it that could be compressed away.</summary>
     protected static string Text(Random random, int length) => random.GetString(Letters, length);
 
-    private void Write(string path, int first)
+    private void Write(string path, int first, bool hasRows)
     {
         var random = new Random(first);
-        var record = new ArrayBufferWriter<byte>();
+        var (record, row, name) = (new ArrayBufferWriter<byte>(), new StateRowBuilder(), new byte[StateRow.KeyBytesMax]);
         using var file = new SstFileWriter(ioOptions: Options());
         file.Open(path);
         for (var index = first; index < Math.Min(count, first + RegistersPerFile); index++)
         {
-            var key = Encoding.UTF8.GetBytes(Key(index));
-            file.Put(key, RegisterRecord.Write(key, Register(index, IdOf(random, index), random), record).ToArray());
+            var (register, state) = (new RegisterKey(Key(index)), Register(index, IdOf(random, index), random));
+            if (hasRows && PurgeList.TrySplitState(register, out var log, out var slot) && slot is { } only)
+            {
+                var key = StateRow.KeyOf(log, name).ToArray();
+                row.Begin(floor: only);
+                file.Put(
+                    key,
+                    row.TryPut(only, state) ? row.Seal(key).ToArray() : throw new BenchException("A state is too large for a row.")
+                );
+            }
+            else
+            {
+                var key = Encoding.UTF8.GetBytes(register.Value);
+                file.Put(key, RegisterRecord.Write(key, state, record).ToArray());
+            }
         }
         file.Finish();
+    }
+
+    /// <summary>A node may have stopped before its cluster began the latest format.</summary>
+    private static async Task UseRowsAsync(string directory, string node)
+    {
+        using var store = RocksDbRegisterStore.Open(directory, node);
+        ((IRegisterStore)store).UseRows();
+        await store.Converting;
     }
 
     /// <summary>Files as a store writes them.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Bench.Activations;
+using Actors.Bench.Against;
 using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
@@ -35,6 +36,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
     [
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
+        Compared(SteadyRun.Writes, "--steady"),
         Compared(HeavyComparison.Comparison, "--heavy"),
         Compared(ColdComparison.Comparison, "--cold", "10000000"),
         Compared(CloudComparison.Comparison, "--cloud", "1000000"),

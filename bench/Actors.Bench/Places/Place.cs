@@ -66,7 +66,7 @@ internal sealed class Place
     private static Place Open()
     {
         if (Unshare(NewNetwork) != 0)
-            throw new BenchException("This user may make no networks. Run bench/run --wan as root.");
+            throw new BenchException("This user may make no networks. Run bench/run as root.");
         if (!File.Exists(Maker))
             throw new BenchException($"There is no {Maker}. Load the module that makes it: modprobe tun.");
         var wire = File.OpenHandle(Maker, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite);

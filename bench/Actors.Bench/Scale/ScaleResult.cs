@@ -20,21 +20,18 @@ internal sealed record ScaleResult([property: JsonPropertyName("sizes")] IReadOn
         [
             Falling($"votes per write, {BusyWrites} writes per activation", size => size.Busy.Votes, 2),
             Falling("synced bytes per write", size => size.Busy.SyncedBytes, 0),
-            Staying("trims per write", size => size.Busy.Trims, 2),
-            Staying("reads of the last slot per write", size => size.Busy.LastSlots, 2),
+            Falling("trims per write", size => size.Busy.Trims, 2),
+            Falling("reads of the last slot per write", size => size.Busy.LastSlots, 2),
             Falling("votes per write, 1 write per activation", size => size.Rare.Votes, 2),
             Falling("synced bytes per write", size => size.Rare.SyncedBytes, 0),
-            Staying("trims per write", size => size.Rare.Trims, 2),
-            Staying("reads of the last slot per write", size => size.Rare.LastSlots, 2),
+            Falling("trims per write", size => size.Rare.Trims, 2),
+            Falling("reads of the last slot per write", size => size.Rare.LastSlots, 2),
             Falling("stored values per state", size => size.Values, 2),
-            Staying("floors per state", size => size.Floors, 2),
+            Falling("floors per state", size => size.Floors, 2),
         ];
 
     private string[] Falling(string what, Func<ScaleSize, double> of, int decimals) =>
         [what, .. Numbers(of, decimals), .. Row(what, OfShare(of), 2, OfShareMax, atLeast: false)[1..]];
-
-    private string[] Staying(string what, Func<ScaleSize, double> of, int decimals) =>
-        [what, .. Numbers(of, decimals), Number(OfShare(of), 2), "", ""];
 
     private IEnumerable<string> Numbers(Func<ScaleSize, double> of, int decimals) => Sizes.Select(size => Number(of(size), decimals));
 
@@ -58,7 +55,7 @@ internal sealed record ScaleSize(
 /// <summary>The work of one node.</summary>
 /// <param name="Votes">Values that it has accepted.</param>
 /// <param name="SyncedBytes">All bytes of its write-ahead log. Floors and deletions are synced with the next vote.</param>
-/// <param name="Trims">Messages that raise a floor.</param>
+/// <param name="Trims">Messages that only raise a floor.</param>
 /// <param name="LastSlots">Questions for the last slot of a log.</param>
 internal sealed record NodeWork(
     [property: JsonPropertyName("votes")] double Votes,

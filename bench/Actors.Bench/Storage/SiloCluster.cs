@@ -60,6 +60,9 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <summary>The places of the silos; null for loopback.</summary>
     public DelayedNetwork? Network { get; init; }
 
+    /// <summary>A network and a directory for sockets that the silos have to themselves, to run beside others with the same ports.</summary>
+    public (Place Network, string Temp)? Apart { get; init; }
+
     public Layout Layout { get; init; }
 
     /// <summary>How many silos there are, nodes and guests.</summary>
@@ -101,7 +104,7 @@ internal sealed record SiloCluster(string Program) : IServers
             await AwaitFormatAsync(cancellationToken);
             await Task.WhenAll(Enumerable.Range(0, Count).Select(empty.StopAsync));
         }
-        await filler.FillAsync(directory, SiloSettings.Count, cancellationToken);
+        await filler.FillAsync(directory, SiloSettings.Count, cancellationToken, hasRows: Program == typeof(SiloCluster).Assembly.Location);
     }
 
     /// <summary>A new cluster takes the latest format some seconds after its start.</summary>
@@ -124,16 +127,17 @@ internal sealed record SiloCluster(string Program) : IServers
 
     /// <summary>Waits until a silo is ready, and knows of exactly so many silos.</summary>
     public static Task AwaitAsync(RunningSystem running, int node, int silos) =>
-        running.AwaitAsync(token => SendAsync(node, new SiloOrder.AwaitSilos(silos), token));
+        running.AwaitAsync(token => SendAsync(running, node, new SiloOrder.AwaitSilos(silos), token));
 
     /// <summary>Has the callers in a silo of the application, from 0, carry out an order.</summary>
     /// <exception cref="BenchException">A call has failed, or a silo has ended.</exception>
     public static Task<Measurement> OrderAsync(RunningSystem running, SiloOrder order, int node = 0) =>
-        running.GuardAsync(token => SendAsync(((SiloCluster)running.System).First + node, order, token));
+        running.GuardAsync(token => SendAsync(running, ((SiloCluster)running.System).First + node, order, token));
 
-    private static async Task<Measurement> SendAsync(int node, SiloOrder order, CancellationToken cancellationToken)
+    private static async Task<Measurement> SendAsync(RunningSystem running, int node, SiloOrder order, CancellationToken cancellationToken)
     {
-        await using var stream = new NetworkStream(await ConnectAsync(node, cancellationToken), ownsSocket: true);
+        var path = SiloSettings.SocketOf(node, (running.System as SiloCluster)?.Apart?.Temp);
+        await using var stream = new NetworkStream(await ConnectAsync(path, cancellationToken), ownsSocket: true);
         await stream.WriteAsync((byte[])[.. JsonSerializer.SerializeToUtf8Bytes(order), (byte)'\n'], cancellationToken);
         var answer = await new StreamReader(stream).ReadToEndAsync(cancellationToken);
         return answer.StartsWith('{')
@@ -141,14 +145,14 @@ internal sealed record SiloCluster(string Program) : IServers
             : throw new BenchException($"Silo {ActorsHosts.NameOf(node)} has failed at {order}. {answer}");
     }
 
-    private static async Task<Socket> ConnectAsync(int node, CancellationToken cancellationToken)
+    private static async Task<Socket> ConnectAsync(string path, CancellationToken cancellationToken)
     {
         for (; ; await Task.Delay(RetryDelay, cancellationToken))
         {
             var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
             try
             {
-                await socket.ConnectAsync(new UnixDomainSocketEndPoint(SiloSettings.SocketOf(node)), cancellationToken);
+                await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellationToken);
                 return socket;
             }
             catch (SocketException)
@@ -188,6 +192,15 @@ internal sealed record SiloCluster(string Program) : IServers
             server = server with { Program = "env", Arguments = ["DOTNET_GCHeapHardLimit=0x60000000", server.Program, .. arguments] };
         if (node == Faulty && Disk is not null)
             server = Disk.Under(server);
+        if (Apart is var (network, temp))
+            server = network.Around(
+                server with
+                {
+                    Program = "env",
+                    Arguments = [$"TMPDIR={temp}", server.Program, .. arguments],
+                    Ports = [],
+                }
+            );
         server = Limit?.Around(server) ?? server;
         return Network?[node].Around(server) ?? server;
     }

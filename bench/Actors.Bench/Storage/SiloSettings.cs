@@ -44,7 +44,10 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
     public static string LoopbackOf(int node) => $"127.0.0.1:{PortOf(node)}";
 
     /// <summary>Where a silo takes orders. A file reaches into other networks, and the path of a socket must be short.</summary>
-    public static string SocketOf(int node) => Path.Combine(Path.GetTempPath(), $"actors-bench-{PortOf(node)}");
+    /// <param name="node">The silo.</param>
+    /// <param name="temp">Its directory for temporary files; null for that of this process.</param>
+    public static string SocketOf(int node, string? temp = null) =>
+        Path.Combine(temp ?? Path.GetTempPath(), $"actors-bench-{PortOf(node)}");
 
     public string AddressOf(int node) => IsPlaced ? $"{DelayedNetwork.Addresses[node]}:{PortOf(node)}" : LoopbackOf(node);
 }
