@@ -1,4 +1,6 @@
 using Actors.Protocol.Register;
+using Actors.Server.Clustering;
+using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -26,8 +26,16 @@ internal sealed class LastSlotReads(
     /// <summary>How many acceptors of any slot send the value. One alone may have missed it, or have just died.</summary>
     private const int Copies = 2;
 
+    /// <summary>From so many reads under way on, a read asks only a quorum at first. Each further reply would cost a read of a disk, and
+    /// such a proposer waits for the work of the nodes, not for the slowest of them.</summary>
+    private const int BusyMin = 16;
+
     private static readonly ReadLast OfValue = new(WithValue: true),
         OfDigest = new(WithValue: false);
+
+    // The nodes that a read asks only if the others give no proof.
+    private readonly Dictionary<LastSlotRead, Peer[]> _reserves = [];
+    private int _underWay;
 
     public void Begin(Caller caller, SlotKey log, TimeSpan deadline, TimeSpan now)
     {
@@ -40,13 +48,10 @@ internal sealed class LastSlotReads(
         }
         var read = new LastSlotRead(caller, log, new LastSlotSearch(layout, log.Log), nodes, deadline) { Generation = generation.Of(key) };
         rounds.SuspectSilent(read, now);
-        var values = nodes.Length - layout.Quorums.Acceptors + Copies;
-        foreach (var peer in PeersOf(read).OrderBy(peer => (peer.Suspected, peer.Node != self, peer.RoundTrips.Distance)))
-        {
-            var message = new RegisterMessage(key, values-- > 0 && !peer.Suspected ? OfValue : OfDigest, read.Generation);
-            peers.Post(peer.Index, new Envelope(read, read.PlaceOf(peer.Index), message, now), suspectsToo: false, now);
-        }
-        Wait(read, now);
+        Peer[] nearest = [.. PeersOf(read).OrderBy(peer => (peer.Suspected, peer.Node != self, peer.RoundTrips.Distance))];
+        if (++_underWay > BusyMin && nodes.Length == layout.Quorums.Acceptors && nodes.Length > layout.Quorums.Classic)
+            (nearest, _reserves[read]) = (nearest[..layout.Quorums.Classic], nearest[layout.Quorums.Classic..]);
+        Ask(read, nearest, values: nodes.Length - layout.Quorums.Acceptors + Copies, now);
     }
 
     /// <summary>A node has replied; with null, it will not.</summary>
@@ -55,7 +60,7 @@ internal sealed class LastSlotReads(
         read.OnOver(node);
         if (reply is OtherGeneration other && other.Generation > read.Generation)
         {
-            read.Close();
+            Close(read);
             Begin(read.Caller, read.Log, read.Deadline, now);
         }
         else if (reply is LastSlot last && read.Search.Handle(node, last) is { } outcome)
@@ -64,7 +69,7 @@ internal sealed class LastSlotReads(
             End(read, outcome);
         }
         else if (!ExpectsReplies(read))
-            End(read, read.Search.Guess);
+            AskReserve(read, now);
     }
 
     /// <summary>Its replies may be late. It goes on waiting for a quorum of busy nodes: more reads would make them busier.</summary>
@@ -84,11 +89,32 @@ internal sealed class LastSlotReads(
             End(read, read.Search.Guess);
     }
 
+    /// <param name="values">How many of the nodes send the value.</param>
+    private void Ask(LastSlotRead read, Peer[] nodes, int values, TimeSpan now)
+    {
+        var key = read.Log.Key;
+        foreach (var peer in nodes)
+        {
+            var message = new RegisterMessage(key, values-- > 0 && !peer.Suspected ? OfValue : OfDigest, read.Generation);
+            peers.Post(peer.Index, new Envelope(read, read.PlaceOf(peer.Index), message, now), suspectsToo: false, now);
+        }
+        Wait(read, now);
+    }
+
+    /// <summary>The nodes that were asked give no proof. Without further nodes, the read ends.</summary>
+    private void AskReserve(LastSlotRead read, TimeSpan now)
+    {
+        if (_reserves.Remove(read, out var reserve))
+            Ask(read, reserve, values: reserve.Length, now);
+        else
+            End(read, read.Search.Guess);
+    }
+
     private void Wait(LastSlotRead read, TimeSpan now)
     {
         if (!ExpectsReplies(read))
         {
-            End(read, read.Search.Guess);
+            AskReserve(read, now);
             return;
         }
         var due =
@@ -115,9 +141,16 @@ internal sealed class LastSlotReads(
             );
     }
 
-    private void End(LastSlotRead read, Outcome outcome)
+    private void Close(LastSlotRead read)
     {
         read.Close();
+        _reserves.Remove(read);
+        _underWay--;
+    }
+
+    private void End(LastSlotRead read, Outcome outcome)
+    {
+        Close(read);
         onEnded(read.Caller, read.Log, read.Generation == 0 ? outcome : outcome with { Generation = read.Generation });
     }
 }

@@ -1,7 +1,7 @@
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 
-namespace Actors.Protocol.Node.Tests;
+namespace Actors.Protocol.Node.Tests.Identity;
 
 /// <summary>All slots of a state have one set of acceptors, in the clusters in which that moves no slot.</summary>
 public sealed class ColocationTests
