@@ -31,6 +31,8 @@ internal sealed class HostRegisters(World world, Ledger ledger, ProposerHost hos
     public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken = default)
     {
         var (slot, own) = (world.Boundary.OnWrite(key), ledger.OnProposed(key.Slot, proposal, Change));
+        if (slot.FollowsVersion)
+            ledger.OnRide(slot.Slot);
         return CallAsync(key.Key, own, caller => host.Propose(caller, key.Key, own, Timeout, slot));
     }
 

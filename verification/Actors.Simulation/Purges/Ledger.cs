@@ -130,6 +130,18 @@ internal sealed class Ledger(World world)
             world.Report("Honesty", $"{change} is reported as a conflict, and has won {place}");
     }
 
+    /// <summary>A trim rides on the accepts of a slot. The slot before must have all of a decided version.</summary>
+    public void OnRide(SlotKey slot)
+    {
+        var place = PlaceOf(slot.Log, slot.Slot - 1, slot.Generation!.Value);
+        if (
+            !WinnersOf(slot.Log).TryGetValue(place, out var version)
+            || StateRecord.IsPart(version, out _)
+            || StateRecord.PartsOf(version.Value) is not null
+        )
+            world.Report("Trimming", $"a trim below {place} of {slot.Log} rides on an accept, and no version is whole there");
+    }
+
     /// <summary>Checks that the rows of a store, a backup or a list all belong to the lives of one generation.</summary>
     public void CheckRows(string source, StorePage page, long generation)
     {

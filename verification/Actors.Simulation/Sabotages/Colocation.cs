@@ -1,5 +1,5 @@
+using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
-using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Simulation.Worlds;
 
@@ -8,21 +8,26 @@ namespace Actors.Simulation.Sabotages;
 /// <summary>Each accept of a state trims below the slot before it, also if that is a part, or the list of a version's parts.</summary>
 internal sealed class RideAfterPart : ColocatedWorlds
 {
-    public override SystemKey OnWrite(SystemKey key) => key.FollowsVersion ? key : new(key.Slot) { FollowsVersion = true };
+    public override SystemKey OnWrite(SystemKey key) =>
+        key.FollowsVersion || key.Slot.Slot == 0 || key.Slot.Generation is null ? key : new(key.Slot) { FollowsVersion = true };
 }
 
-/// <summary>A later epoch places the slots of states by their logs, and no heir follows them.</summary>
-internal sealed class ColocateWithData : ColocatedWorlds
+/// <summary>A store forgets all below the slot of a state in which it votes.</summary>
+internal sealed class FloorAtProposed : ColocatedWorlds
 {
-    public override void Prepare(WorldPlan plan)
-    {
-        base.Prepare(plan);
-        plan.SetAcceptors(plan.Acceptors, more: 3);
-        (plan.Colocates, plan.Replacements, plan.Moves) = (false, 6, 0);
-    }
+    public override IRegisterStore Open(SimulatedDisk disk) => new Eager(disk);
 
-    public override ClusterLayout Places(ClusterLayout decided) =>
-        new(decided.Nodes, decided.Quorums, decided.Epoch, decided.Format, decided.Zones, colocates: decided.Epoch > 0);
+    private sealed class Eager(IRegisterStore store) : NotingStore(store)
+    {
+        public override void Write(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, bool durable)
+        {
+            Store.Write(batch, durable);
+            foreach (var (key, state) in batch)
+                if (state.Accepted is not null && PurgeList.Covers(key) && SlotKey.TryParse(key, out var slot))
+                    if (slot.Slot > TrimmedSlot.FloorOf(Store.Read(slot.FloorKey)))
+                        Store.Trim(slot);
+        }
+    }
 }
 
 /// <summary>An heir takes the floors that all nodes keep, and no others.</summary>

@@ -108,9 +108,7 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         ),
         // Colocation.cs
         new("ride-after-part", "let a trim ride on an accept whose slot follows a part of a state", () => new RideAfterPart()),
-        new("colocate-with-data", "begin to colocate in a cluster that has states and more nodes than acceptors", () =>
-            new ColocateWithData()
-        ),
+        new("floor-at-proposed", "trim a state below the slot of an accept, which may lose", () => new FloorAtProposed()),
         new("inherit-state-without-floor", "inherit the slots of a colocated state, and not its floor", () => new StateWithoutFloor()),
         // Purges.cs
         new("late-accept", "accept a value that was meant for a purged life of its log", () => new LateMessage<Accept>()),
