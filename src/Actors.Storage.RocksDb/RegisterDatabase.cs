@@ -69,7 +69,7 @@ internal sealed partial class RegisterDatabase : IDisposable
     /// <summary>Held while a <see cref="RegisterBatch"/> is made and written.</summary>
     internal Lock Changing { get; } = new();
 
-    /// <summary>Whether each write of a state goes to its <see cref="StateRow"/>. It becomes true before the first row is written.</summary>
+    /// <summary>Whether each write of a state goes to its <see cref="StateRow"/>. It is true before any row is written.</summary>
     internal bool HasRows
     {
         get => Volatile.Read(ref field);

@@ -60,7 +60,7 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <summary>The places of the silos; null for loopback.</summary>
     public DelayedNetwork? Network { get; init; }
 
-    /// <summary>A network and a directory for sockets that the silos have to themselves, to run beside others with the same ports.</summary>
+    /// <summary>A network and a directory for sockets of their own, so that other silos can use the same ports.</summary>
     public (Place Network, string Temp)? Apart { get; init; }
 
     public Layout Layout { get; init; }

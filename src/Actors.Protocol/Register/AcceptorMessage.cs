@@ -39,7 +39,7 @@ internal sealed record Read : AcceptorMessage;
 /// <summary>Report your generation, if you can purge: see <see cref="PurgeList"/>.</summary>
 internal sealed record ReadGeneration : AcceptorMessage;
 
-/// <summary>Report the last slot that you hold of the log of the slot that receives this, without a promise. It goes to each node that is an
-/// acceptor of any slot.</summary>
+/// <summary>Report the last slot that you hold of the log of the slot that receives this, without a promise. It goes to the nodes that are
+/// acceptors of any slot.</summary>
 /// <param name="WithValue">Whether the reply has the value, or only its <see cref="ValueDigest"/>.</param>
 internal sealed record ReadLast(bool WithValue) : AcceptorMessage;

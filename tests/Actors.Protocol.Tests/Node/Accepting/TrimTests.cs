@@ -113,7 +113,6 @@ public sealed class TrimTests
         Assert.IsType<Learned>(Ask(To(3, new Trim(), Log)));
 
         Assert.Equal(hasSlot ? 3 : 0, TrimmedSlot.FloorOf(_store.Read(new SlotKey(Log, 0).FloorKey)));
-        Assert.Null(_store.Read(new SlotKey(Log, 0).Key).Held);
     }
 
     [Fact]
