@@ -62,8 +62,8 @@ public sealed class FormatTests
             await load.EndAsync();
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
             Assert.Equal(Refusal, await RunClientAsync(nodes, release));
-            await RefusesAsync(nodes.ChangeAsync(release, Guest));
-            await RefusesAsync(nodes.ChangeAsync(release, "n2"));
+            await RefusesAsync(nodes.ChangeAsync(release, Guest), Refusal);
+            await RefusesAsync(nodes.ChangeAsync(release, "n2"), "has format 2; this version reads format 1. Use the version that wrote it.");
             await Eventually.IsAsync("the client that waits has ended", () => Task.FromResult(waiter.HasExited));
             Assert.Equal(Refusal, await waiter.StandardOutput.ReadToEndAsync());
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, "n1"));
@@ -90,8 +90,8 @@ public sealed class FormatTests
     private static Task<LockCounts?> CountLocksAsync(UpgradeCluster nodes, string name) =>
         nodes.Clients[name].GetFromJsonAsync<LockCounts>("/locks");
 
-    private static async Task RefusesAsync(Task start) =>
-        Assert.Contains(Refusal, (await Assert.ThrowsAsync<InvalidOperationException>(() => start)).Message, StringComparison.Ordinal);
+    private static async Task RefusesAsync(Task start, string because) =>
+        Assert.Contains(because, (await Assert.ThrowsAsync<InvalidOperationException>(() => start)).Message, StringComparison.Ordinal);
 
     private static async Task<ClusterStatus> StatusAsync(UpgradeCluster nodes) =>
         (await nodes.Clients["n1"].GetFromJsonAsync<ClusterStatus>("/status"))!;

@@ -22,9 +22,14 @@ internal sealed class LockstepNodes
     private TimeSpan _now;
     private int _starts;
 
-    public LockstepNodes(int nodes = 3, int acceptors = 3)
+    public LockstepNodes(int nodes = 3, int acceptors = 3, bool colocates = false)
     {
-        _layout = new ClusterLayout(Enumerable.Range(1, nodes).Select(number => $"n{number}"), acceptors, format: FormatRange.Present.Max);
+        _layout = new ClusterLayout(
+            Enumerable.Range(1, nodes).Select(number => $"n{number}"),
+            acceptors,
+            format: FormatRange.Present.Max,
+            colocates: colocates
+        );
         _stores = [.. _layout.Nodes.Select(_ => new MemoryDisk().Open())];
         Restart();
     }

@@ -10,7 +10,8 @@ public class ChainWorldTests
     public void A_folded_chain_equals_a_full_backup_of_its_last_cut()
     {
         var happened = new HashSet<string>();
-        for (var seed = 1L; seed <= 40; seed++)
+        // In few worlds does only a missing node have a floor.
+        foreach (var seed in Enumerable.Range(1, 40).Append(60))
         {
             var plan = new WorldPlan(seed);
             ChainPlan.Draw(plan);

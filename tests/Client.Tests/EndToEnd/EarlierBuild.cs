@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.IO.Compression;
 
 namespace Actors.Client.Tests.EndToEnd;
@@ -25,22 +24,4 @@ internal sealed class EarlierBuild(string directory)
 
     /// <summary>The command line.</summary>
     public string Client => Path.Combine(directory, "Client.dll");
-
-    /// <summary>Runs one node until it prints a line with some text, and kills it.</summary>
-    public async Task<string> RunNodeUntilAsync(string text, params string[] arguments)
-    {
-        using var process = Programs.Start(new ProcessStartInfo("dotnet", [Silo, .. arguments]));
-        try
-        {
-            while (await process.StandardOutput.ReadLineAsync() is { } line)
-                if (line.Contains(text, StringComparison.Ordinal))
-                    return line;
-            throw new InvalidOperationException($"The node has ended and never printed '{text}'.");
-        }
-        finally
-        {
-            process.Kill();
-            await process.WaitForExitAsync();
-        }
-    }
 }

@@ -43,20 +43,12 @@ public sealed class EarlierBuildTests
         Assert.Equal(3, thief.ExitCode);
         await SwitchAsync(present.Client, "stop");
         var node = Path.Combine(data.Path, "n1");
-        Assert.Contains(
-            "stop this node, and start it with that version",
-            await earlier.RunNodeUntilAsync(
-                "Node n1 waits for 2 of 3 nodes",
-                "--node",
-                "n1",
-                "--data",
-                node,
-                "--cluster",
-                cluster,
-                "--urls",
-                $"http://127.0.0.1:{FreePorts.One()}"
-            )
+        var (exitCode, _, errors) = await SiloProcess.RunBuildAsync(
+            earlier.Silo,
+            ["--node", "n1", "--data", node, "--cluster", cluster, "--urls", $"http://127.0.0.1:{FreePorts.One()}"]
         );
+        Assert.NotEqual(0, exitCode);
+        Assert.Contains("has format 2; this version reads format 1", errors, StringComparison.Ordinal);
         await SwitchAsync(present.Client, "start");
         await Eventually.IsAsync("n1 votes again", async () => await StateAsync(present.Client) == "Voting");
         await present.StopAsync();

@@ -1,5 +1,8 @@
+using System.Text.Json;
 using Actors.GrainState.Fences;
 using Actors.GrainState.Versions;
+using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
 using Orleans.Storage;
 
 namespace Actors.Log.Tests;
@@ -101,6 +104,19 @@ public sealed class ActivationCostTests
         }
     }
 
+    [Theory, InlineData(3), InlineData(20)]
+    public async Task On_one_set_of_acceptors_a_busy_writer_sends_no_trim_and_no_other_node_hears_of_the_state(int nodes)
+    {
+        _nodes = new LockstepNodes(nodes, 3, colocates: true);
+
+        await WriteAsync("n1", 1, 40, staysBusy: true);
+
+        Assert.Equal([2, 2, 2], _nodes.Slots.Where(slots => slots > 0));
+        Assert.Equal(1, (await ActivateAsync("guest", 40)).Trips);
+        Assert.DoesNotContain(_nodes.Sent, sent => sent.Message.Message is Trim);
+        Assert.Equal(3, _nodes.Sent.DistinctBy(sent => sent.Node).Count());
+    }
+
     /// <summary>All nodes get the first floor, and one in sixteen.</summary>
     [Fact]
     public async Task An_activation_that_writes_once_changes_only_the_acceptors_of_two_versions()
@@ -151,16 +167,19 @@ public sealed class ActivationCostTests
         });
     }
 
-    /// <summary>One activation writes some versions.</summary>
-    private async Task WriteAsync(string silo, int first, int last)
+    /// <summary>One activation writes some versions in quick succession. After several, it pauses, unless it is still busy.</summary>
+    private async Task WriteAsync(string silo, int first, int last, bool staysBusy = false)
     {
-        var (storage, state) = (new CartStorage(_nodes.Start(silo)).Open(), new GrainState<Note>());
-        await _nodes.RunAsync(() => storage.ReadStateAsync("cart", Grain, state));
+        var log = new CartStorage(_nodes.Start(silo), new FakeTimeProvider()).Logs.StateOf(new GrainStateId(Grain, "cart", "registers"));
+        StateVersion read = null!;
+        await _nodes.RunAsync(async () => read = await log.FindAsync(0));
+        var position = log.PositionAt(read, read.ETag);
         for (var version = first; version <= last; version++)
-        {
-            state.State = new Note { Text = StateOf(version) };
-            await _nodes.RunAsync(() => storage.WriteStateAsync("cart", Grain, state));
-        }
+            await _nodes.RunAsync(() =>
+                log.WriteAsync(position, JsonSerializer.SerializeToUtf8Bytes(new Note { Text = StateOf(version) }))
+            );
+        if (last > first && !staysBusy)
+            await _nodes.RunAsync(log.TrimRestAsync);
     }
 
     private async Task<LockstepNodes.Cost> ActivateAsync(string silo, int version)
