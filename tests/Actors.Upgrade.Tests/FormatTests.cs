@@ -12,7 +12,8 @@ namespace Actors.Upgrade.Tests;
 public sealed class FormatTests
 {
     private const string Guest = UpgradeCluster.Guest,
-        Waiter = "client 127.0.0.1";
+        Waiter = "client 127.0.0.1",
+        StoreRefusal = "has format 2; this version reads format 1. Use the version that wrote it.";
 
     private static readonly int Latest = FormatRange.Present.Max;
 
@@ -63,7 +64,7 @@ public sealed class FormatTests
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
             Assert.Equal(Refusal, await RunClientAsync(nodes, release));
             await RefusesAsync(nodes.ChangeAsync(release, Guest), Refusal);
-            await RefusesAsync(nodes.ChangeAsync(release, "n2"), "has format 2; this version reads format 1. Use the version that wrote it.");
+            await RefusesAsync(nodes.ChangeAsync(release, "n2"), StoreRefusal);
             await Eventually.IsAsync("the client that waits has ended", () => Task.FromResult(waiter.HasExited));
             Assert.Equal(Refusal, await waiter.StandardOutput.ReadToEndAsync());
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, "n1"));
@@ -78,7 +79,7 @@ public sealed class FormatTests
             await Eventually.IsAsync("the event arrives", async () => await listener.HeardAsync() is [.., { Event: "restored" }]);
             Assert.True((await listener.HeardAsync())[^1].Number > lost.Number);
         }
-        await RefusesAsync(again.StartAsync("n1", release));
+        await RefusesAsync(again.StartAsync("n1", release), StoreRefusal);
     }
 
     private static async Task HoldLocksAsync(UpgradeCluster nodes, string name)
