@@ -200,7 +200,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<string?> _against = new("--against")
     {
-        Description = "Instead: build an earlier version too, and compare our nodes with it in turns, as before a release.",
+        Description = "Instead: build an earlier version too, and compare our nodes with it in turns, as before a release. Needs root.",
         HelpName = "REVISION",
     };
 

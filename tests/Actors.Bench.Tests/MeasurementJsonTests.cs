@@ -25,7 +25,6 @@ public sealed class MeasurementJsonTests
             MeasurementJson.Line(new Measurement(1, "etcd", "read", 64, 12345.678, 0.001234567, 0, 1234567.8))
         );
 
-    /// <summary><c>--against</c> runs the bench of an earlier version, which named no rounds.</summary>
     [Fact]
     public void A_line_of_version_0_2_0_is_read() =>
         Assert.Equal(

@@ -5,7 +5,8 @@ namespace Actors.Bench.Against;
 /// <summary>This program as an earlier commit has it.</summary>
 internal static class EarlierBench
 {
-    private const string Project = "bench/Actors.Bench";
+    private const string Project = "bench/Actors.Bench",
+        Turns = $"{Project}/Against/{nameof(TurnWriter)}.cs";
 
     /// <summary>Builds it. A commit never changes, so its source and its build are kept for the next run.</summary>
     /// <param name="revision">Its commit or tag, or the name of a release.</param>
@@ -22,15 +23,17 @@ internal static class EarlierBench
         var commit = (await GitAsync(["-C", repository, "rev-parse", "--verify", $"{name}^{{commit}}"], cancellationToken)).Trim();
         var source = Path.Combine(directory, commit);
         var program = Path.Combine(source, Project, "bin/Release/net10.0/Actors.Bench.dll");
-        if (File.Exists(program))
+        if (File.Exists(program) && File.Exists(Path.Combine(source, Turns)))
             return program;
         if (!Directory.Exists(source))
             await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", repository, source], cancellationToken);
         await GitAsync(["-C", source, "checkout", "--quiet", "--detach", commit], cancellationToken);
+        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(source, Turns))!);
+        File.Copy(Path.Combine(repository, Turns), Path.Combine(source, Turns), overwrite: true);
         progress.Say($"{revision}: building");
         await Tool.RunAsync(
             "dotnet",
-            ["build", Path.Combine(source, Project), "-c", "Release", "-v", "quiet", "--nologo"],
+            ["build", Path.Combine(source, Project), "-c", "Release", "-v", "quiet", "--nologo", "-p:RunAnalyzers=false"],
             "The .NET SDK",
             "see global.json",
             cancellationToken
