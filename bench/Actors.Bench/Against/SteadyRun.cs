@@ -1,5 +1,4 @@
 using Actors.Bench.Load;
-using Actors.Bench.Places;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
@@ -46,8 +45,8 @@ internal sealed class SteadyRun(BenchSettings settings, Progress progress) : Sil
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
         var program = await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken);
-        var (network, temp) = (await Place.OpenAsync(DelayedNetwork.Addresses[0], cancellationToken), Directory.CreateTempSubdirectory());
-        var apart = new SiloCluster(program) { Apart = (network, temp.FullName) };
+        using var network = await OwnNetwork.OpenAsync(cancellationToken);
+        var apart = new SiloCluster(program) { Apart = network };
         await using (var earlier = await apart.StartAsync(Settings.EmptyPlace("earlier"), cancellationToken))
         await using (var now = await Silos.StartAsync(Settings.EmptyPlace("silos"), cancellationToken))
         {
@@ -60,7 +59,6 @@ internal sealed class SteadyRun(BenchSettings settings, Progress progress) : Sil
                 await EachRoundAsync(() => MeasureAsync(builds, load.Name, load.Order(Turn)));
             }
         }
-        temp.Delete(recursive: true);
         Settings.EmptyPlace("earlier");
         Settings.EmptyPlace("silos");
     }

@@ -1,4 +1,5 @@
 using Actors.Bench.Against;
+using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
@@ -7,44 +8,65 @@ using static Actors.Bench.Storage.StoringGrains;
 
 namespace Actors.Bench.Cold;
 
-/// <summary>Measures grains whose states are on a <see cref="CloudDisk"/>. The two builds need the same ports, so one follows the
-/// other.</summary>
+/// <summary>Measures grains whose states are on a <see cref="CloudDisk"/>. The silos of both builds run throughout, and take
+/// turns.</summary>
 /// <param name="states">How many states are stored.</param>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class CloudRun(int states, BenchSettings settings, Progress progress)
     : SiloRun(CloudComparison.Comparison, settings, progress)
 {
-    private readonly ColdStates _filler = new(states);
+    /// <summary>This allows for the scrub, which takes a fifth of a core for many minutes.</summary>
+    private const double IdleCoresMax = 0.3;
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        var earlier = await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken);
-        var disk = await CloudDisk.BuildAsync(Settings.EmptyPlace("disk"), cancellationToken);
+        var earlier = new SiloCluster(await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken));
+        var (disk, filler) = (await CloudDisk.BuildAsync(Settings.EmptyPlace("disk"), cancellationToken), new ColdStates(states));
+        var (own, other) = (Settings.EmptyPlace("silos"), Settings.EmptyPlace("earlier"));
+        await earlier.FillAsync(other, filler, cancellationToken);
+        await Silos.FillAsync(own, filler, cancellationToken);
+        using var network = await OwnNetwork.OpenAsync(cancellationToken);
         await using (
             await PostgresServers.StartAsync(Settings.EmptyPlace("postgres"), replicates: true, Progress, cancellationToken, disk.Under)
         )
+        await using (var old = await StartAsync(earlier with { Apart = network }, other))
+        await using (var now = await StartAsync(Silos with { Postgres = [Replicated] }, own))
         {
-            await PostgresServers.FillAsync(_filler, states, cancellationToken, isReplicated: true);
-            await MeasureAsync(Silos with { Postgres = [Replicated] }, disk, [WriteOnce, Replicated], cancellationToken);
+            await PostgresServers.FillAsync(filler, states, cancellationToken, isReplicated: true);
+            await CompareAsync([(WriteOnce, now), (Replicated, now), (Earlier, old)], disk, cancellationToken);
         }
-        Settings.EmptyPlace("postgres");
-        await MeasureAsync(new SiloCluster(earlier), disk, [Earlier], cancellationToken);
-        Settings.EmptyPlace("silos");
+        foreach (var place in (string[])["postgres", "earlier", "silos"])
+            Settings.EmptyPlace(place);
+
+        Task<RunningSystem> StartAsync(SiloCluster silos, string directory) =>
+            (silos with { Cloud = disk, Sweeps = false }).StartAsync(directory, cancellationToken);
     }
 
-    private async Task MeasureAsync(SiloCluster silos, CloudDisk disk, string[] systems, CancellationToken cancellationToken)
+    private async Task CompareAsync((string Name, RunningSystem Silos)[] systems, CloudDisk disk, CancellationToken cancellationToken)
     {
-        var directory = Settings.EmptyPlace("silos");
-        await silos.FillAsync(directory, _filler, cancellationToken);
-        await using var running = await (silos with { Cloud = disk, Sweeps = false }).StartAsync(directory, cancellationToken);
-        foreach (var system in systems)
-            await SiloCluster.OrderAsync(running, Order(system) with { Times = new(TimeSpan.Zero, Settings.FirstWarmUp) });
+        foreach (var (name, silos) in systems)
+            await disk.SlowWhileAsync(() => SiloCluster.OrderAsync(silos, Order(name) with { Times = new(default, Settings.FirstWarmUp) }));
+        foreach (var silos in systems.Select(system => system.Silos).Distinct())
+            await AwaitIdleAsync(silos, cancellationToken);
         await EachRoundAsync(async () =>
         {
-            foreach (var system in systems)
-                await (system == Replicated ? ActivateAsync(running, disk, system, Activate) : MeasureNodesAsync(running, disk, system));
+            foreach (var (name, silos) in systems)
+                await (name == Replicated ? ActivateAsync(silos, disk, name, Activate) : MeasureNodesAsync(silos, disk, name));
         });
+    }
+
+    /// <summary>After a start, nodes compare, sweep and compact their stores. That would take the cores of both builds.</summary>
+    private async Task AwaitIdleAsync(RunningSystem silos, CancellationToken cancellationToken)
+    {
+        var window = TimeSpan.FromSeconds(10);
+        for (var cores = 1.0; cores > IdleCoresMax; )
+        {
+            var cpu = new CpuMeter(silos.ProcessIds);
+            await Task.Delay(window, cancellationToken);
+            cores = cpu.Read().Servers / window;
+            Progress.Say(FormattableString.Invariant($"without callers, the silos use {cores:0.00} cores"));
+        }
     }
 
     private async Task MeasureNodesAsync(RunningSystem running, CloudDisk disk, string system)

@@ -60,8 +60,8 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <summary>The places of the silos; null for loopback.</summary>
     public DelayedNetwork? Network { get; init; }
 
-    /// <summary>A network and a directory for sockets of their own, so that other silos can use the same ports.</summary>
-    public (Place Network, string Temp)? Apart { get; init; }
+    /// <summary>Lets other silos use the same ports; null for this machine's loopback.</summary>
+    public OwnNetwork? Apart { get; init; }
 
     public Layout Layout { get; init; }
 
