@@ -207,8 +207,17 @@ internal sealed partial class RegisterDatabase
         out PinnedRecord record
     )
     {
-        record = HasRows && frozen is null ? new(BusyRows.Find(log)) : default;
-        return !HasRows || record.Exists || TryGet(key, frozen, isCacheOnly, out record);
+        record = default;
+        if (!HasRows || frozen is not null)
+            return !HasRows || TryGet(key, frozen, isCacheOnly, out record);
+        var (last, version) = (LastRow.Own, Volatile.Read(ref _version));
+        record = new(last.Find(version, key) is [_, ..] copy ? copy : BusyRows.Find(log));
+        if (record.Exists)
+            return true;
+        if (!TryGet(key, null, isCacheOnly, out record))
+            return false;
+        last.Keep(version, key, record.Bytes);
+        return true;
     }
 
     /// <returns>False if only the cache may answer, and lacks a block.</returns>

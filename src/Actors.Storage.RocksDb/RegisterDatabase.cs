@@ -17,6 +17,7 @@ internal sealed partial class RegisterDatabase : IDisposable
     private ulong _synced,
         _log;
     private bool _isBegun;
+    private long _version = LastRow.NextVersion();
 
     private RegisterDatabase(Database database, StoreDirectory directory) =>
         (_database, _directory, _log) = (database, directory, database.CurrentLog());
@@ -156,6 +157,7 @@ internal sealed partial class RegisterDatabase : IDisposable
             try
             {
                 _database.Write(batch, durable);
+                Volatile.Write(ref _version, LastRow.NextVersion());
                 durable |= BeginLog(isSynced: durable);
             }
             catch (Exception exception)
