@@ -51,8 +51,9 @@ internal sealed record StoreOwner(
         );
         var bound = Of(store.Read);
         if (bound is { Epoch: 0, Colocates: false } && bound.Nodes.Count > bound.Acceptors && layout.Colocates && store.Sequence > 0)
-            return "The store of registers has votes from before this cluster was set up, and the other nodes have begun with empty "
-                + "stores. The two place grain states differently, so it is not used. Start all nodes with their earlier stores.";
+            return "The store of registers has votes of an earlier cluster, and a majority of the nodes has set up a new cluster on empty "
+                + "stores, so the store is not used. To keep the earlier data, see 'A majority is lost' in docs/recovery.md. To keep the "
+                + "new cluster, see 'A disk is lost' there.";
         if (bound is null || (bound.Epoch < owner.Epoch && bound.Node == node))
             store.Note(NodeKeys.Owner, AcceptorState.Initial with { Chosen = owner.ToProposal() });
         else if (owner.Conflict(bound) is { } conflict)
