@@ -44,6 +44,15 @@ internal sealed class RowConversion : IDisposable
     /// <summary>Completes when all states have rows, or when the store has closed.</summary>
     public Task Running { get; }
 
+    /// <summary>Whether all states have rows.</summary>
+    public bool IsOver => _database.HasAllRows;
+
+    /// <summary>How many states this pass has converted.</summary>
+    public long Converted { get; private set; }
+
+    /// <summary>Why the last piece has failed; null after a success.</summary>
+    public Exception? Failure { get; private set; }
+
     /// <summary>Stops between two pieces. The database is not used afterwards.</summary>
     public void Dispose()
     {
@@ -63,9 +72,9 @@ internal sealed class RowConversion : IDisposable
                     _database.HasAllRows = true;
                 }
             }
-            catch (Exception)
+            catch (Exception exception)
             {
-                // A failed read or write has closed the store, which reports it. Anything else is a lack of memory, and passes.
+                Failure = exception;
                 _stopping.Token.WaitHandle.WaitOne(TimeSpan.FromSeconds(1));
             }
     }
@@ -120,5 +129,6 @@ internal sealed class RowConversion : IDisposable
                 batch.Convert(log);
             batch.Write(durable: false);
         }
+        (Converted, Failure) = (Converted + logs.Count, null);
     }
 }

@@ -56,6 +56,7 @@ public sealed class StateRowTests : IDisposable
         _store.Reopen();
         Store.UseRows();
         await _store.Converting;
+        Assert.Equal((300, true), (_store.Conversion!.Converted, _store.Conversion.IsOver));
         var length = new FileInfo(_directory.Log).Length;
         for (var part = 0; part <= 12; part++)
         {
@@ -104,6 +105,23 @@ public sealed class StateRowTests : IDisposable
         Assert.Equal(1, TrimmedSlot.FloorOf(Store.Read(stored.FloorKey)));
 
         Assert.True(Store.HasCachedLastSlot(stored));
+    }
+
+    [Fact]
+    public void A_row_that_a_thread_has_just_read_hides_neither_a_write_nor_another_store()
+    {
+        using var directory = new TempStore();
+        using var other = directory.Open();
+        foreach (var (number, store) in new IRegisterStore[] { Store, other }.Index())
+        {
+            store.UseRows();
+            store.Write([new(Slot(0), Accepted(number))], durable: true);
+        }
+        Assert.Equal((Accepted(0), Accepted(1)), (Store.Read(Slot(0)), other.Read(Slot(0))));
+
+        other.Write([new(Slot(0), Accepted(2))], durable: true);
+
+        Assert.Equal(Accepted(2), other.Read(Slot(0)));
     }
 
     [Theory, InlineData("trim"), InlineData("purge"), InlineData("cleanup")]

@@ -126,6 +126,7 @@ public static class WriteOnceSiloBuilderExtensions
         Scrubber.Add(builder.Services);
         builder.Services.AddHostedService<RepairService>();
         Compactor.Add(builder.Services);
+        builder.Services.AddHostedService<ConversionLog>();
         CleanupService.Add(builder.Services);
         builder.Services.AddSingleton<CompactionJobs>();
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
