@@ -47,6 +47,8 @@ if (settings.GetValue<TimeSpan?>("AdoptWithin") is { } within)
         o.ShouldRetry = (_, _) => DateTimeOffset.UtcNow.AddSeconds(1);
     });
 }
+if (settings.GetValue<TimeSpan?>("ConversionPause") is { } pause)
+    SlowConversion.Pause(null) = pause;
 
 var app = builder.Build();
 app.MapBank();
