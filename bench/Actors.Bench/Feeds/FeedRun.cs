@@ -76,9 +76,9 @@ internal sealed class FeedRun(int states, BenchSettings settings, Progress progr
         if (await PostgresServers.AskAsync($"select count(*) from {SiloFeeds.Table}", cancellationToken) is long rows && rows != states)
             throw new BenchException($"The table has {rows} rows for {states} states.");
         var added = running.ProcessIds.Zip(before, (node, peak) => Memory.PeakMiB(node) - peak).Max();
-        // Otherwise PostgreSQL would vacuum it during the next measurements.
+        // Otherwise PostgreSQL would vacuum the rows during the next measurements, and the mark would keep the next cluster out.
         await EachAsync("pause", [SiloFeeds.Table], cancellationToken);
-        await PostgresServers.AskAsync($"drop table {SiloFeeds.Table}", cancellationToken);
+        await PostgresServers.AskAsync($"drop table {SiloFeeds.Table}, {SiloFeeds.Table}_feed", cancellationToken);
         progress.Say($"states/s: {exported:#,0} exported, {listed:#,0} backfilled, {written:#,0} into PostgreSQL");
         return new(states, exported, listed, written, added);
 
