@@ -1,5 +1,4 @@
 using Actors.Server.Background;
-using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Microsoft.Extensions.Logging;
 
