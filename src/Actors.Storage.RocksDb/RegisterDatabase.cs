@@ -179,6 +179,9 @@ internal sealed partial class RegisterDatabase : IDisposable
     /// <returns>Whether it is synced now.</returns>
     private bool BeginLog(bool isSynced)
     {
+        // Asking for the log costs a system call. If a synced batch has begun a new log, the next unsynced batch is synced needlessly.
+        if (isSynced && _isBegun)
+            return true;
         var log = _database.CurrentLog();
         // RocksDB may have begun the log after the batch. If the log was the same before the batch, the batch is in it.
         var isInIt = log == _log;

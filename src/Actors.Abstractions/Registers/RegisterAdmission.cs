@@ -20,12 +20,15 @@ internal sealed class RegisterAdmission(
     {
         if (KeySpace.KindOfAny(key) != KeyKind.Free)
             return call(key, own, time.Timeout, cancellationToken);
-        return AdmitAsync(key, own, cancellationToken).WaitAsync(cancellationToken);
+        var ticket = new AdmissionGate.Ticket(gate, _flow, own?.Value.Bytes.Length ?? 0, time.WaitMax) { IsAnswered = false };
+        var ended = AdmitAsync(ticket, key, own, cancellationToken);
+        // Only a call that has queued goes on without the token.
+        return ticket.Turn is null ? ended : ended.WaitAsync(cancellationToken);
     }
 
-    private async Task<Outcome> AdmitAsync(RegisterKey key, Proposal? own, CancellationToken cancellationToken)
+    private async Task<Outcome> AdmitAsync(AdmissionGate.Ticket ticket, RegisterKey key, Proposal? own, CancellationToken cancellationToken)
     {
-        using var ticket = new AdmissionGate.Ticket(gate, _flow, own?.Value.Bytes.Length ?? 0, time.WaitMax) { IsAnswered = false };
+        using var leaves = ticket;
         var left = time.Timeout;
         if (!gate.TryEnter(ticket) && !isKnown(key))
         {

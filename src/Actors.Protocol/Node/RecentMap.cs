@@ -17,7 +17,7 @@ internal sealed class RecentMap<T>(int bytesMax, RecentMap<T>.Writer write, Rece
     private PackedMap _young = new(),
         _old = new();
 
-    public delegate void Writer(IBufferWriter<byte> output, T value);
+    public delegate void Writer(ArrayBufferWriter<byte> output, T value);
 
     public delegate T Reader(ref WireReader input);
 

@@ -43,7 +43,7 @@ internal static class PaxosCodec
         ChosenState = 2;
 
     /// <summary>Writes <see cref="Version"/>, the first byte of a request and of its answer.</summary>
-    public static void WriteVersion(IBufferWriter<byte> output) => output.WriteByte(Version);
+    public static void WriteVersion(ArrayBufferWriter<byte> output) => output.WriteByte(Version);
 
     /// <exception cref="InvalidDataException">The other side speaks another version.</exception>
     public static void ReadVersion(ref WireReader input)
@@ -54,7 +54,7 @@ internal static class PaxosCodec
     }
 
     /// <summary>Writes a key.</summary>
-    public static void Write(IBufferWriter<byte> output, RegisterKey key) => output.WriteText(key.Value);
+    public static void Write(ArrayBufferWriter<byte> output, RegisterKey key) => output.WriteText(key.Value);
 
     /// <summary>Reads a key.</summary>
     public static RegisterKey ReadKey(ref WireReader input)
@@ -71,7 +71,7 @@ internal static class PaxosCodec
     }
 
     /// <summary>Writes a message to an acceptor.</summary>
-    public static void Write(IBufferWriter<byte> output, AcceptorMessage message)
+    public static void Write(ArrayBufferWriter<byte> output, AcceptorMessage message)
     {
         switch (message)
         {
@@ -127,7 +127,7 @@ internal static class PaxosCodec
         };
 
     /// <summary>Writes a reply.</summary>
-    public static void Write(IBufferWriter<byte> output, AcceptorReply reply)
+    public static void Write(ArrayBufferWriter<byte> output, AcceptorReply reply)
     {
         switch (reply)
         {
@@ -192,7 +192,7 @@ internal static class PaxosCodec
         };
 
     /// <summary>Writes a state. Once chosen, the value is all that matters: ballots are not kept.</summary>
-    public static void Write(IBufferWriter<byte> output, AcceptorState state)
+    public static void Write(ArrayBufferWriter<byte> output, AcceptorState state)
     {
         if (state.Chosen is { } chosen)
         {
@@ -228,14 +228,14 @@ internal static class PaxosCodec
     }
 
     /// <summary>Writes the state in which an encoded proposal is chosen.</summary>
-    public static void WriteChosen(IBufferWriter<byte> output, ReadOnlySpan<byte> proposal)
+    public static void WriteChosen(ArrayBufferWriter<byte> output, ReadOnlySpan<byte> proposal)
     {
         output.WriteByte(ChosenState);
         output.Write(proposal);
     }
 
     /// <summary>Writes a proposal: its id, the type of its content, its bytes.</summary>
-    public static void Write(IBufferWriter<byte> output, Proposal proposal)
+    public static void Write(ArrayBufferWriter<byte> output, Proposal proposal)
     {
         Write(output, proposal.Id);
         output.WriteText(proposal.Value.ContentType);
@@ -269,7 +269,7 @@ internal static class PaxosCodec
     private static long ReadSlot(ref WireReader input) =>
         input.ReadNumber() - 1 is <= SlotKey.SlotMax and var slot ? slot : throw new InvalidDataException("No log has such a slot.");
 
-    private static void Write(IBufferWriter<byte> output, ProposalId id)
+    private static void Write(ArrayBufferWriter<byte> output, ProposalId id)
     {
         id.Value.TryWriteBytes(output.GetSpan(16), bigEndian: true, out _);
         output.Advance(16);
@@ -287,7 +287,7 @@ internal static class PaxosCodec
         }
     }
 
-    private static void Write(IBufferWriter<byte> output, Ballot ballot)
+    private static void Write(ArrayBufferWriter<byte> output, Ballot ballot)
     {
         output.WriteNumber(ballot.Round);
         if (ballot.IsFast)
@@ -330,7 +330,7 @@ internal static class PaxosCodec
             );
     }
 
-    private static void Write(IBufferWriter<byte> output, AcceptedPair? pair)
+    private static void Write(ArrayBufferWriter<byte> output, AcceptedPair? pair)
     {
         output.WriteByte(
             pair is null ? None

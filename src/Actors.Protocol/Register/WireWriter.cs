@@ -7,14 +7,14 @@ namespace Actors.Protocol.Register;
 internal static class WireWriter
 {
     /// <summary>One byte.</summary>
-    public static void WriteByte(this IBufferWriter<byte> output, byte value)
+    public static void WriteByte(this ArrayBufferWriter<byte> output, byte value)
     {
         output.GetSpan(1)[0] = value;
         output.Advance(1);
     }
 
     /// <summary>A number of 0 or more, 7 bits a byte, lowest first.</summary>
-    public static void WriteNumber(this IBufferWriter<byte> output, long value)
+    public static void WriteNumber(this ArrayBufferWriter<byte> output, long value)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(value);
         var span = output.GetSpan(9);
@@ -26,14 +26,15 @@ internal static class WireWriter
     }
 
     /// <summary>Writes bytes after their length.</summary>
-    public static void WriteBytes(this IBufferWriter<byte> output, ReadOnlySpan<byte> bytes)
+    public static void WriteBytes(this ArrayBufferWriter<byte> output, ReadOnlySpan<byte> bytes)
     {
         output.WriteNumber(bytes.Length);
-        output.Write(bytes);
+        bytes.CopyTo(output.GetSpan(bytes.Length));
+        output.Advance(bytes.Length);
     }
 
     /// <summary>Writes text as UTF-8, after its length in bytes.</summary>
-    public static void WriteText(this IBufferWriter<byte> output, string text)
+    public static void WriteText(this ArrayBufferWriter<byte> output, string text)
     {
         var length = Encoding.UTF8.GetByteCount(text);
         output.WriteNumber(length);

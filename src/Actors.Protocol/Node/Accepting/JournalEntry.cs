@@ -18,7 +18,7 @@ internal readonly record struct JournalEntry(ReadOnlyMemory<byte> Key, long Prop
     private const long Owner = 2;
 
     /// <summary>Adds the new state of a register. Without a state, the next catch-up reads the register from the stores.</summary>
-    public static void Write(IBufferWriter<byte> output, RegisterKey key, AcceptorState? state)
+    public static void Write(ArrayBufferWriter<byte> output, RegisterKey key, AcceptorState? state)
     {
         // Nodes also learn identity registers that they do not accept, so a count of those entries would prove nothing.
         output.WriteNumber(state?.Held is { } held && KeySpace.KindOfAny(key) != KeyKind.Identity ? HashOf(held) : Unknown);

@@ -18,7 +18,7 @@ internal sealed class AcceptorQueue<TRequest>
     private static readonly TimeSpan SlowWrite = TimeSpan.FromMilliseconds(400);
 
     private readonly PriorityQueue<Entry, (long Turn, long Arrival)> _entries = new();
-    private readonly Dictionary<Sender, (long LastTurn, long Bytes)> _senders = [];
+    private readonly Dictionary<AcceptorFlow, (long LastTurn, long Bytes)> _senders = [];
     private long _arrivals,
         _earliestTurn,
         _latestTurn,
@@ -33,7 +33,7 @@ internal sealed class AcceptorQueue<TRequest>
     public bool TryAdd(TRequest request, string from, int messages, int bytes)
     {
         // In a backlog, small requests overtake large ones, also their sender's: they renew leases, and show that the node is alive.
-        var sender = new Sender(from, IsSmall: bytes <= WireSize.SmallBatchMax && _bytes > _writeBytes);
+        var sender = new AcceptorFlow(from, IsSmall: bytes <= WireSize.SmallBatchMax && _bytes > _writeBytes);
         var (lastTurn, waiting) = _senders.GetValueOrDefault(sender);
         if (
             _bytes >= (sender.IsSmall ? 3 : 2) * WaitingBytesMax
@@ -81,7 +81,8 @@ internal sealed class AcceptorQueue<TRequest>
             _writeBytes = Math.Min(WriteBytesMax, 2 * _writeBytes);
     }
 
-    private readonly record struct Sender(string Name, bool IsSmall);
-
-    private readonly record struct Entry(TRequest Request, Sender? Sender, int Messages, int Bytes);
+    private readonly record struct Entry(TRequest Request, AcceptorFlow? Sender, int Messages, int Bytes);
 }
+
+/// <summary>A flow of an <see cref="AcceptorQueue{TRequest}"/>. As a nested generic type, it would be a slow key.</summary>
+internal readonly record struct AcceptorFlow(string Sender, bool IsSmall);
