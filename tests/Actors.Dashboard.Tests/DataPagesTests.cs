@@ -105,5 +105,8 @@ public sealed class DataPagesTests(Application application)
         (await GetAsync("/cluster/logs")).Says("<b>&").Lacks("<b>");
     }
 
+    [Fact]
+    public async Task The_map_page_names_its_map() => (await GetAsync("/cluster/map")).Says("Map 'kv'");
+
     private Task<string> GetAsync(string address) => application.Http.GetStringAsync(address);
 }

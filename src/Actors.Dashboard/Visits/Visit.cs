@@ -16,6 +16,10 @@ public sealed class Visit
         "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; "
         + "frame-ancestors 'self'";
 
+    private const string EditingIsOff =
+        "Editing is off. Use the actors tool, for example 'actors state set'. An application, but not a server, can set AllowEditing in "
+        + "MapWriteOnceDashboard.";
+
     /// <summary>The pages need nothing of the application's own Blazor, if it has any.</summary>
     private static readonly ServiceProvider None = new ServiceCollection().BuildServiceProvider();
 
@@ -47,8 +51,7 @@ public sealed class Visit
     internal string? WhyNoOperator { get; }
 
     /// <summary>Why the visitor may not change the application's data; null if it may.</summary>
-    internal string? WhyNoEditor =>
-        WhyNoOperator ?? (_options.AllowEditing ? null : "Editing is off. To switch it on, set AllowEditing in MapWriteOnceDashboard.");
+    internal string? WhyNoEditor => WhyNoOperator ?? (_options.AllowEditing ? null : EditingIsOff);
 
     internal string? BackupDirectory => _options.BackupDirectory is { Length: > 0 } directory ? directory : null;
 
