@@ -59,9 +59,6 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     /// <summary>Completes when all slots forgotten so far are deleted and their space is freed.</summary>
     internal Task Sweeping => _sweep!.Running;
 
-    /// <summary>Completes when the states of earlier releases have their rows, or the store has closed.</summary>
-    internal Task Converting => _conversion?.Running ?? Task.CompletedTask;
-
     /// <summary>Null before the format of rows, and while the store is closed. Each opening has its own.</summary>
     internal RowConversion? Conversion => Volatile.Read(ref _conversion);
 

@@ -55,7 +55,7 @@ public sealed class StateRowTests : IDisposable
         var states = FillAsRelease06(300);
         _store.Reopen();
         Store.UseRows();
-        await _store.Converting;
+        await _store.Conversion!.Running;
         Assert.Equal((300, true), (_store.Conversion!.Converted, _store.Conversion.IsOver));
         var length = new FileInfo(_directory.Log).Length;
         for (var part = 0; part <= 12; part++)
@@ -66,7 +66,7 @@ public sealed class StateRowTests : IDisposable
             using var store = crashed.Open();
             AssertWhole(store);
             ((IRegisterStore)store).UseRows();
-            await store.Converting;
+            await store.Conversion!.Running;
             AssertWhole(store);
         }
 
@@ -87,7 +87,7 @@ public sealed class StateRowTests : IDisposable
             Assert.True(SlotKey.TryParse(key, out var slot));
             Assert.Equal((state, new LastSlot(slot.Slot, state)), (Store.Read(key), Store.FindLastSlot(new(slot.Log, 0))));
         }
-        while (!_store.Converting.IsCompleted);
+        while (!_store.Conversion!.Running.IsCompleted);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class StateRowTests : IDisposable
     {
         FillAsRelease06(2000);
         Store.UseRows();
-        await _store.Converting;
+        await _store.Conversion!.Running;
         await _store.Compaction.RunAsync(DateTimeOffset.UnixEpoch);
         _store.Reopen();
         var (stored, missing) = (new SlotKey($"{Cart}1001", 0), new SlotKey($"{Cart}1001x", 0));

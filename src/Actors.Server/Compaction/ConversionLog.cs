@@ -50,9 +50,6 @@ internal sealed partial class ConversionLog(NodeStore store, [OwnClock] TimeProv
     [LoggerMessage(Level = LogLevel.Information, Message = "The conversion of the store has finished, after {States} grain states.")]
     private static partial void LogEnd(ILogger logger, long states);
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The conversion of the store has failed, and is retried each second. All grain states stay readable. {Problem}"
-    )]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The conversion of the store has failed, and is retried each second. {Problem}")]
     private static partial void LogFailure(ILogger logger, string problem);
 }
