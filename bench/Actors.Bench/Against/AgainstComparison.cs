@@ -8,7 +8,7 @@ internal static class AgainstComparison
     public const string Now = "now";
 
     // Two runs of one build differ by a sixth, the medians of some rounds by less.
-    private const double SpeedLeast = 0.9,
+    private const double SpeedLeast = 0.95,
         CpuMost = 1.1,
         TailMost = 1.2;
 

@@ -8,7 +8,7 @@ internal static class EarlierBench
     private const string Project = "bench/Actors.Bench",
         Turns = $"{Project}/Against/{nameof(TurnWriter)}.cs";
 
-    /// <summary>Builds it. A commit never changes, so its source and its build are kept for the next run.</summary>
+    /// <summary>Builds it. Source and build are kept, so the next build is incremental.</summary>
     /// <param name="revision">Its commit or tag, or the name of a release.</param>
     /// <param name="directory">Where source and build go.</param>
     /// <param name="progress">Where to say what is being done.</param>
@@ -22,9 +22,6 @@ internal static class EarlierBench
         var name = File.Exists(released) ? (await File.ReadAllTextAsync(released, cancellationToken)).Trim() : revision;
         var commit = (await GitAsync(["-C", repository, "rev-parse", "--verify", $"{name}^{{commit}}"], cancellationToken)).Trim();
         var source = Path.Combine(directory, commit);
-        var program = Path.Combine(source, Project, "bin/Release/net10.0/Actors.Bench.dll");
-        if (File.Exists(program) && File.Exists(Path.Combine(source, Turns)))
-            return program;
         if (!Directory.Exists(source))
             await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", repository, source], cancellationToken);
         await GitAsync(["-C", source, "checkout", "--quiet", "--detach", commit], cancellationToken);
@@ -38,7 +35,7 @@ internal static class EarlierBench
             "see global.json",
             cancellationToken
         );
-        return program;
+        return Path.Combine(source, Project, "bin/Release/net10.0/Actors.Bench.dll");
     }
 
     private static Task<string> GitAsync(string[] arguments, CancellationToken cancellationToken) =>

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Actors.Bench.Against;
 using Actors.Bench.Load;
 using Actors.Bench.Results;
@@ -60,8 +61,11 @@ internal sealed class CloudRun(int states, BenchSettings settings, Progress prog
     private async Task AwaitIdleAsync(RunningSystem silos, CancellationToken cancellationToken)
     {
         var window = TimeSpan.FromSeconds(10);
+        var started = Stopwatch.GetTimestamp();
         for (var cores = 1.0; cores > IdleCoresMax; )
         {
+            if (Stopwatch.GetElapsedTime(started) > TimeSpan.FromHours(1))
+                throw new BenchException("The silos are still busy an hour after their start, without callers.");
             var cpu = new CpuMeter(silos.ProcessIds);
             await Task.Delay(window, cancellationToken);
             cores = cpu.Read().Servers / window;

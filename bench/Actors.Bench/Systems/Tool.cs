@@ -20,7 +20,9 @@ internal static class Tool
         var errors = process.StandardError.ReadToEndAsync(cancellationToken);
         while (await Task.WhenAny(errors, Task.Delay(200, cancellationToken)) != errors && !cancellationToken.IsCancellationRequested)
             memory = Memory.PeakMiBIfRunning(process.Id) ?? memory;
-        await process.WaitForExitAsync(cancellationToken);
+        // A killed program holds its files until it has ended.
+        await process.WaitForExitAsync(CancellationToken.None);
+        cancellationToken.ThrowIfCancellationRequested();
         return process.ExitCode == 0
             ? (Stopwatch.GetElapsedTime(started).TotalSeconds, memory)
             : throw new BenchException($"'{string.Join(' ', arguments)}' has failed with exit code {process.ExitCode}: {await errors}");
