@@ -79,7 +79,7 @@ internal static class ClientParsers
         }
         if (victims.DistinctBy(victim => victim.Node).Count() == victims.Count)
             return [.. victims];
-        result.AddError("Two processes are said to be the same node.");
+        result.AddError("Two processes have the same node name. Name each node once.");
         return null;
     }
 

@@ -29,7 +29,7 @@ internal static class LockAnswer
         var holder =
             tooLate ? "the lease ended before the answer came; ask for a longer one"
             : grant is null ? "the lock is free"
-            : $"{grant.Owner} holds it with token {grant.Token} until {grant.ExpiresAt:yyyy-MM-dd HH:mm:ss.fff}Z";
+            : $"{grant.Owner} holds the lock with token {grant.Token} until {grant.ExpiresAt:yyyy-MM-dd HH:mm:ss.fff}Z";
         return done ? Answer.Line(exitCode, json, holder) : Answer.Without(exitCode, json, $"not done: {holder}.");
     }
 }

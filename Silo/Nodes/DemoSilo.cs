@@ -78,13 +78,13 @@ internal sealed partial class DemoSilo(string name, IHost host, Action<IPAddress
         // leaves.
         if (!await HasMajorityAsync())
         {
-            LogNoGoodbye(name, "there is no majority to take it");
+            LogNoGoodbye(name, "no majority is up");
             return;
         }
         using var late = new CancellationTokenSource(GoodbyeWithin);
         using var hurry = late.Token.Register(() =>
         {
-            LogNoGoodbye(name, $"it was not taken within {GoodbyeWithin.TotalSeconds} s");
+            LogNoGoodbye(name, $"the update timed out after {GoodbyeWithin.TotalSeconds} s");
             Cluster.Abandon();
         });
         await StopAsync(late.Token);
@@ -122,7 +122,7 @@ internal sealed partial class DemoSilo(string name, IHost host, Action<IPAddress
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Node {Node} leaves without goodbye: {Reason}. Nothing is lost, and the other nodes will notice."
+        Message = "Node {Node} stops without leaving the membership: {Reason}. Nothing is lost, and the other nodes will notice."
     )]
     private partial void LogNoGoodbye(string node, string reason);
 }

@@ -23,7 +23,7 @@ internal sealed class LocalSeats(LocalNodes nodes, LocalStatus status) : INodeCh
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested && running.HasStopped(exception))
         {
-            throw new UnknownOutcomeException($"Node {node} stopped during the call.", "It may yet take effect.", exception);
+            throw new UnknownOutcomeException($"Node {node} stopped during the call.", "The call may still take effect.", exception);
         }
     }
 

@@ -147,7 +147,7 @@ internal sealed partial class NodeRun
         _changed();
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} starts again: {Reason} It does so in {Pause}.")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} starts again: {Reason} The next attempt is in {Pause}.")]
     private partial void LogStartsAgain(string node, string reason, TimeSpan pause);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Node {Node} could not start.")]

@@ -39,7 +39,7 @@ internal sealed record JournalRecord(JournalRecordKind Kind, long Start, int Par
             || !Enum.TryParse(type[0][TypePrefix.Length..], ignoreCase: true, out JournalRecordKind kind)
             || value.Bytes.Length < HeaderLength
         )
-            throw new InvalidDataException($"A slot of a journal holds {value}, which is no record.");
+            throw new InvalidDataException($"A slot of a journal holds {value}, which is not a journal record.");
         return new JournalRecord(
             kind,
             BinaryPrimitives.ReadInt64BigEndian(value.Bytes.Span),

@@ -68,8 +68,8 @@ public sealed record LogSlot<T>(long Slot, IReadOnlyList<T> Entries);
 [GenerateSerializer, Alias("actors.log-full-exception")]
 public sealed class LogFullException(string log, long bytes)
     : RegisterException(
-        $"Log '{log}': this entry was refused, because {bytes} bytes already wait to be appended here. They come faster than the log takes "
-            + "them, or too few nodes vote. Try again later.",
+        $"Log '{log}': this entry was refused, because {bytes} bytes already wait to be appended here. Entries come faster than the log "
+            + "takes them, or too few nodes vote. Try again later.",
         "",
         null
     );

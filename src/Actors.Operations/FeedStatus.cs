@@ -38,7 +38,8 @@ public sealed record FeedStatus
 
     /// <summary>The phase and the progress of a list, for people.</summary>
     internal string Doing =>
-        Phase.ToString().ToLowerInvariant() + (Listed is > 0 and var listed ? $", {Amounts.Of(listed, "state")} listed" : "");
+        (Phase == FeedPhase.Listing ? "backfilling" : Phase.ToString().ToLowerInvariant())
+        + (Listed is > 0 and var listed ? $", {Amounts.Of(listed, "state")} scanned" : "");
 
     /// <summary>Why a caller still waits for it.</summary>
     internal string Hindrance =>

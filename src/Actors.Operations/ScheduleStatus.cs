@@ -101,6 +101,6 @@ public sealed record OccurrenceStatus
             OccurrenceState.Failed when Cancelled => "cancelled by an operator",
             OccurrenceState.Failed when Attempts == 1 => $"failed: {Error}",
             OccurrenceState.Failed => $"failed, after {Attempts} attempts: {Error}",
-            _ => "left out, because it was due too late",
+            _ => "skipped, because its planned time was missed",
         };
 }

@@ -126,7 +126,7 @@ internal sealed class AcceptorLoop : IDisposable
         }
     }
 
-    private NotVotingException Overloaded() => new(_node, "Too many requests wait for its disk.");
+    private NotVotingException Overloaded() => new(_node, "Too many requests wait for the node's disk.");
 
     /// <summary>Answers what has arrived, then stops.</summary>
     public void Dispose()

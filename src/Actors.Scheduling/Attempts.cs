@@ -95,7 +95,7 @@ internal sealed class Attempts(string name, Func<ScheduleOptions> present, JobCa
         var why =
             !isEarly && late.IsCompletedSuccessfully ? $"The attempt took longer than its time limit of {Options.TimeLimit}."
             : turn.Lost.IsCancellationRequested ? "The node has lost its lock."
-            : !isEarly ? "The occurrence has its result."
+            : !isEarly ? "The occurrence already has a result."
             : null;
         await watching.CancelAsync();
         if (!isEarly)

@@ -45,7 +45,7 @@ internal sealed class StoreDirectory : IDisposable
             if (Leftovers.AllBut(full, DatabaseName).FirstOrDefault(entry => !Owns(entry.Name))?.Name is { } foreign)
                 throw new StoreException(
                     HasDatabase(full)
-                        ? $"'{full}' holds '{foreign}', which is no part of a store. If this node has used the directory, "
+                        ? $"'{full}' holds '{foreign}', which is not part of a store. If this node has used the directory, "
                             + $"move '{foreign}' out of it, and leave the rest as it is."
                         : $"'{full}' is not a register store: it holds '{foreign}'. {StoreAdvice.Own}"
                 );

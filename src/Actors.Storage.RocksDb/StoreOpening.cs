@@ -65,7 +65,7 @@ internal static class StoreOpening
     {
         if (!directory.IsCreating)
             throw new StoreException(
-                $"The database at '{directory.Path}' has no record that names it: it is no register store, or damaged. "
+                $"The database at '{directory.Path}' has no identity record: it is not a register store, or is damaged. "
                     + StoreAdvice.Damaged
             );
         var meta = new StoreMeta(Guid.NewGuid(), node, 0);

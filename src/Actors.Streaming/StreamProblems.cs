@@ -58,7 +58,7 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
         {
             { State: HoldState.Impossible } => (
                 $"The class '{delay.Subscriber?.Type}' subscribes to the stream, but has no grain for its key.",
-                "Correct the key at the producer, or the class. The events go to the failures."
+                "Correct the key at the producer, or the class. The events are dead-lettered."
             ),
             { State: HoldState.Registering or HoldState.Expected } => (
                 $"The stream's subscriptions cannot be looked up{(delay.Exception is null ? "" : $": {delay.Exception}")}.",

@@ -56,7 +56,7 @@ public sealed class MemoryCluster
     /// <exception cref="ArgumentException">The silo is a guest, or belongs to another cluster.</exception>
     public MemoryNode NodeOf(SiloHandle silo) =>
         Nodes.FirstOrDefault(node => node.Ports.First == silo.SiloAddress.Endpoint.Port)
-        ?? throw new ArgumentException($"Silo '{silo.Name}' is none of these nodes: it is a guest, or of another cluster.", nameof(silo));
+        ?? throw new ArgumentException($"Silo '{silo.Name}' is a guest, or a node of another cluster.", nameof(silo));
 
     /// <summary>Lists the nodes in options, instead of those that the application has named.</summary>
     internal void List(IDictionary<string, string> addresses)

@@ -51,7 +51,7 @@ public sealed class RecordTests : IDisposable
 
     [Fact]
     public void A_database_without_its_name_is_refused() =>
-        AssertMetaRefused(batch => batch.Delete(StoreMeta.Key, Meta), "no record that names it");
+        AssertMetaRefused(batch => batch.Delete(StoreMeta.Key, Meta), "no identity record");
 
     [Fact]
     public void A_damaged_name_is_refused() =>

@@ -132,7 +132,7 @@ public sealed class CommandTests : IAsyncLifetime
         _node.Answers["GET leaders/report"] = context =>
             context.Response.WriteAsJsonAsync(new LeaderStatus("n2", 3), JsonSerializerOptions.Web);
         Assert.Equal(0, await _tool.RunAsync("lock", "show", "job"));
-        Assert.Contains("ada holds it with token 7", _tool.Output, StringComparison.Ordinal);
+        Assert.Contains("ada holds the lock with token 7", _tool.Output, StringComparison.Ordinal);
         Assert.Equal(1, await _tool.RunAsync("lock", "show", "other"));
         Assert.Equal("n2", (await _tool.RunJsonAsync("leader", "show", "report")).Json.GetProperty("node").GetString());
     }

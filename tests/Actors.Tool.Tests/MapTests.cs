@@ -68,7 +68,7 @@ public sealed class MapTests : IAsyncLifetime
             await Task.CompletedTask;
         };
         Assert.Equal(1, await _tool.RunAsync("kv", "set", "a", "x", "--if-version", "4", "--expires-after", "30s"));
-        Assert.Equal("not done: The condition does not hold; it has version 9.\n", _tool.Error);
+        Assert.Equal("not done: The condition does not hold; the key has version 9.\n", _tool.Error);
         Assert.Equal(2, ids.Count);
         Assert.Single(ids.Distinct());
         _node.Answers["PUT kv/b"] = FakeNode.Problem(StatusCodes.Status504GatewayTimeout, "unknown-outcome", "No answer in time.");
@@ -91,7 +91,7 @@ public sealed class MapTests : IAsyncLifetime
             return Task.CompletedTask;
         };
         Assert.Equal(0, await _tool.RunAsync("kv", "set", "Mail", value));
-        Assert.Equal("set: it has version 2\n", _tool.Output);
+        Assert.Equal("set: the key has version 2\n", _tool.Output);
         if (place is null)
             Assert.Empty(_tool.Error);
         else

@@ -54,7 +54,7 @@ internal sealed record CallerEntry(string Name, CallerRole Role, string? Sha256 
     }
 
     private string? Problem(bool byKey) =>
-        Name.Length == 0 ? "is no name."
+        Name.Length == 0 ? "is not a valid name."
         : byKey && !(Sha256?.Length == HashLength && Sha256.All(char.IsAsciiHexDigit))
             ? $"needs sha256, the {HashLength} digits that sha256sum prints."
         : Prefixes is null ? null

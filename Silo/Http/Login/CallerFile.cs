@@ -87,6 +87,6 @@ internal sealed partial class CallerFile
     [LoggerMessage(Level = LogLevel.Information, Message = "The callers of {File} have changed: there are {Count} now.")]
     private partial void LogChanged(string file, int count);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The callers before the last change of {File} still count: {Problem}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The previous callers stay in effect, because {File} cannot be used: {Problem}")]
     private partial void LogKept(string file, string problem);
 }

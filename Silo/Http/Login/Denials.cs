@@ -48,7 +48,7 @@ internal sealed class Denials(SiloSettings settings, Audit audit) : IAuthorizati
             ? new ProblemException(
                 StatusCodes.Status403Forbidden,
                 NodeProblems.NoCertificate,
-                "Show a certificate",
+                "A client certificate is required",
                 context.Request.IsHttps
                     ? "This server answers only callers with a certificate of its cluster: "
                         + "'client cluster certificates client NAME' makes one."
@@ -57,7 +57,7 @@ internal sealed class Denials(SiloSettings settings, Audit audit) : IAuthorizati
             : new ProblemException(
                 StatusCodes.Status401Unauthorized,
                 DemoProblems.NoLogin,
-                "Show a key",
+                "An API key is required",
                 $"{(ShownKey.Of(context.Request) is null ? "This server answers only callers with a key" : "The key is not valid here")}. "
                     + "Send it in the header 'Authorization: Bearer KEY'; the command line takes --key-file."
             );

@@ -22,7 +22,7 @@ internal sealed class RoleRequirement(CallerRole least) : IAuthorizationRequirem
 
     private string? ProblemOf(Caller? caller, HttpContext? request) =>
         caller is null ? "The caller has none of the roles reader, writer or operator."
-        : caller.Role < least ? $"'{caller.Name}' is a {Word(caller.Role)}, and this is for the role {Word(least)}."
+        : caller.Role < least ? $"'{caller.Name}' is a {Word(caller.Role)}, and this call needs the role {Word(least)}."
         : least == CallerRole.Writer && request?.GetEndpoint()?.Metadata.GetMetadata<WritableKeys>() is null
             ? caller.ProblemOfWriting(request?.Features.Get<TargetKey>()?.Value)
         : null;

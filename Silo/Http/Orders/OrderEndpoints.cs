@@ -134,8 +134,8 @@ internal static class OrderEndpoints
             throw new ProblemException(
                 StatusCodes.Status409Conflict,
                 DemoProblems.NotAnOrder,
-                "This is no order",
-                "The order's register holds a value that is no order. Use another id."
+                "The stored value is not an order",
+                "The order's register holds a value that is not an order. Use another id."
             );
         }
     }

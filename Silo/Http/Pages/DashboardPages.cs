@@ -36,7 +36,7 @@ internal sealed class DashboardPages(
                 StatusCodes.Status403Forbidden,
                 DemoProblems.NoDashboard,
                 "The dashboard is not served here",
-                $"It is not served: {open}."
+                $"This server disables the dashboard: {open}."
             );
         RequireNodeExtensions.Require(context);
         var (host, pages) = await ConnectedAsync(context.RequestAborted);
@@ -65,7 +65,7 @@ internal sealed class DashboardPages(
                 StatusCodes.Status503ServiceUnavailable,
                 NodeProblems.NotReady,
                 "A silo does not answer the dashboard",
-                $"It may have stopped: {PagesExtensions.Dashboard} shows those that run. {exception.Message.Split('\n')[0].TrimEnd()}"
+                $"The silo may have stopped: {PagesExtensions.Dashboard} shows all silos. {exception.Message.Split('\n')[0].TrimEnd()}"
             );
         }
         finally

@@ -58,7 +58,7 @@ internal static class UserListEndpoints
                 StatusCodes.Status409Conflict,
                 DemoProblems.UsersFull,
                 "The list is full",
-                $"It has {UserList.CountMax} users. DELETE /users/NAME makes room."
+                $"The list has {UserList.CountMax} users. DELETE /users/NAME makes room."
             ),
         };
     }

@@ -72,8 +72,8 @@ internal static class UserOfTheDayEndpoints
             throw new ProblemException(
                 StatusCodes.Status409Conflict,
                 DemoProblems.NotAUser,
-                "This is no user",
-                $"The day's register holds a value that is no user's name. GET /registers/{key} shows it."
+                "The stored value is not a user",
+                $"The day's register holds a value that is not a user's name. GET /registers/{key} shows it."
             );
         }
     }
@@ -85,7 +85,7 @@ internal static class UserOfTheDayEndpoints
                 StatusCodes.Status400BadRequest,
                 DemoProblems.MalformedDate,
                 "The date is malformed",
-                $"'{date}' is no day; write one as {Format(new DateOnly(2025, 12, 31))}."
+                $"'{date}' is not a date; write one as {Format(new DateOnly(2025, 12, 31))}."
             );
 
     private static string Format(DateOnly day) => day.ToString(DateFormat, CultureInfo.InvariantCulture);

@@ -80,7 +80,7 @@ internal sealed class PurgeCollector(
         if (next.Count + due.Count == 0)
             return;
         // A writer whose version is refused one generation after it was sent relies on finding it, if it has won.
-        InvariantException.ThrowUnless(due.Count == 0 || readIn < present, $"List {readIn + 1} is decided, and no node has applied it.");
+        InvariantException.ThrowUnless(due.Count == 0 || readIn < present, $"Purge {readIn + 1} is decided, and no node has applied it.");
         var closed = await EachAsync(due, log => CloseAsync(log, present + 1), cancellationToken).ConfigureAwait(false);
         var own = closed.Count > 0 && PurgeList.Encode(NamesOf(closed)) is { } list ? new(ProposalId.New(), list) : PurgeList.Empty;
         var winner = await logs.Of(PurgeList.Log).DecideAsync(PurgeList.SlotOf(present + 1).Slot, own).ConfigureAwait(false);

@@ -21,7 +21,7 @@ internal sealed class MovingGrainStorage(WriteOnceGrainStorage here, IGrainStora
     private static readonly Action<ILogger, string, GrainId, Exception?> NotCopied = LoggerMessage.Define<string, GrainId>(
         LogLevel.Warning,
         new EventId(1, nameof(NotCopied)),
-        "State '{State}' of grain {Grain} may differ between the registers and the storage that it moves from. The next write or sweep "
+        "State '{State}' of grain {Grain} may differ between the registers and the MoveFrom storage. The next write or migration pass "
             + "copies it again."
     );
 

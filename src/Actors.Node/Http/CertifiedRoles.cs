@@ -39,7 +39,7 @@ internal sealed class CertifiedRoles : IAuthorizationMiddlewareResultHandler
                 StatusCodes.Status403Forbidden,
                 NodeProblems.Forbidden,
                 "Permission denied",
-                $"'{name}' is a writer, and this is for operators: 'actors certificates operator NAME' makes their certificates."
+                $"'{name}' is a writer, and this call is for operators: 'actors certificates operator NAME' makes their certificates."
             )
             : new(
                 StatusCodes.Status403Forbidden,

@@ -95,7 +95,7 @@ internal sealed class WholeFile(string path)
     private string? Problem() =>
         path.Length == 0 ? "The name is empty"
         : Directory.Exists(path) || Path.EndsInDirectorySeparator(path) ? "The path names a directory, not a file in it"
-        : Path.Exists(path) ? "It exists"
+        : Path.Exists(path) ? "The file exists"
         : Path.GetDirectoryName(Path.GetFullPath(path)) is var directory && !Directory.Exists(directory)
             ? $"There is no directory '{directory}'"
         : null;

@@ -171,7 +171,7 @@ internal static class BatchCodec
     private static StoreMark ReadMark(ref WireReader input) =>
         new StoreMark(input.ReadNumber(), input.ReadNumber(), input.ReadNumber()) is { IsPlausible: true } mark
             ? mark
-            : throw new InvalidDataException("A mark of a store is beyond what any store has come to.");
+            : throw new InvalidDataException("A store's mark in the batch is out of range.");
 
     private static StoreMark[] ReadMarks(ref WireReader input, int most)
     {

@@ -48,7 +48,7 @@ internal sealed class ClusterRestores(
                 open.IsDrill == isDrill
                     ? new RestoreAttempt(open.Attempt, null)
                     : throw new ClusteringException(
-                        $"Some nodes are open already. Finish the restore {(isDrill ? "without" : "with")} --drill."
+                        $"Some nodes already serve data. Finish the restore {(isDrill ? "without" : "with")} --drill."
                     );
         // Whatever the format of the backup: in the first one, a node may misread what a restore adds (RestoreHistory).
         await RequireFormatAsync(Math.Max(format, isDrill ? FormatRange.Fourth : FormatRange.Second), cancellationToken);
@@ -138,7 +138,7 @@ internal sealed class ClusterRestores(
         );
         RestoreRecord?[] found = [.. answers.Values.Select(answer => JsonSerializer.Deserialize(answer, WireJson.Default.RestoreRecord))];
         if (found.Length > 0 && found.All(record => record is { Stage: RestoreStage.Open }))
-            throw new ClusteringException("This backup was restored here before, and the cluster is open.");
+            throw new ClusteringException("This backup was restored here before, and the cluster serves its data.");
         return found.FirstOrDefault(record => record is { Stage: RestoreStage.Open }) is { } open ? open
             : problems.Count == 0 ? null
             : throw new ClusteringException(string.Join(" ", problems));

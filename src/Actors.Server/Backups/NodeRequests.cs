@@ -60,6 +60,6 @@ internal sealed class NodeRequests(
     {
         if (reply.Failure is not (null or TimeoutException or HttpRequestException or BadHttpRequestException or StoreException))
             ExceptionDispatchInfo.Throw(reply.Failure);
-        return NodeCalls.IsSilence(reply.Failure) ? $"{reply.Problem} Run the same command again once it does." : reply.Problem;
+        return NodeCalls.IsSilence(reply.Failure) ? $"{reply.Problem} Run the same command again once that node answers." : reply.Problem;
     }
 }

@@ -47,6 +47,6 @@ internal sealed partial class RosterKeeper(
         return new PassResult.Done();
     }
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "The roster of silos was not read, and will be again: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Reading the roster of silos has failed and will be retried: {Reason}")]
     private partial void LogFailed(string reason);
 }

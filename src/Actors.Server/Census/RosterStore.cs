@@ -33,7 +33,7 @@ internal sealed class RosterStore(SiloRegisters silo, IOptions<WriteOnceOptions>
         new(
             ProblemNames.SweepBehind,
             failure.Subject,
-            $"The roster of silos cannot be read or changed, so no state expires or moves in. {failure.Reason}",
+            $"The roster of silos cannot be read or changed, so no state expires or is migrated. {failure.Reason}",
             "Remove that cause; 'actors status' shows the nodes. The silo tries again by itself."
         );
 

@@ -15,7 +15,7 @@ internal sealed class RunningFeeds
             "write_once.feed.lag",
             static () => Leaders.Values.Select(static leader => Measure(leader.Status)),
             "s",
-            "How long ago a feed of state had last passed on all changes."
+            "Lag of a feed: the time since it had last delivered all changes."
         );
 
     public IEnumerable<FeedLeader> All => Leaders.Where(each => each.Key.Silo == this).Select(each => each.Value);

@@ -61,7 +61,7 @@ internal static partial class MemberTableCodec
         var bytes = new byte[JsonBytesMax];
         return BrotliDecoder.TryDecompress(value.Bytes.Span, bytes, out var length)
             ? bytes.AsSpan(0, length)
-            : throw new JsonException($"It does not unpack to {JsonBytesMax} bytes or fewer.");
+            : throw new JsonException($"The membership table does not decompress to {JsonBytesMax} bytes or fewer.");
     }
 
     /// <summary>An untrusted caller may have decided the register. An invalid row would throw wherever the table is used.</summary>

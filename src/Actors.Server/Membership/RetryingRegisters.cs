@@ -92,6 +92,6 @@ internal sealed class RetryingRegisters(
         var names = string.Join(", ", silent());
         var missing = names.Length == 0 ? "all nodes seem to be up, but are too busy to answer in time" : $"{names} do not answer";
         return $"Register '{key}': no outcome within {timeout.TotalSeconds:0.#} s ({last?.Answered ?? 0} acceptors answered; {missing}). "
-            + "It works again by itself as soon as a majority answers in time.";
+            + "Calls succeed again as soon as a majority answers in time.";
     }
 }

@@ -116,7 +116,7 @@ internal sealed partial class AcceptorEndpoint(
         }
         catch (OtherConfigurationException exception)
         {
-            const string refusal = "It runs an earlier version, by which two callers could get one lock. Install this version there.";
+            const string refusal = "The client runs an earlier version, with which two callers could get one lock. Upgrade the client.";
             if (_refused.IsDue(refusal))
                 LogRefused(Name, refusal);
             throw new OtherConfigurationException($"{refusal} {exception.Message}");

@@ -49,7 +49,7 @@ internal sealed partial class HostStart(
     {
         // Before any service starts, a host only makes them and validates options.
         if (_probation is null && !_isOver)
-            start.Fail("Its host did not start.", isFailure: !_hasBegun);
+            start.Fail("The host did not start.", isFailure: !_hasBegun);
         _isOver = true;
     }
 

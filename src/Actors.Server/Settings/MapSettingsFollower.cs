@@ -156,7 +156,7 @@ internal sealed partial class MapSettingsFollower(
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "The settings of '{Prefix}' in the map are in use, but the next start will not know them: '{File}' cannot be written. "
-            + "{Problem} Give AddWriteOnceMap a file that can be."
+            + "{Problem} Give AddWriteOnceMap a writable file."
     )]
     private partial void LogNoCopy(string prefix, string file, string problem);
 }

@@ -196,7 +196,7 @@ internal sealed class SettingsStart
                     + (
                         isNoted
                             ? "Start it again: it falls back to the last known good settings."
-                            : $"It cannot note that in '{Notes}'. If they are the cause, delete that file, or make its directory writable."
+                            : $"'{Notes}' cannot be written. If the settings are wrong, delete that file, or make its directory writable."
                     )
             );
     }

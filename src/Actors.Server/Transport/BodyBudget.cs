@@ -23,7 +23,7 @@ internal sealed class BodyBudget(long bytesMax)
             _bytes += bytes;
             if (Interlocked.Add(ref budget._taken, bytes) > budget.BytesMax)
                 throw new BadHttpRequestException(
-                    $"The bodies of all requests under way have {budget.BytesMax} bytes, their limit. Send it again later.",
+                    $"The bodies of all requests under way have {budget.BytesMax} bytes, their limit. Retry the request later.",
                     StatusCodes.Status503ServiceUnavailable
                 );
         }

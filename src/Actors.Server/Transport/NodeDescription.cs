@@ -96,7 +96,7 @@ internal sealed record NodeDescription(
             Node,
             Answers: true,
             own?.DifferenceTo(Cluster) is { } difference
-                    ? $"It {(own.ClusterId == Cluster.ClusterId ? "began with other nodes" : "belongs to another cluster")}: {difference}."
+                    ? $"The node {(own.ClusterId == Cluster.ClusterId ? "began with other nodes" : "is in another cluster")}: {difference}."
                 : IsTooOld ? FormatRange.TooOld(Node)
                 : NotVotingReason,
             Incarnation,

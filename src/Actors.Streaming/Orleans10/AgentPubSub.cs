@@ -191,7 +191,7 @@ internal sealed partial class AgentPubSub : IStreamPubSub
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Stream {Stream}: the class '{Class}' subscribes to it, but has no grain for its key. Its events go to the failures. "
+        Message = "Stream {Stream}: the class '{Class}' subscribes to it, but has no grain for its key. Its events are dead-lettered. "
             + "Correct the key at the producer, or the class."
     )]
     private partial void LogImpossible(QualifiedStreamId stream, GrainType @class, Exception exception);

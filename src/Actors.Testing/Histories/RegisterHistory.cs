@@ -29,7 +29,7 @@ public sealed class RegisterHistory(RegisterKey key, Func<Proposal, string>? nam
     public void Add(HistoryEntry call)
     {
         if (call.Key != key)
-            throw new ArgumentException($"A call to '{call.Key}' is none to '{key}'.", nameof(call));
+            throw new ArgumentException($"A call to '{call.Key}' does not belong to the history of '{key}'.", nameof(call));
         if (call.End < call.Start)
             throw new ArgumentException($"A call to '{key}' ends at {call.End}, before it begins at {call.Start}.", nameof(call));
         if (call.Own is { } own)

@@ -56,7 +56,7 @@ internal sealed class BackupDirectory(string path)
         var pruned = new Pruned([Path.GetFileName(latest)], [], []);
         var (own, others) = (await BackupMoment.ReadSingleAsync(latest, cancellationToken), new List<BackupMoment>());
         foreach (var name in earlier.Except(pruned.Kept))
-            await TryAsync($"{name} stays, and does not count", async () =>
+            await TryAsync($"{name} stays, and does not count towards --keep", async () =>
                 others.Add(await BackupMoment.ReadSingleAsync(PathOf(name), cancellationToken))
             );
         var catalog = new BackupCatalog(path, [], [.. others, own], own.TakenAt);
@@ -70,7 +70,7 @@ internal sealed class BackupDirectory(string path)
             if (other.Timeline is { } timeline && !expiring.Contains(timeline.Id))
                 pruned.Warnings.Add($"{name} stays, because it belongs to the {timeline}. To delete it: rm \"{other.Path}\"");
             else if (pruned.Kept.Count < count || (isUnknown && !keepsUnknown))
-                await TryAsync($"{name} does not count", async () =>
+                await TryAsync($"{name} does not count towards --keep", async () =>
                 {
                     await BackupFiles.VerifyAsync(PathOf(name), progress: null, cancellationToken);
                     keepsUnknown |= isUnknown;

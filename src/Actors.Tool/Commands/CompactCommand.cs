@@ -13,7 +13,7 @@ internal static class CompactCommand
             "compact",
             "Erase cleared and overwritten state from the files of all nodes now, while they serve. Without this command, each node does "
                 + "so within its option CompactWithin. Older backups keep that state. Exit code 3 if a node is down, else 1 if not "
-                + "all is erased. It names the ids that stay, and the feeds that are behind.",
+                + "all is erased. The output names the ids that stay, and the feeds that are behind.",
             $"{program.Prefix}compact",
             $"{program.Prefix}compact {program.Elsewhere}"
         )

@@ -20,7 +20,7 @@ internal static class HolderCommands
                     ? Answer.Line(
                         ExitCode.Done,
                         held,
-                        $"{held.Owner} holds it with token {held.Token} until {held.ExpiresAt.UtcDateTime:yyyy-MM-dd HH:mm:ss.fff}Z"
+                        $"{held.Owner} holds the lock with token {held.Token} until {held.ExpiresAt.UtcDateTime:yyyy-MM-dd HH:mm:ss.fff}Z"
                     )
                     : Answer.Without(ExitCode.Lost, new { Name = name }, $"Lock '{name}' is free.")
         );

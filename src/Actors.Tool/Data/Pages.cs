@@ -66,6 +66,6 @@ internal static class Pages
 
     /// <summary>What to say of states without a name.</summary>
     public static string NamelessLine(long count) =>
-        $"nameless: {Amounts.Of(count, "state")} could not be placed, and may be missing here. Release 0.4 stored only a hash of a very "
-        + "long name. Such a state gets its name when its grain next reads it.";
+        $"nameless: {Amounts.Of(count, "state")} could not be identified, and may be missing here. Release 0.4 stored only a hash of a "
+        + "very long name. Such a state gets its name when its grain next reads it.";
 }

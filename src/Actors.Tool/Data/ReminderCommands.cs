@@ -73,7 +73,7 @@ internal static class ReminderCommands
             var others = (await Of(data, id).TakeAsync(NamedMax, cancellationToken)).Items.Where(other => other.Grain == id).ToList();
             var hint =
                 others.Count > 0
-                    ? $" It has {string.Join(", ", others.Select(other => $"'{other.Name}'"))}."
+                    ? $" The grain has {string.Join(", ", others.Select(other => $"'{other.Name}'"))}."
                     : await OtherAsync(data, id, cancellationToken);
             return Answer.Failure(ExitCode.Lost, "missing", $"{id} has no reminder '{reminder}'.{hint}");
         });

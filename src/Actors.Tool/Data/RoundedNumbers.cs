@@ -39,7 +39,7 @@ internal static class RoundedNumbers
                 return exported.ToArray();
             if (originals.Skip(1).Any())
                 throw new InvalidDataException(
-                    $"Its number {text} may be {string.Join(" or ", originals.Take(2))} of the export, rounded as by jq 1.6. "
+                    $"The number {text} may be {string.Join(" or ", originals.Take(2))} of the export, rounded as by jq 1.6. "
                         + "Use a program that keeps all digits. To store it as it is, remove 'etag' and 'valueBase64'."
                 );
             output.Write(edited[done..start]);

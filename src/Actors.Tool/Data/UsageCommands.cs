@@ -66,7 +66,7 @@ internal static class UsageCommands
             {
                 usage = await WaitAsync(usage, data, access.Runner, !access.Runner.AsJson(parsed), cancellationToken);
                 if (usage.Failure is not null)
-                    return Answer.Failure(ExitCode.Unknown, "count-failed", $"The count did not end: {usage.Failure} {command.Advice}");
+                    return Answer.Failure(ExitCode.Unknown, "count-failed", $"The count failed: {usage.Failure} {command.Advice}");
             }
             return new Answer(ExitCode.Done, json(usage), terminal =>
             {
@@ -103,7 +103,7 @@ internal static class UsageCommands
         };
         return basis
             + (usage.Counting is { } rows ? $" A count runs, and has seen {Amounts.Of(rows, "row")}." : "")
-            + (usage.Failure is { } failure ? $" The last count did not end: {failure}" : "");
+            + (usage.Failure is { } failure ? $" The last count failed: {failure}" : "");
     }
 
     private static IEnumerable<UsageGroup> TypesOf(Usage usage) =>

@@ -88,7 +88,7 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
         }
         catch (FormatException exception)
         {
-            throw new InvalidDataException("Its 'valueBase64' is not base64.", exception);
+            throw new InvalidDataException("The line's 'valueBase64' is not base64.", exception);
         }
     }
 
@@ -124,7 +124,7 @@ internal sealed record ImportedState(long Line, GrainStateId Id, string? ETag, b
         }
         catch (InvalidOperationException exception)
         {
-            throw new InvalidDataException($"Its {what} must be text in quotes, without half a surrogate pair.", exception);
+            throw new InvalidDataException($"The {what} must be text in quotes, without half a surrogate pair.", exception);
         }
     }
 }

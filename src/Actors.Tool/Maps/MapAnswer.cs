@@ -14,7 +14,7 @@ internal static class MapAnswer
             result.Done,
             result.Version,
         };
-        var now = result.Version is { } version ? $"it has version {version}" : "there is none";
+        var now = result.Version is { } version ? $"the key has version {version}" : "the key does not exist";
         return result.Done
             ? Answer.Line(ExitCode.Done, json, $"{done}: {now}")
             : Answer.Without(ExitCode.Lost, json, $"not done: The condition does not hold; {now}.");

@@ -132,7 +132,7 @@ public sealed class ListTests : DataTests
         );
         await ExpectAsync(0, "reminder list CartGrain", "cart/2A has 'expire'");
         await ExpectAsync(1, "reminder remove cart/42 expire", "cart/2A has 'expire'");
-        await ExpectAsync(1, "reminder remove cart/2A expiry", "It has 'expire', 'mail'.");
+        await ExpectAsync(1, "reminder remove cart/2A expiry", "The grain has 'expire', 'mail'.");
         await ExpectAsync(0, "reminder remove cart/2A expire");
         var (_, json) = await Tool.RunJsonAsync("reminder", "list");
         Assert.Equal("mail", Assert.Single(json.GetProperty("reminders").EnumerateArray()).GetProperty("name").GetString());
@@ -164,7 +164,7 @@ public sealed class ListTests : DataTests
         Assert.StartsWith("Counted at", Tool.Output, StringComparison.Ordinal);
         Assert.Equal(1, Data.Recounts);
         Answer(estimate with { Counting = 0 }, estimate with { Failure = "No quorum." });
-        await ExpectAsync(3, "usage --count", "The count did not end: No quorum.");
+        await ExpectAsync(3, "usage --count", "The count failed: No quorum.");
     }
 
     private void Answer(params Usage[] usages)

@@ -13,7 +13,7 @@ public sealed class CultureTests
     public async Task Dates_are_written_as_everywhere()
     {
         Assert.Equal(0, await _client.RunAsync("lock", "acquire", "job", "--owner", "anna", "--lease", "2.5"));
-        Assert.Equal("anna holds it with token 1 until 2026-03-04 05:06:09.500Z\n", _client.Output);
+        Assert.Equal("anna holds the lock with token 1 until 2026-03-04 05:06:09.500Z\n", _client.Output);
         await _client.RunAsync("order", "place", "--id", "17", "--customer", "anna", "--item", "tea:2");
         Assert.Equal(0, await _client.RunAsync("order", "ship", "17"));
         Assert.Equal("done: order 17 of anna: 2 x tea; Shipped since 2026-03-04 05:06:07Z\n", _client.Output);

@@ -11,7 +11,7 @@ public sealed class KeyValueCommandTests
     {
         Assert.Equal(1, await _client.RunAsync("kv", "get", "config"));
         Assert.Equal(0, await _client.RunAsync("kv", "set", "config", "v1", "--if-absent"));
-        Assert.Equal("set: it has version 1\n", _client.Output);
+        Assert.Equal("set: the key has version 1\n", _client.Output);
         Assert.Equal(1, await _client.RunAsync("kv", "set", "config", "v2", "--if-absent"));
         Assert.Contains("version 1", _client.Error);
         Assert.Equal(1, await _client.RunAsync("kv", "set", "config", "v2", "--if-version", "7"));

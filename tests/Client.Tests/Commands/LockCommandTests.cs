@@ -10,9 +10,9 @@ public sealed class LockCommandTests
         Assert.Equal(1, await _client.RunAsync("lock", "show", "job"));
         Assert.Equal("the lock is free\n", _client.Output);
         Assert.Equal(0, await _client.RunAsync("lock", "acquire", "job", "--owner", "anna", "--lease", "5"));
-        Assert.Equal("anna holds it with token 1 until 2026-03-04 05:06:12.000Z\n", _client.Output);
+        Assert.Equal("anna holds the lock with token 1 until 2026-03-04 05:06:12.000Z\n", _client.Output);
         Assert.Equal(1, await _client.RunAsync("lock", "acquire", "job", "--owner", "bert"));
-        Assert.Contains("anna holds it", _client.Error);
+        Assert.Contains("anna holds the lock", _client.Error);
         Assert.Equal(0, await _client.RunAsync("lock", "renew", "job", "--token", "1", "--lease", "9"));
         Assert.Equal(0, await _client.RunAsync("lock", "release", "job", "--token", "1"));
         Assert.Equal(1, await _client.RunAsync("lock", "release", "job", "--token", "1"));
@@ -66,6 +66,6 @@ public sealed class LockCommandTests
         for (var lease = 1; await _client.RunAsync("lock", "acquire", "job", "--owner", "anna", "--lease", $"{lease}") != 0; lease *= 2)
             ;
         Assert.Equal(0, await _client.RunAsync("lock", "acquire", "job", "--owner", "bert", "--wait", "50"));
-        Assert.Contains("bert holds it", _client.Output);
+        Assert.Contains("bert holds the lock", _client.Output);
     }
 }

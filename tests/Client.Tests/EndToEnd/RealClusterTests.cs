@@ -61,10 +61,10 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
         Assert.Equal(0, (await ToolAsync("backup", "verify", file)).ExitCode);
         Assert.Contains("The node is in use", (await ToolAsync("restore", file)).Error, StringComparison.Ordinal);
         // Other tests use the map too, and each change has a version of its own.
-        Assert.StartsWith("set: it has version ", (await ToolAsync("kv", "set", "tool/./a", "ä", "--if-absent")).Output);
+        Assert.StartsWith("set: the key has version ", (await ToolAsync("kv", "set", "tool/./a", "ä", "--if-absent")).Output);
         Assert.Equal(1, (await ToolAsync("kv", "set", "tool/./a", "b", "--if-version", "7")).ExitCode);
         Expect(0, "tool/./a = ä\n", await ToolAsync("kv", "list", "tool/"));
-        Expect(0, "deleted: there is none\n", await ToolAsync("kv", "delete", "tool/./a"));
+        Expect(0, "deleted: the key does not exist\n", await ToolAsync("kv", "delete", "tool/./a"));
         Assert.Equal(1, (await ToolAsync("kv", "get", "tool/./a")).ExitCode);
 
         // All of the program but its console.

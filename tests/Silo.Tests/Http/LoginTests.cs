@@ -63,7 +63,7 @@ public sealed class LoginTests(LoginServer server) : IClassFixture<LoginServer>
         var (done, denied) = (server.Server.AuditOf("/nodes/audited/heal").Single(), server.Server.AuditOf("/registers/denied").Single());
         Assert.Equal(("done", "operator", 404), Of(done));
         Assert.Equal(("denied", "reader", 403), Of(denied));
-        Assert.Contains("for the role writer", denied.GetProperty("reason").GetString(), StringComparison.Ordinal);
+        Assert.Contains("needs the role writer", denied.GetProperty("reason").GetString(), StringComparison.Ordinal);
         Assert.DoesNotContain("secret", denied.GetRawText(), StringComparison.Ordinal);
 
         static (string?, string?, int) Of(JsonElement line) =>

@@ -20,7 +20,7 @@ public sealed class LostDataTests(ProcessCluster shared)
         await cluster.StopAsync("n1");
         await cluster.KillAsync("n2");
         await cluster["n3"].StopAsync();
-        Assert.Contains("Node n3 leaves without goodbye", await cluster["n3"].RestAsync(), StringComparison.Ordinal);
+        Assert.Contains("Node n3 stops without leaving the membership", await cluster["n3"].RestAsync(), StringComparison.Ordinal);
         await cluster.KillAsync("n3");
         Directory.Delete(cluster.DataOf("n1"), recursive: true);
         Directory.Move(copy, cluster.DataOf("n1"));

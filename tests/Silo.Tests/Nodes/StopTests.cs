@@ -45,7 +45,7 @@ public sealed class StopTests
             await silo.InterruptAsync();
             await Record.ExceptionAsync(() => waiting);
             rest = await silo.RestAsync();
-            if (!rest.Contains("without goodbye", StringComparison.Ordinal))
+            if (!rest.Contains("without leaving the membership", StringComparison.Ordinal))
                 return;
         }
         Assert.Fail(rest);

@@ -132,7 +132,7 @@ internal sealed class NodeRules
             return null;
         return _stopped =
             $"{exception.Message} This happened while the node ran, so its memory was rolled "
-            + "back too. It stops here, and does not go on until it is started again.";
+            + "back too. The node stops until it is started again.";
     }
 
     /// <summary>Another store takes the place of this node's. What was found out about the lost one does not hold for it.</summary>

@@ -65,7 +65,7 @@ internal sealed record ClusterConfiguration(
     public static ClusterConfiguration Decode(RegisterValue value) =>
         JsonSerializer.Deserialize(value.Bytes.Span, NodeJson.Default.ClusterConfiguration) is { IsWhole: true } read
             ? read
-            : throw new JsonException($"{value} is no configuration.");
+            : throw new JsonException($"{value} is not a valid cluster configuration.");
 
     /// <summary>The next configuration, in which nodes that have lost their stores vote with new ones.</summary>
     /// <param name="nodes">One node, or several of one zone: the others must include a quorum of every register.</param>

@@ -74,12 +74,12 @@ internal sealed record ClusterIdentity(string ClusterId, IReadOnlyList<string> N
         try
         {
             return JsonSerializer.Deserialize(value.Bytes.Span, NodeJson.Default.ClusterIdentity)
-                ?? throw new JsonException($"{value} is no cluster.");
+                ?? throw new JsonException($"{value} is not a valid cluster identity.");
         }
         catch (ArgumentException exception)
         {
             // A member is missing, so there is no fingerprint.
-            throw new JsonException($"{value} is no cluster.", exception);
+            throw new JsonException($"{value} is not a valid cluster identity.", exception);
         }
     }
 

@@ -37,5 +37,5 @@ internal sealed record StartRecord(long Number, Guid Boot)
     public static StartRecord Decode(RegisterValue value) =>
         value.Bytes.Span is { Length: Bytes } bytes
             ? new StartRecord(BinaryPrimitives.ReadInt64BigEndian(bytes), new Guid(bytes[8..], bigEndian: true))
-            : throw new ArgumentException($"{value} is no start of a node.", nameof(value));
+            : throw new ArgumentException($"{value} is not a valid start record of a node.", nameof(value));
 }

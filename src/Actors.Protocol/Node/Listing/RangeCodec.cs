@@ -39,7 +39,7 @@ internal static class RangeCodec
         var isOfLogs = IsOfLogs(prefix) && IsOfLogs(after?.Value ?? prefix);
         return input.AtEnd && Enum.IsDefined(kind) && rows is > 0 and <= int.MaxValue && (kind is not RangeKind.Heads || isOfLogs)
             ? new(kind, prefix, after, (int)rows) { Logs = logs?.ToArray() ?? [], Last = last }
-            : throw new InvalidDataException("This is no request for a page of a list.");
+            : throw new InvalidDataException("The message is not a valid request for a page of a list.");
     }
 
     private static bool IsOfLogs(string key) => key.StartsWith(KeySpace.Log, StringComparison.Ordinal);

@@ -126,7 +126,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
     )
     {
         if (change.Bytes is { } bytes && storage.ProblemOf<T>(bytes, change.MayHaveMore) is { } problem)
-            return Refuse(change, $"The class {typeof(T)} cannot read it. {problem}");
+            return Refuse(change, $"The class {typeof(T)} cannot read the value. {problem}");
         var result = await (Passed(change) ?? move?.ChangeAsync<T>(change) ?? storage.ChangeAsync(change));
         return result with { CheckedAs = typeof(T).ToString() };
     }

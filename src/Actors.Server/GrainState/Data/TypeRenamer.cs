@@ -44,7 +44,7 @@ internal sealed class TypeRenamer(
             throw new ArgumentException(problem);
         var prefixes = rename.Prefixes();
         if ((after ?? "0:").Split(':', 2) is not [[>= '0' and <= '9' and var digit], var inner] || digit - '0' >= Kinds * prefixes.Length)
-            throw new ArgumentException("No step of a rename has given this token.");
+            throw new ArgumentException("The continuation token does not belong to a rename.");
         var (part, from) = (digit - '0', inner is "" ? null : inner);
         var (running, prefix) = (await RequireUnusedAsync(rename, cancellationToken), prefixes[part % prefixes.Length]);
         var step = await (

@@ -72,7 +72,7 @@ public sealed partial class StoredDataTests
     }
 
     [Theory]
-    [InlineData("sled", "wishes", """{"Count":"many"}""", "cannot read it")]
+    [InlineData("sled", "wishes", """{"Count":"many"}""", "cannot read the value")]
     [InlineData("sledge", "Shop.SledgeGrain", "{}", "--state 'Shop.SledgeGrain=NEW'")]
     [InlineData("sleigh", "money", """{"PendingStates":[{"TransactionManager":{}}]}""", "unfinished transaction")]
     public async Task A_state_that_the_new_type_could_not_use_stays(string type, string state, string json, string reason)

@@ -126,10 +126,10 @@ public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
     [Theory]
     [InlineData("Default", """{"Count":"many"}""", "Count")]
     [InlineData("Default", """{"Ntoe":"tea"}""", "no member 'Ntoe'")]
-    [InlineData("Default", "[1]", "cannot read it")]
+    [InlineData("Default", "[1]", "cannot read the value")]
     [InlineData("Default", "null", "Clear the state instead")]
-    [InlineData("Default", "", "cannot read it")]
-    [InlineData("Default", "{", "cannot read it")]
+    [InlineData("Default", "", "cannot read the value")]
+    [InlineData("Default", "{", "cannot read the value")]
     [InlineData("Default", null, "StateBytesMax")]
     [InlineData("Defualt", "{}", "no grain storage 'Defualt'")]
     public async Task What_the_grain_could_not_read_is_refused(string storage, string? json, string reason)
