@@ -30,7 +30,7 @@ public sealed class DataPagesTests(Application application)
         using var answer = await application.Http.PostAsync("/cluster/disk", new FormUrlEncodedContent([]));
         (await answer.Content.ReadAsStringAsync()).Says("data-live", "17 rows so far");
         _data.Usage = _data.Usage with { Counting = null, Failure = "Node n3 is gone." };
-        (await GetAsync("/cluster/disk")).Says("did not end: Node n3 is gone.").Lacks("data-live");
+        (await GetAsync("/cluster/disk")).Says("count failed: Node n3 is gone.").Lacks("data-live");
     }
 
     [Fact]
