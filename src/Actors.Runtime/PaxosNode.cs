@@ -116,8 +116,11 @@ internal sealed partial class PaxosNode : IDisposable
     /// <summary>Why it would not vote if its start were verified; null if it would.</summary>
     public string? ProblemBesideStart => _rules.ProblemBesideStart(StoreProblem);
 
+    /// <summary>Why its store cannot be read or written; null if the store works.</summary>
+    public string? StoreFailure => _store.Failure?.Message;
+
     private string? StoreProblem =>
-        _acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.OtherDamage?.Invoke() ?? _settings.WhyFull?.Invoke();
+        _acceptors.NotVotingReason ?? StoreFailure ?? _settings.OtherDamage?.Invoke() ?? _settings.WhyFull?.Invoke();
 
     /// <summary>
     /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.Accepting.RollCall"/>),

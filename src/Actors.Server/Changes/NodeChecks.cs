@@ -27,8 +27,8 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
             return $"{node} votes: its stores are not lost.";
         return found.IsFresh
             ? _kinds.ProblemOfHeir(node, found.KnownStores)
-            : $"The stores of {node} are not new, and it does not vote: {found.NotVotingReason} If they are lost for good, stop it, "
-                + "delete its data directory, start it, and retry.";
+            : $"The stores of {node} are not new. To replace them, stop the node, move its data directory aside, start the node, and "
+                + $"retry. {node} does not vote: {found.NotVotingReason}";
     }
 
     /// <summary>Why a node cannot be added to a cluster that works in a format; null if it can.</summary>

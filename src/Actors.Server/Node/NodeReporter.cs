@@ -26,6 +26,10 @@ internal sealed class NodeReporter(
     /// <summary>Tells of this node's scrubs.</summary>
     public Func<ScrubReport?> FindScrub { get; set; } = () => null;
 
+    /// <summary>The membership's store keeps voting beside a failed store of registers. A change of nodes must not count on such a node,
+    /// because no heir can read its data.</summary>
+    private string? NotVotingReason => paxos.NotVotingReason ?? cluster.Reconfiguration.Stores.Find(StoreIds.Registers)?.StoreFailure;
+
     /// <param name="asker">The starting node that asks about itself; null for any other caller.</param>
     /// <param name="start">The start that the asker tries.</param>
     /// <exception cref="InvalidOperationException">The store is not open.</exception>
@@ -35,7 +39,7 @@ internal sealed class NodeReporter(
             cluster.Identity,
             store.Opened.StoreId,
             paxos.Running?.Incarnation ?? 0,
-            paxos.NotVotingReason,
+            NotVotingReason,
             store.Records.IsBound,
             barrier.IsLeaving,
             barrier.IsRecording,
@@ -113,7 +117,7 @@ internal sealed class NodeReporter(
     /// <summary>The node's start, if it has not voted since; otherwise the first request that found the node refusing.</summary>
     private DateTimeOffset? FindRefusesSince()
     {
-        var (refuses, votesSince) = (paxos.NotVotingReason is not null, voting.VotesSince);
+        var (refuses, votesSince) = (NotVotingReason is not null, voting.VotesSince);
         lock (_lock)
             return _refusesSince =
                 !refuses ? null

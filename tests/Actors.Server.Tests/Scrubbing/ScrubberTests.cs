@@ -30,6 +30,11 @@ public sealed class ScrubberTests
         Assert.Contains("'actors replace n2'", await nodes.Services("n2").GetRequiredService<IServing>().FindProblemAsync());
         Assert.False(await nodes.Services("n1").GetRequiredService<RegisterHost>().Node.VotesAsync("n2"));
 
+        var changes = nodes.Services("n1").GetRequiredService<IClusterOperator>();
+        var token = TestContext.Current.CancellationToken;
+        Assert.Contains("n2 does not vote: ", await changes.ReplaceAsync("n2", cancellationToken: token));
+        Assert.Contains("not vote", await changes.SetZonesAsync(nodes.Nodes.Keys.ToDictionary(node => node), token));
+
         IHost Build(string node) =>
             SiloHosts.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(options => Fill(options, node))));
 
