@@ -9,11 +9,20 @@ internal sealed record Bottleneck(string Cause, string Remedy)
     private const double BusyDisk = 0.7,
         BusyProcessor = 0.3;
 
+    /// <summary>A machine with fewer idle cores is saturated.</summary>
+    private const double IdleCoresMin = 0.15;
+
     public static readonly Bottleneck Unknown = new("The bottleneck is not measured yet.", "Reduce the load, or add capacity.");
 
     /// <summary>Compares the nodes' figures of two moments.</summary>
     /// <param name="own">The overloaded silo, and the share of its cores that it has used meanwhile.</param>
-    public static Bottleneck Between(IReadOnlyList<NodeReport> before, IReadOnlyList<NodeReport> after, (string Silo, double Share) own)
+    /// <param name="idleCores">How many cores of that silo's machine were idle on average; null if that is unknown.</param>
+    public static Bottleneck Between(
+        IReadOnlyList<NodeReport> before,
+        IReadOnlyList<NodeReport> after,
+        (string Silo, double Share) own,
+        double? idleCores
+    )
     {
         var nodes = (
             from first in before
@@ -34,10 +43,16 @@ internal sealed record Bottleneck(string Cause, string Remedy)
                 $"The bottleneck is the processor: the disks keep up, and {silo} uses {Percent(share)} of its cores.",
                 $"Reduce the load, add silos, or give {silo} more cores."
             );
+        if (idleCores < IdleCoresMin)
+            return new(
+                $"The bottleneck is the processor: other processes saturate the machine of {own.Silo}, which gets {Percent(own.Share)} "
+                    + "of its cores.",
+                "Move other processes off that machine, or give the machine more cores."
+            );
         return string.Join(", ", after.Where(node => node.Figures is null).Select(node => node.Node)) is [_, ..] silent
             ? new($"These nodes do not answer in time: {silent}.", "Check the logs, processors and network of these nodes.")
             : new(
-                "Neither the disks' writes nor the silos' processors are busy.",
+                $"The bottleneck is unknown: the disks keep up with the writes, and no silo uses more than {Percent(share)} of its cores.",
                 "Check the network, the read latency of the disks, and other processes on the machines. Look for code that blocks threads."
             );
     }

@@ -46,12 +46,15 @@ internal sealed class OverloadWatch : IProblemSource
     {
         try
         {
-            var (began, used, before) = (_time.GetTimestamp(), NodeFigures.OwnProcessorTime, await _figures().AskAsync());
+            var (began, used, idle) = (_time.GetTimestamp(), NodeFigures.OwnProcessorTime, MachineIdleTime.Read());
+            var before = await _figures().AskAsync();
             await Task.Delay(Sample, _time);
-            var own = (_counts.Silo, (NodeFigures.OwnProcessorTime - used) / _time.GetElapsedTime(began));
+            var elapsed = _time.GetElapsedTime(began);
+            var own = (_counts.Silo, (NodeFigures.OwnProcessorTime - used) / elapsed);
+            var idleCores = (MachineIdleTime.Read() - idle) / elapsed;
             // Nodes that are idle again tell nothing of the overload.
             if (_counts.WasOverloadedWithin(Sample / 3))
-                _bottleneck = Bottleneck.Between(before, await _figures().AskAsync(), own);
+                _bottleneck = Bottleneck.Between(before, await _figures().AskAsync(), own, idleCores);
         }
         finally
         {

@@ -188,18 +188,27 @@ public sealed class OverloadTests
     }
 
     [Theory]
-    [InlineData(9, 1, "the disk. Time spent in synced writes: n2 90 %.")]
-    [InlineData(1, 8, "the processor: the disks keep up, and n2 uses 80 %")]
-    [InlineData(1, 1, "do not answer in time: n3")]
-    public void The_bottleneck_is_named_with_its_node(int writing, int computing, string cause)
+    [InlineData(9, 1, 0.0, "the disk. Time spent in synced writes: n2 90 %.")]
+    [InlineData(1, 8, 0.0, "the processor: the disks keep up, and n2 uses 80 %")]
+    [InlineData(1, 1, 0.0, "other processes saturate the machine of web, which gets 10 %")]
+    [InlineData(1, 1, 0.5, "do not answer in time: n3")]
+    [InlineData(1, 1, null, "do not answer in time: n3")]
+    public void The_bottleneck_is_named_with_its_node(int writing, int computing, double? idleCores, string cause)
     {
         var idle = new NodeFigures(default, null, [], 0, 0, 0, 0, [], 0, default, 0, 0, 0, 0, 0, null, 3);
         var later = idle with { Uptime = TimeSpan.FromSeconds(10) };
         var busy = later with { StoreWriteTime = TimeSpan.FromSeconds(writing), ProcessorTime = TimeSpan.FromSeconds(computing) };
-        Assert.Contains(cause, Bottleneck.Between(Reports(idle, idle, idle), Reports(later, busy, null), ("web", 0.1)).Cause);
+        Assert.Contains(cause, Bottleneck.Between(Reports(idle, idle, idle), Reports(later, busy, null), ("web", 0.1), idleCores).Cause);
 
         static NodeReport[] Reports(params NodeFigures?[] nodes) => [.. nodes.Select((each, i) => new NodeReport($"n{i + 1}", null, each))];
     }
+
+    [Theory]
+    [InlineData("cpu  9000 10 800 1200 50 0 7 0 0 0", 12.5)]
+    [InlineData("cpu  0 0 0 0 0 0 0 0 0 0", null)]
+    [InlineData("", null)]
+    public void The_idle_time_includes_waits_for_disks_and_may_be_unknown(string line, double? seconds) =>
+        Assert.Equal(seconds, MachineIdleTime.Parse(line)?.TotalSeconds);
 
     /// <summary>Registers with as many unanswered calls as may run.</summary>
     private RegisterAdmission Full(bool isDefault)
