@@ -1,4 +1,3 @@
-using System.Formats.Asn1;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
@@ -128,9 +127,13 @@ internal sealed class CertificateFiles
         }
         else
             problem = _options.RoleOf is null
-                ? $"it names no node or client of cluster '{_cluster}', which is the ClusterOptions.ClusterId here. "
-                    + $"'actors certificates init --id {_cluster} --directory DIR' makes an authority for it, and the "
-                    + "commands 'node' and 'orleans-client' with the same --directory make its certificates."
+                ? $"the certificate names no node or client of cluster '{_cluster}', which is the ClusterId here. "
+                    + (
+                        CertifiedName.ClusterOf(certificate) is { } other && !other.Equals(_cluster, StringComparison.OrdinalIgnoreCase)
+                            ? $"The certificate is for cluster '{other}': set that ClusterId (--cluster-id of actors-node), or create "
+                            : "Create "
+                    )
+                    + $"a CA with 'actors certificates init --id {_cluster} --directory DIR', and new certificates in that directory."
                 : $"{nameof(ClusterTlsOptions)}.{nameof(ClusterTlsOptions.RoleOf)} gives it no role.";
         return null;
     }
@@ -153,14 +156,7 @@ internal sealed class CertificateFiles
             return roleOf(certificate) is { } role
                 ? new CertifiedName(role, certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false))
                 : null;
-        try
-        {
-            return CertifiedName.Of(certificate, _cluster);
-        }
-        catch (AsnContentException)
-        {
-            return null;
-        }
+        return CertifiedName.Of(certificate, _cluster);
     }
 
     private static (string Authorities, string Certificate, string Key) Read(ClusterTlsOptions options) =>

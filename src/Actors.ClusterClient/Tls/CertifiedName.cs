@@ -63,17 +63,25 @@ internal sealed record CertifiedName(ClusterRole Role, string Name)
 
     private static string UriOf(string cluster) => $"{Scheme}{Uri.EscapeDataString(cluster)}/";
 
+    /// <summary>Empty if the extension is missing or malformed.</summary>
     private static List<string> UrisOf(X509Certificate2 certificate)
     {
         var uris = new List<string>();
         if (certificate.Extensions[AlternativeNames] is not { } extension)
             return uris;
-        var names = new AsnReader(extension.RawData, AsnEncodingRules.DER).ReadSequence();
-        while (names.HasData)
-            if (names.PeekTag() == s_uri)
-                uris.Add(names.ReadCharacterString(UniversalTagNumber.IA5String, s_uri));
-            else
-                names.ReadEncodedValue();
-        return uris;
+        try
+        {
+            var names = new AsnReader(extension.RawData, AsnEncodingRules.DER).ReadSequence();
+            while (names.HasData)
+                if (names.PeekTag() == s_uri)
+                    uris.Add(names.ReadCharacterString(UniversalTagNumber.IA5String, s_uri));
+                else
+                    names.ReadEncodedValue();
+            return uris;
+        }
+        catch (AsnContentException)
+        {
+            return [];
+        }
     }
 }

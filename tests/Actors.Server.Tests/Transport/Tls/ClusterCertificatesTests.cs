@@ -24,7 +24,7 @@ public sealed class ClusterCertificatesTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.Contains(
-            "names no node or client of cluster 'shop'",
+            "names no node or client of cluster 'shop', which is the ClusterId here. The certificate is for cluster 'default': set that",
             options.ProblemOf("shop", ClusterRole.Node, "n1"),
             StringComparison.Ordinal
         );
