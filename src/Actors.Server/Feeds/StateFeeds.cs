@@ -11,12 +11,20 @@ using Actors.Server.Data;
 using Actors.Server.Declarations;
 using Actors.Server.Features;
 using Actors.Server.Node;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Server.Feeds;
 
 /// <summary>Carries out the calls of <see cref="IStateFeeds"/> and of the tool.</summary>
-internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloRegisters silo, GrainLogs logs, [OwnClock] TimeProvider time)
+internal sealed class StateFeeds(
+    FeedNodes nodes,
+    FeatureSilos features,
+    SiloRegisters silo,
+    GrainLogs logs,
+    ClusterTimeline timeline,
+    [OwnClock] TimeProvider time
+)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2),
         Pause = TimeSpan.FromMilliseconds(100);
@@ -172,9 +180,12 @@ internal sealed class StateFeeds(FeedNodes nodes, FeatureSilos features, SiloReg
                 return JsonSerializer.Deserialize(json, OperatorJson.Default.FeedProgress);
         var log = new FeedLog(logs, feed);
         var status = (await log.ReadAsync().WaitAsync(cancellationToken)).ToStatus(feed, FeedPhase.Stopped);
-        return silos.Contains(feed) ? new(status with { Phase = FeedPhase.Waiting, Detail = "No silo has taken over the feed yet." }, false)
-            : log.Exists ? new(status with { Detail = "No running silo has the feed." }, false)
-            : null;
+        if (!silos.Contains(feed))
+            return log.Exists ? new(status with { Detail = "No running silo has the feed." }, false) : null;
+        var reason = await timeline.GlanceAsync() is { IsDrill: true }
+            ? "A restore drill runs no feed until 'actors promote'."
+            : "No silo has taken over the feed yet.";
+        return new(status with { Phase = FeedPhase.Waiting, Detail = reason }, false);
     }
 
     private async Task<byte[]?> AskAsync(RunningSilo candidate, string feed, TimeSpan? waited, string? grain)

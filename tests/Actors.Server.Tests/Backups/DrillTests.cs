@@ -47,6 +47,9 @@ public sealed class DrillTests
         var status = await Get<IClusterOperator>(drill).GetStatusAsync(Token);
         Assert.Equal((true, (await Get<IClusterOperator>(production).GetStatusAsync(Token)).Identity), (status.IsDrill, status.Identity));
         Assert.Contains(status.Problems, problem => problem is { Name: "drill", IsNotice: true });
+        await Eventually.IsAsync("the feed names the drill", async () =>
+            await Get<IStateFeeds>(drill).ListAsync(Token) is [{ Detail: { } detail }] && detail.Contains("'actors promote'")
+        );
         Assert.Equal(("", 0), (string.Join(' ', trial.Done), AlarmGrain.Rung(alarm)));
 
         Assert.True(await Get<IClusterOperator>(drill).PromoteAsync(Token));
