@@ -109,7 +109,7 @@ internal class StoreFiller(int count)
     {
         using var store = RocksDbRegisterStore.Open(directory, node);
         ((IRegisterStore)store).UseRows();
-        await (store.Conversion?.Running ?? Task.CompletedTask);
+        await store.Conversion!.Running;
     }
 
     /// <summary>Files as a store writes them.</summary>
