@@ -35,7 +35,7 @@ internal static class Welcome
               curl -i -X PUT {url}/registers/hello -H 'Content-Type: text/plain' -d world
               curl -i {url}/registers/hello
               curl -s {url}/registers/hello/acceptors
-            Ctrl-C stops it.
+            Ctrl-C stops the server.
             """
         );
     }

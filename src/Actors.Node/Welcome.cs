@@ -29,7 +29,7 @@ internal static class Welcome
             node.Tls is not null ? "  and Orleans:Clustering:Tls:CaFile, :CertificateFile and :KeyFile of 'actors certificates node guest'"
             : node.Insecure ? "  --Orleans:Clustering:Insecure=true"
             : null,
-            "Ctrl-C stops it.",
+            "Ctrl-C stops the server.",
         ];
         return string.Join(Environment.NewLine, lines.OfType<string>());
     }

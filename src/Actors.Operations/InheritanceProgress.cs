@@ -31,10 +31,11 @@ public sealed record InheritanceProgress
         var waits = WaitsFor is null ? "" : $". Waits: {WaitsFor}";
         if (Total == 0)
             return $"begins to inherit{waits}";
+        var size = Amounts.OfBytes(Bytes);
         var left = Rate > 0 ? string.Create(CultureInfo.InvariantCulture, $", {(Total - Registers) / Rate:0} s left") : "";
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"has inherited {Registers:N0} of about {Total:N0} registers, {Bytes / 1e6:N1} MB, {Rate:N0} registers a second{left}{waits}"
+            $"has inherited {Registers:N0} of about {Total:N0} registers, {size}, {Rate:N0} registers a second{left}{waits}"
         );
     }
 }

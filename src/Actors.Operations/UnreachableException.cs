@@ -11,11 +11,11 @@ internal sealed class UnreachableException(string message, Exception? inner = nu
 
     /// <summary>The HTTP of a node does not answer.</summary>
     public static UnreachableException At(Uri? address, Exception exception) =>
-        new(
-            $"{address?.GetLeftPart(UriPartial.Authority)} does not answer: {exception.GetBaseException().Message.TrimEnd('.')}.",
-            exception
-        )
+        new($"{address?.GetLeftPart(UriPartial.Authority)} does not answer: {ReasonOf(exception.GetBaseException())}.", exception)
         {
             Address = address,
         };
+
+    private static string ReasonOf(Exception cause) =>
+        cause is HttpIOException { HttpRequestError: HttpRequestError.ResponseEnded } ? "Connection closed" : cause.Message.TrimEnd('.');
 }

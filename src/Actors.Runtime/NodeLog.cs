@@ -5,7 +5,7 @@ namespace Actors.Runtime;
 /// <summary>The log messages of a node.</summary>
 internal static partial class NodeLog
 {
-    [LoggerMessage(Message = "Node {Node}, incarnation {Incarnation}, store {StoreId}: {Acceptors} acceptors a register among {Nodes}.")]
+    [LoggerMessage(Message = "Node {Node}, incarnation {Incarnation}, store {StoreId}: replication factor {Acceptors}, nodes {Nodes}.")]
     public static partial void Started(
         this ILogger logger,
         LogLevel level,

@@ -79,8 +79,8 @@ internal sealed class StreamProblems(StreamAdapterFactory provider, IServiceProv
             ProblemNames.StreamFailures,
             $"{provider.Name}/{failed.Stream}",
             failed.Count == 1
-                ? "The stream has 1 failure: a subscriber did not process an event."
-                : $"The stream has {failed.Count} failures.",
+                ? "The stream has 1 dead letter: a subscriber did not process an event."
+                : $"The stream has {failed.Count} dead letters.",
             $"'actors stream failures' shows the causes. Correct them, then run 'actors stream resend {provider.Name} --stream "
                 + $"{failed.Stream}'; 'remove' in place of 'resend' drops the events.",
             failed.Since

@@ -39,7 +39,7 @@ internal static class CommandOverview
         new(
             "Control background work",
             ("feed", "Control the feeds for change data capture."),
-            ("stream", "List, resend and remove failed stream events."),
+            ("stream", "List, resend and remove dead-lettered events."),
             ("schedule", "List, run, pause and cancel scheduled jobs."),
             ("reminder", "List and remove reminders."),
             ("lock", "Show the holder of a lock."),

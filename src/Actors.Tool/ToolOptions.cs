@@ -19,7 +19,7 @@ internal sealed class ToolOptions(Func<string, string?> environment)
         {
             Description =
                 "A node and its base port; the other nodes are discovered from it. Give several for failover. "
-                + $"Also from {NodeVariable}. Default: a node on this machine at port 7100, 7110 or 7120.",
+                + $"Also from {NodeVariable}.",
             HelpName = "HOST:PORT",
             Recursive = true,
             Arity = ArgumentArity.OneOrMore,

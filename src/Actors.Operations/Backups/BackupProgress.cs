@@ -17,6 +17,6 @@ public sealed record BackupProgress
 
     /// <summary>The same for people.</summary>
     public override string ToString() =>
-        $"{Registers:N0} {(Total is { } total ? $"of about {Math.Max(total, Registers):N0} " : "")}registers, {Bytes / 1e6:N1} MB"
+        $"{Registers:N0} {(Total is { } total ? $"of about {Math.Max(total, Registers):N0} " : "")}registers, {Amounts.OfBytes(Bytes)}"
         + (WaitsFor is null ? "" : $". Waits: {WaitsFor}");
 }

@@ -38,6 +38,6 @@ public sealed record BackupSummary
 
     /// <summary>The same for people.</summary>
     public override string ToString() =>
-        $"{Registers:N0} registers as of {TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, {Bytes / 1e6:N1} MB"
+        $"{Registers:N0} registers as of {TakenAt.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC, {Amounts.OfBytes(Bytes)}"
         + (Losses is null ? "" : $"; it is what was left of a cluster, and register '{Losses}' says what may be missing");
 }

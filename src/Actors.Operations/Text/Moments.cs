@@ -57,12 +57,12 @@ internal static partial class Moments
     public static string Show(DateTimeOffset at) =>
         string.Create(CultureInfo.InvariantCulture, $"{at.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC");
 
-    /// <summary>The same, and the local time.</summary>
+    /// <summary>The same, and the local time if it differs.</summary>
     public static string Show(DateTimeOffset at, TimeProvider time)
     {
         var local = TimeZoneInfo.ConvertTime(at, time.LocalTimeZone);
         var form = local.Date == at.UtcDateTime.Date ? "HH:mm:ss zzz" : "yyyy-MM-dd HH:mm:ss zzz";
-        return $"{Show(at)} ({local.ToString(form, CultureInfo.InvariantCulture)} local time)";
+        return local.Offset == TimeSpan.Zero ? Show(at) : $"{Show(at)} ({local.ToString(form, CultureInfo.InvariantCulture)} local time)";
     }
 
     private static DateTimeOffset? Resolve(GroupCollection parts, TimeProvider time)

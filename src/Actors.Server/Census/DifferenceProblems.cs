@@ -70,7 +70,7 @@ internal sealed class DifferenceProblems(
             difference.Subject,
             $"{difference}.{EffectOf(difference)} Not running: {Names.Of(absent)}.",
             $"No action is needed. A node's settings apply until the node is removed, and a guest's for {limit} (DeploymentTime) after it "
-                + "has left."
+                + "has left. After a restore, the former cluster's nodes count as guests that have left."
         )
         {
             Silos = OddOnes(difference),

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Actors.Infrastructure;
+using Actors.Operations;
 using Actors.Runtime;
 using Actors.Server.Background;
 using Microsoft.Extensions.Logging;
@@ -55,9 +56,9 @@ internal sealed partial class CleanupHealth(IOptions<SiloOptions> silo, [OwnCloc
             _logger,
             Node,
             deleted,
-            bytes is null
-                ? ""
-                : FormattableString.Invariant($" The node's store has {bytes / 1e6:N1} MB, and had {bytesBefore / 1e6:N1} MB.")
+            bytes is { } now && bytesBefore is { } before
+                ? $" The node's store has {Amounts.OfBytes(now)}, and had {Amounts.OfBytes(before)}."
+                : ""
         );
 
     /// <summary>The last step has succeeded.</summary>

@@ -53,6 +53,6 @@ internal sealed partial class ServingWait(
                 + "start without waiting."
         );
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Silo} is ready: a majority of the nodes votes.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Silo} has a quorum: a majority of the nodes votes.")]
     private partial void LogReady(string silo);
 }

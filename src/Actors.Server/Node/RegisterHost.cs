@@ -59,7 +59,7 @@ internal sealed class RegisterHost(
     public string? WaitsBecause => membership?.WaitsBecause;
 
     /// <summary>The progress of the node's inheritance; null if it inherits nothing.</summary>
-    public string? Inherits => membership?.Voting.Inheritance?.Progress is { } progress ? $"It {progress}".TrimEnd('.') + '.' : null;
+    public string? Inherits => membership?.Voting.Inheritance?.Progress is { } progress ? $"The node {progress}".TrimEnd('.') + '.' : null;
 
     /// <summary>Relays decisions to guests and clients; null before the start.</summary>
     public DecisionRelay? Relay { get; private set; }

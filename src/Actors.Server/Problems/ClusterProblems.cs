@@ -59,8 +59,8 @@ internal sealed class ClusterProblems : ILifecycleParticipant<ISiloLifecycle>
         var unknown = new Finding(
             ProblemNames.ProblemsUnknown,
             "all silos",
-            $"The silo of {_node} does not run, and no other node has the list of problems, so only the state of each node is shown.",
-            "Start a majority of the nodes."
+            $"The silo of {_node} has not started, and no other node has the list of problems, so only the state of each node is shown.",
+            status.Nodes.All(node => node.Answers) ? "Resolve the problems of the nodes first." : "Start a majority of the nodes."
         );
         return ProblemReport.Of([.. status.Problems, ProblemReport.ProblemOf(unknown, _began)]).ToList();
     }

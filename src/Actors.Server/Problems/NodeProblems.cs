@@ -29,7 +29,7 @@ internal static class NodeProblems
         new(
             ProblemNames.NodeNotVoting,
             node.Name,
-            node.Inherits is { } inherits ? $"It {inherits}".TrimEnd('.') + '.' : node.Problem ?? "The node does not answer.",
+            node.Inherits is { } inherits ? $"The node {inherits}".TrimEnd('.') + '.' : node.Problem ?? "The node does not answer.",
             node.Inherits is not null ? "Wait until the node has copied all its data, and stop no other node meanwhile."
                 : StoreAdvice.ReportsDamage(node.Problem) ? "See \"A store is damaged\" in docs/recovery.md."
                 : node.Answers ? "If that lasts, see \"A node does not vote\" in docs/recovery.md."

@@ -75,19 +75,19 @@ internal sealed partial class ClusterSingletonService<TJob>(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "This node asks again for the leadership of '{Name}', because it could not get or keep it: {Problem}"
+        Message = "This process asks again for the leadership of '{Name}', because it could not get or keep it: {Problem}"
     )]
     private static partial void LogCannotAsk(ILogger logger, Exception exception, string name, string problem);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "This node leads '{Name}': term {Token}.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "This process leads '{Name}': term {Token}.")]
     private static partial void LogLeads(ILogger logger, string name, long token);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The work of '{Name}' returned; this node gives up term {Token}.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "The work of '{Name}' returned; this process gives up term {Token}.")]
     private static partial void LogEnds(ILogger logger, string name, long token);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Term {Token} of '{Name}' is over for this node.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Term {Token} of '{Name}' is over for this process.")]
     private static partial void LogLost(ILogger logger, Exception? exception, string name, long token);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The work of '{Name}' failed; this node gives up term {Token}.")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The work of '{Name}' failed; this process gives up term {Token}.")]
     private static partial void LogFails(ILogger logger, Exception exception, string name, long token);
 }

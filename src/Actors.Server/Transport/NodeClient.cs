@@ -104,7 +104,12 @@ internal sealed class NodeClient(TimeSpan connectTimeout, ClusterCertificates? c
         if (response.IsSuccessStatusCode)
             return await response.Content.ReadAsByteArrayAsync(cancellationToken);
         var reason = await response.Content.ReadAsStringAsync(cancellationToken);
-        throw new HttpRequestException($"{request.RequestUri}: {(int)response.StatusCode} {reason}", null, response.StatusCode);
+        // A conflict is a refusal that an operator reads, and the internal route would only distract.
+        var source =
+            response.StatusCode == HttpStatusCode.Conflict
+                ? $"{request.RequestUri?.Authority} refuses:"
+                : $"{request.RequestUri}: {(int)response.StatusCode}";
+        throw new HttpRequestException($"{source} {reason}", null, response.StatusCode);
     }
 
     private async Task<HttpResponseMessage> AnswerAsync(HttpRequestMessage request, CancellationToken cancellationToken)

@@ -70,7 +70,7 @@ internal sealed partial class QueueBalancer(string provider, IServiceProvider se
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "Stream provider '{Provider}': silo {Silo} does not have it, and gets no queue."
+        Message = "Stream provider '{Provider}' is not configured on silo {Silo}, which gets no queue."
     )]
     private static partial void LogWithout(ILogger logger, string provider, SiloAddress silo);
 }

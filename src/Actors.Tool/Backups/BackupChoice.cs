@@ -50,7 +50,7 @@ internal sealed class BackupChoice(Runner runner)
                     {
                         if (!runner.AsJson(parsed))
                             runner.Terminal.Error.WriteLine(
-                                $"Uses the backup of {Moments.Show(moment.TakenAt, runner.Time)}, moment {moment.Id}"
+                                $"Using the backup of {Moments.Show(moment.TakenAt, runner.Time)}, moment {moment.Id}"
                                     + (moment.Timeline is { } timeline ? $", in the {timeline}." : ".")
                             );
                         if (warning is not null && !runner.AsJson(parsed))

@@ -23,7 +23,7 @@ internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<B
         using var cluster = program.Open(parsed);
         if (!runner.AsJson(parsed))
             runner.Terminal.Error.WriteLine(
-                $"Backs up every {Amounts.OfTime(options.Every)}, and keeps "
+                $"The follower backs up every {Amounts.OfTime(options.Every)}, and keeps "
                     + (options.Keep is { } keep ? $"every moment of the last {Amounts.OfTime(keep)}." : "all backups.")
             );
         try

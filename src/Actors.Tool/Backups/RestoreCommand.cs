@@ -49,8 +49,8 @@ internal static class RestoreCommand
             var answer = await choice.UseAsync(parsed, path, RestoreAsync, cancellationToken);
             answer = answer.Noting(
                 isDrill
-                    ? "Restored as a drill: the cluster answers. 'actors promote' starts its background work."
-                    : "Restored: the cluster answers."
+                    ? "Restored as a drill: the cluster serves the data. 'actors promote' starts its background work."
+                    : "Restored: the cluster serves the data."
             ) with
             {
                 Json = (BackupAnswer)answer.Json! with { Drill = isDrill, Work = work },

@@ -45,7 +45,7 @@ internal static class StreamCommands
     private static void Print(IReadOnlyList<StreamFailureStatus> failures, Terminal terminal)
     {
         if (failures.Count == 0)
-            terminal.Output.WriteLine("There are no failures.");
+            terminal.Output.WriteLine("There are no dead letters.");
         foreach (var failure in failures)
         {
             var count = failure.Events == 1 ? "1 event" : $"{failure.Events} events";

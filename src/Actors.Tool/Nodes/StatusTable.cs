@@ -72,28 +72,26 @@ internal static class StatusTable
 
     private static Table Table(IReadOnlyList<NodeStatus> nodes, IReadOnlyDictionary<string, double>? decisions)
     {
-        var table = Tables.Create("node", "address", "state", "votes since (UTC)", "decisions/s", "store", "disk free");
+        var table = Tables.Create(["node", "address", "state", "votes since (UTC)", .. IfWatching("decisions/s"), "store", "disk free"]);
         foreach (var node in nodes)
             Tables.Row(
                 table,
-                node.Name,
-                node.Address ?? "",
-                $"{node.State}",
-                $"{node.VotesSince?.UtcDateTime:yyyy-MM-dd HH:mm:ss}",
-                decisions?.TryGetValue(node.Name, out var rate) == true ? $"{rate:N0}" : "",
-                SizeOf(node.StoreBytes),
-                SizeOf(node.FreeBytes)
+                [
+                    node.Name,
+                    node.Address ?? "",
+                    $"{node.State}",
+                    $"{node.VotesSince?.UtcDateTime:yyyy-MM-dd HH:mm:ss}",
+                    .. IfWatching(decisions?.TryGetValue(node.Name, out var rate) == true ? $"{rate:N0}" : ""),
+                    SizeOf(node.StoreBytes),
+                    SizeOf(node.FreeBytes),
+                ]
             );
         return table;
+
+        string[] IfWatching(string cell) => decisions is null ? [] : [cell];
     }
 
-    private static string SizeOf(long? bytes) =>
-        bytes switch
-        {
-            null => "",
-            < 1_000_000_000 => $"{bytes / 1e6:N1} MB",
-            _ => $"{bytes / 1e9:N1} GB",
-        };
+    private static string SizeOf(long? bytes) => bytes is { } known ? Amounts.OfBytes(known) : "";
 
     private static Text Line(string text) => new(VisibleText.Of(text));
 }

@@ -76,7 +76,7 @@ public sealed class SingletonTests
         );
         await host.StopAsync(TestContext.Current.CancellationToken);
         // The work ends as it was told to, which is no failure to explain.
-        Assert.DoesNotContain("Canceled", Assert.Single(lines.All, line => line.Text.Contains("is over for this node")).ToString());
+        Assert.DoesNotContain("Canceled", Assert.Single(lines.All, line => line.Text.Contains("is over for this process")).ToString());
     }
 
     private static Task<InProcessTestCluster> DeployAsync(Board board, TimeSpan lease, bool isBeforeTheSilo)

@@ -32,7 +32,7 @@ internal sealed class StoreRestore
                     record.Stage is not RestoreStage.Open && RestoreRecord.MomentOf(record.Backup) is var moment
                         ? $"{RestoreRecord.Unfinished(moment)} Finish it with --at {moment}{(record.IsDrill ? " --drill" : "")}, "
                             + "or start a new cluster for another backup."
-                        : "The node has another backup. Start a new cluster for this one."
+                        : "The node was restored from another backup. Restore into a new cluster."
                 );
         return RestoreRecord.FirstUse(_memory.Store) is { } used
             ? throw new InvalidOperationException($"The node is in use: it has register '{used}'. Start a new cluster for the backup.")

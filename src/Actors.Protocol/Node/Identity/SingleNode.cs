@@ -9,7 +9,7 @@ internal static class SingleNode
 
     /// <summary>How it gets more nodes. Epochs change one acceptor at a time, which would lead through a cluster of two.</summary>
     public const string Growth =
-        "A cluster of one node becomes three by backup and restore: run 'actors backup', start three nodes with empty data directories "
+        "To go from one node to three, use backup and restore: run 'actors backup', start three nodes with empty data directories "
         + "and Restore = true, and run 'actors restore'.";
 
     /// <summary>Why a cluster of fewer than three nodes, or with one acceptor, is refused; null if it is a cluster of one, or neither.

@@ -6,7 +6,7 @@ public class StoreException(string message, Exception? inner = null) : Exception
 /// <summary>The store lacks durable writes that other nodes know of. The node must not vote: any of them may have been a vote.</summary>
 internal sealed class StoreBehindException(StoreMark has, StoreMark seen)
     : StoreException(
-        $"its store has {has}, and another node has seen {seen}: it was put back from "
-            + "an older copy, or its disk has lost writes that it called durable. "
-            + "Put back the store that was last in use; until then the other nodes go on without this one."
+        $"its store has {has}, and another node has seen {seen}: the store was emptied or put back from an older copy, or the disk has "
+            + "lost synced writes. Put back the store that was last in use. If that store is lost, start the node with an empty data "
+            + "directory, and run 'actors replace'."
     );

@@ -18,7 +18,7 @@ internal sealed class BackupWait(MembershipHost node, ILoggerFactory loggers, [O
         var because = $"waits for a backup: {node.Cluster.CommandOf("restore FILE")}.";
         while (node.AwaitsBackup)
         {
-            node.Voting.Pause = $"It {because}";
+            node.Voting.Pause = $"The node {because}";
             waits.Wait(because);
             await Task.Delay(AskInterval, time, cancellationToken);
         }

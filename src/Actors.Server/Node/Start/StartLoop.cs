@@ -177,7 +177,7 @@ internal sealed partial class StartLoop(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} votes: start {Number} with its own stores.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} votes: start {Number} has passed the check of its stores.")]
     private partial void LogVotes(string node, long number);
 
     [LoggerMessage(
