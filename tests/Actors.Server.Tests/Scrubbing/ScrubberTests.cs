@@ -32,7 +32,7 @@ public sealed class ScrubberTests
 
         var changes = nodes.Services("n1").GetRequiredService<IClusterOperator>();
         var token = TestContext.Current.CancellationToken;
-        Assert.Contains("n2 does not vote: ", await changes.ReplaceAsync("n2", cancellationToken: token));
+        Assert.Contains("an empty data directory", await changes.ReplaceAsync("n2", cancellationToken: token));
         Assert.Contains("not vote", await changes.SetZonesAsync(nodes.Nodes.Keys.ToDictionary(node => node), token));
 
         IHost Build(string node) =>
