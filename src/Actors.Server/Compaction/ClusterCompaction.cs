@@ -74,10 +74,8 @@ internal sealed class ClusterCompaction(
         try
         {
             var result = await sweeper.RunAsync(onLogs, cancellationToken);
-            // A node that stops saves its journal, which may still name the purged states. After a failure, the next catch-up empties it.
-            await repair.CatchUpAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             // A node that is missed is named anyway.
-            var names = result.Missed.Count == 0 ? result.NamesStayBecause : null;
+            var names = result.Missed.Count == 0 ? result.NamesStayBecause ?? await EmptyJournalsAsync(cancellationToken) : null;
             var kept = await ActivatorUtilities.CreateInstance<KeptIds>(services).FindAsync(cancellationToken);
             var behind = await services.GetRequiredService<StateFeeds>().FindUnerasedAsync(cancellationToken);
             return (result.Missed, result.Failed > 0 ? $"The node could not trim {result.Failed} of the logs." : names, kept, behind);
@@ -87,6 +85,14 @@ internal sealed class ClusterCompaction(
             return ([], exception.Message, null, null);
         }
     }
+
+    /// <summary>A node that stops saves its journal of repair, which may still name the purged states.</summary>
+    /// <returns>Why those names may return to the files; null if they cannot.</returns>
+    private async Task<string?> EmptyJournalsAsync(CancellationToken cancellationToken) =>
+        await repair.TryEmptyJournalsAsync(cancellationToken)
+            ? null
+            : "The replicas could not be compared, so a node that stops may write the ids of cleared states to its disk again. "
+                + "Run 'actors sync', and then compact again.";
 
     private async Task<NodeCompaction> AskAsync(NodeCompaction node, Guid id, CancellationToken cancellationToken)
     {

@@ -19,6 +19,9 @@ internal sealed class ClusterRepair(
     /// <summary>The pause after a scan is so many times as long as the scan, from an hour to a day.</summary>
     private const int PauseFactor = 10;
 
+    /// <summary>A catch-up fails if the coordinator's catch-up overtakes it.</summary>
+    private const int AttemptsMax = 5;
+
     private static readonly TimeSpan SyncPause = TimeSpan.FromMilliseconds(250);
 
     private readonly StoreRepairer _registers = new(StoreIds.Registers, calls, health, options.Value, time),
@@ -38,8 +41,21 @@ internal sealed class ClusterRepair(
     public Task RepairAsync(IEnumerable<string> logs, CancellationToken cancellationToken) =>
         IsOn ? _registers.RepairAsync(logs.Select(log => new SlotKey(log, 0).Key), cancellationToken) : Task.CompletedTask;
 
-    /// <summary>Empties the journals of the registers, if all nodes answer.</summary>
-    public Task CatchUpAsync(CancellationToken cancellationToken) => IsOn ? _registers.CatchUpAsync(cancellationToken) : Task.CompletedTask;
+    /// <summary>Empties the journals of the registers by a catch-up, which needs all nodes.</summary>
+    public async Task<bool> TryEmptyJournalsAsync(CancellationToken cancellationToken)
+    {
+        for (var attempt = 0; attempt < AttemptsMax; attempt++, await Task.Delay(SyncPause, time, cancellationToken))
+            try
+            {
+                if (!IsOn || await _registers.CatchUpAsync(cancellationToken) is null or { HasAllNodes: true })
+                    return true;
+            }
+            catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
+            {
+                health.Failures.Bugs.Note("a catch-up", exception);
+            }
+        return false;
+    }
 
     /// <summary>Waits until each acceptor has all that was decided before the call, durably.</summary>
     /// <param name="scans">Whether to compare all rows even if the journals suffice.</param>

@@ -23,6 +23,7 @@ public sealed class ErasureTests : IAsyncDisposable
 
     private readonly NodeSet _nodes = new();
     private readonly LogLines _log = new();
+    private string? _almostFull;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -101,6 +102,19 @@ public sealed class ErasureTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task It_is_no_success_while_the_journals_of_repair_cannot_be_emptied()
+    {
+        // This node still votes, but takes no part in a catch-up.
+        _almostFull = "n3";
+        await _nodes.StartAsync(Build);
+        using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
+
+        await Eventually.IsAsync("the compaction asks for a sync", async () =>
+            (await node.CompactAsync(_ => { }, Token)).SweepProblem?.Contains("'actors sync'", StringComparison.Ordinal) == true
+        );
+    }
+
+    [Fact]
     public async Task It_is_no_success_while_names_cannot_be_purged()
     {
         await _nodes.StartInFormatAsync(FormatRange.First);
@@ -137,6 +151,8 @@ public sealed class ErasureTests : IAsyncDisposable
         {
             builder.Logging.AddProvider(_log);
             builder.UseOrleans(silo => silo.UseWriteOnce(o => _nodes.Fill(o, node)));
+            if (node == _almostFull)
+                builder.Services.Configure<WriteOnceOptions>(o => o.DiskReserveBytes = long.MaxValue / 4);
             // Only the command sweeps.
             builder.Services.Configure<WriteOnceOptions>(o => o.SweepInterval = TimeSpan.FromDays(1));
             builder.Services.AddSingleton<RegisterStoreFactory>(name =>
