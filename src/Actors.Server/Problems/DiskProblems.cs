@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Node;
@@ -34,11 +35,7 @@ internal sealed class DiskProblems(
             ProblemNames.DiskNearlyFull,
             silo.Value.SiloName,
             FormattableString.Invariant($"The disk of '{directory}' is {Math.Floor(100.0 * used / (used + free))} % full")
-                + (
-                    warning is null
-                        ? FormattableString.Invariant($"; {free / 1e6:N0} MB are free. A node with a full disk does not vote.")
-                        : $". {warning}"
-                ),
+                + (warning is null ? $"; {Amounts.OfBytes(free)} are free. A node with a full disk does not vote." : $". {warning}"),
             warning is null
                 ? "Give the node a larger disk, or delete other files there. Never delete files of the data directory."
                 : DiskReserve.Remedy
