@@ -17,7 +17,7 @@ echo "check,check,check,system:masters" > "$work/tokens"
 kube-apiserver --etcd-servers "http://127.0.0.1:$port" --bind-address 127.0.0.1 --secure-port "$((port + 2))" --cert-dir "$work" \
   --token-auth-file "$work/tokens" --service-account-issuer check --service-account-key-file "$work/accounts.key" \
   --service-account-signing-key-file "$work/accounts.key" --service-cluster-ip-range 10.0.0.0/24 --endpoint-reconciler-type none \
-  --disable-admission-plugins TaintNodesByCondition &> "$work/server.log" &
+  --advertise-address 127.0.0.1 --disable-admission-plugins TaintNodesByCondition &> "$work/server.log" &
 export KUBECONFIG=$work/config KUBECACHEDIR=$work/cache
 cat > "$KUBECONFIG" << END
 { kind: Config, current-context: check, contexts: [{ name: check, context: { cluster: check, user: check } }], users: [{ name: check, user: { token: check } }],
