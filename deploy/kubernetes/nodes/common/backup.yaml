@@ -41,7 +41,8 @@ spec:
                 - { name: ACTORS_TLS_CA, value: /certificates/ca.pem }
                 - { name: ACTORS_TLS_CERT, value: /certificates/backup.pem }
                 - { name: ACTORS_TLS_KEY, value: /certificates/backup.key }
-              args: [backup, /backups, --keep=7]
+              # A pod on a busy machine can need more than the default of 3 s to connect.
+              args: [backup, /backups, --keep=7, --connect-timeout=30]
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true
