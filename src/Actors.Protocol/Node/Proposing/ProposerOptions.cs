@@ -12,13 +12,15 @@ public sealed class ProposerOptions
     /// that still queues for a node that answers is merely late.</remarks>
     public TimeSpan NoQuorumAfter { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>The shortest and longest wait for a quorum before a proposer begins a classic round, or a read asks again, up to 1 hour.
-    /// Default: 10 ms and 500 ms.</summary>
-    /// <remarks>Between the two, the wait follows the measured round trips (mean + 4 deviations, as RFC 6298 does for TCP). If a quorum
-    /// answers but takes longer, the wait grows up to 4 times the longest.</remarks>
+    /// <summary>The shortest wait for a quorum before a proposer begins a classic round, or a read asks again: above 0, and at most
+    /// <see cref="PatienceMax"/>. Default: 10 ms.</summary>
+    /// <remarks>Between the two limits, the wait follows the measured round trips (mean + 4 deviations, as RFC 6298 does for
+    /// TCP).</remarks>
     public TimeSpan PatienceMin { get; set; } = TimeSpan.FromMilliseconds(10);
 
-    /// <inheritdoc cref="PatienceMin"/>
+    /// <summary>The longest wait for a quorum before a proposer begins a classic round, or a read asks again, up to 1 hour. Default:
+    /// 500 ms.</summary>
+    /// <remarks>If a quorum answers but takes longer, the wait grows up to 4 times this limit.</remarks>
     public TimeSpan PatienceMax { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>How late an acceptor may be before it is suspected and skipped, up to 1 hour. Default: 100 ms.</summary>
