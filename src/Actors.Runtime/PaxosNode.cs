@@ -116,11 +116,9 @@ internal sealed partial class PaxosNode : IDisposable
     /// <summary>Why it would not vote if its start were verified; null if it would.</summary>
     public string? ProblemBesideStart => _rules.ProblemBesideStart(StoreProblem);
 
-    /// <summary>Why its store cannot be read or written; null if the store works.</summary>
-    public string? StoreFailure => _store.Failure?.Message;
-
-    private string? StoreProblem =>
-        _acceptors.NotVotingReason ?? StoreFailure ?? _settings.OtherDamage?.Invoke() ?? _settings.WhyFull?.Invoke();
+    /// <summary>Why its store takes no votes, such as damage, lost writes or a full disk; null if the store works.</summary>
+    public string? StoreProblem =>
+        _acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.OtherDamage?.Invoke() ?? _settings.WhyFull?.Invoke();
 
     /// <summary>
     /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.Accepting.RollCall"/>),

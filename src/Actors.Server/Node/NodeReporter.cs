@@ -26,9 +26,9 @@ internal sealed class NodeReporter(
     /// <summary>Tells of this node's scrubs.</summary>
     public Func<ScrubReport?> FindScrub { get; set; } = () => null;
 
-    /// <summary>The membership's store keeps voting beside a failed store of registers. A change of nodes must not count on such a node,
-    /// because no heir can read its data.</summary>
-    private string? NotVotingReason => paxos.NotVotingReason ?? cluster.Reconfiguration.Stores.Find(StoreIds.Registers)?.StoreFailure;
+    /// <summary>The membership's store keeps voting beside a damaged, stale or full store of registers. A change of nodes must not count on
+    /// such a node, because no heir can read its data.</summary>
+    private string? NotVotingReason => paxos.NotVotingReason ?? cluster.Reconfiguration.Stores.Find(StoreIds.Registers)?.StoreProblem;
 
     /// <param name="asker">The starting node that asks about itself; null for any other caller.</param>
     /// <param name="start">The start that the asker tries.</param>
