@@ -17,7 +17,8 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
         Dispose();
         PrivateDirectory.Create(_path);
         foreach (var table in Directory.GetFiles(store.Database, "*.sst"))
-            Link(table);
+            if (!TryLink(table))
+                File.Copy(table, CopyOf(table));
         CopyLogs();
         try
         {
@@ -132,16 +133,20 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
         }
     }
 
-    private void Link(string table)
+    /// <summary>Windows gets no links: they need a privilege, and Wine reports success without making one. A table without a working
+    /// link would count as lost.</summary>
+    private bool TryLink(string table)
     {
+        if (OperatingSystem.IsWindows())
+            return false;
         try
         {
             File.CreateSymbolicLink(CopyOf(table), table);
+            return true;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            // On Windows, links need a privilege.
-            File.Copy(table, CopyOf(table));
+            return false;
         }
     }
 
