@@ -49,7 +49,7 @@ public sealed class OpeningTests : IDisposable
     [Fact]
     public async Task A_store_that_another_process_holds_is_refused()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/flock"), "Needs flock(1).");
+        Assert.SkipUnless(OperatingSystem.IsLinux() && File.Exists("/usr/bin/flock"), "Needs flock(1) of Linux.");
         _directory.Open().Dispose();
         string[] arguments = ["-x", Path.Combine(_directory.Path, "lock"), "sh", "-c", "echo held; exec cat"];
         using var other = Programs.Start(new ProcessStartInfo("/usr/bin/flock", arguments) { RedirectStandardInput = true });
