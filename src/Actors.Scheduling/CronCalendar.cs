@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Protocol.Scheduling;
 using Actors.Server.Scheduling;
 using Cronos;

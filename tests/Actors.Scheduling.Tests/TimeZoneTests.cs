@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Server.Scheduling;
 using Cronos;
 

@@ -64,7 +64,7 @@ internal static partial class PrintedTimes
             .ToList();
         return offsets switch
         {
-            [] => TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) ? zone : null,
+            [] => TimeZones.TryFind(name),
             [var only] => ZoneAt(only),
             _ => offsets.Contains(local.BaseUtcOffset) ? ZoneAt(local.BaseUtcOffset) : null,
         };

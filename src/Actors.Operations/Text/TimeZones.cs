@@ -1,6 +1,6 @@
 using TimeZoneConverter;
 
-namespace Actors.Scheduling;
+namespace Actors.Operations;
 
 /// <summary>The time zones of this machine, by the names of IANA or of Windows. .NET translates between them only with ICU, so not with
 /// <c>InvariantGlobalization</c>.</summary>
@@ -8,7 +8,14 @@ internal static class TimeZones
 {
     /// <exception cref="TimeZoneNotFoundException">The machine has it under neither name.</exception>
     public static TimeZoneInfo Find(string name) =>
-        TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) ? zone : TimeZoneInfo.FindSystemTimeZoneById(LocalName(name) ?? name);
+        TryFind(name) ?? throw new TimeZoneNotFoundException($"This machine knows no time zone '{name}'.");
+
+    /// <returns>Null if the machine has it under neither name.</returns>
+    public static TimeZoneInfo? TryFind(string name) =>
+        TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone)
+        || TimeZoneInfo.TryFindSystemTimeZoneById(LocalName(name) ?? name, out zone)
+            ? zone
+            : null;
 
     /// <summary>Why the machine has no zone of this name; null if it has one.</summary>
     public static string? ProblemOf(string name)
@@ -18,7 +25,7 @@ internal static class TimeZones
             _ = Find(name);
             return null;
         }
-        catch (Exception exception) when (exception is TimeZoneNotFoundException or InvalidTimeZoneException or ArgumentException)
+        catch (Exception exception) when (exception is TimeZoneNotFoundException or ArgumentException)
         {
             if (TimeZoneInfo.GetSystemTimeZones().Count <= 1)
                 return $"This machine has no time zones but UTC, so it does not know '{name}'. Install the package tzdata.";
