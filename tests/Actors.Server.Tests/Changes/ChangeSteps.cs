@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using Actors.Protocol.Register;
+using Actors.Server.Clustering;
 using Actors.Server.Node;
 
 namespace Actors.Server.Tests;
@@ -30,10 +31,23 @@ internal static class ChangeSteps
     {
         using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         string? refusal;
-        while ((refusal = await change()) is not null)
+        while ((refusal = await TryAsync()) is not null)
         {
             Assert.False(late.IsCancellationRequested, refusal);
             await Task.Delay(100, CancellationToken.None);
+        }
+
+        // After a timeout the outcome is unknown, and an operator repeats the command.
+        async Task<string?> TryAsync()
+        {
+            try
+            {
+                return await change();
+            }
+            catch (ClusteringException timeout) when (timeout.InnerException is OperationCanceledException)
+            {
+                return timeout.Message;
+            }
         }
     }
 
