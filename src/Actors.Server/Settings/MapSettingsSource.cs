@@ -6,7 +6,7 @@ namespace Actors.Server.Settings;
 /// <param name="copy">What this process knew last.</param>
 internal sealed class MapSettingsSource(SettingsCopy copy) : IConfigurationSource
 {
-    public IConfigurationProvider Build(IConfigurationBuilder builder) => new MapSettingsProvider(new SettingsStart(copy));
+    public IConfigurationProvider Build(IConfigurationBuilder builder) => new MapSettingsProvider(SettingsStart.OfProcess(copy));
 }
 
 /// <summary>Has the settings of the last run until <see cref="Set"/> brings those of the map.</summary>

@@ -11,7 +11,8 @@ namespace Actors.Server.Settings;
 /// The start of this process with a copy of the settings. A process that fails with them never learns that they were corrected. So it notes
 /// how a start with new settings ends, and the next one falls back to the last settings with which a start succeeded.
 /// </summary>
-/// <remarks>The application may fail before it has a host, so this follows the events of the process.</remarks>
+/// <remarks>The application may fail before it has a host, so <see cref="OfProcess"/> follows the events of the process.
+/// </remarks>
 internal sealed class SettingsStart
 {
     private const int EarlyExceptionsMax = 256;
@@ -48,9 +49,6 @@ internal sealed class SettingsStart
             _running = PrivateFile.Create(_file, _note);
         });
         Open[$"{copy}"] = this;
-        AppDomain.CurrentDomain.FirstChanceException += OnThrown;
-        AppDomain.CurrentDomain.UnhandledException += OnUnhandled;
-        AppDomain.CurrentDomain.ProcessExit += OnExit;
     }
 
     public SettingsCopy Copy { get; }
@@ -72,6 +70,31 @@ internal sealed class SettingsStart
     /// <summary>In which settings the newest and the good ones differ. Only names: values may be passwords.</summary>
     public IReadOnlyList<string> Differences =>
         [.. Newest.Settings.Except(Good.Settings).Concat(Good.Settings.Except(Newest.Settings)).Select(setting => setting.Key).Distinct()];
+
+    /// <summary>A start that learns of the exceptions and the exit of this process by itself, until <see cref="End"/>.</summary>
+    public static SettingsStart OfProcess(SettingsCopy copy)
+    {
+        var start = new SettingsStart(copy);
+        if (start._note is not null)
+        {
+            AppDomain.CurrentDomain.FirstChanceException += start.OnThrown;
+            AppDomain.CurrentDomain.UnhandledException += start.OnUnhandled;
+            AppDomain.CurrentDomain.ProcessExit += start.OnExit;
+        }
+        return start;
+    }
+
+    /// <summary>An exception was thrown on any thread. The process may still handle the exception.</summary>
+    public void Observe(Exception exception)
+    {
+        _thrown = exception;
+        // A silo that is disposed of cancels much.
+        if (_hasSucceeded || exception is OperationCanceledException or ObjectDisposedException)
+            return;
+        _early.Enqueue(exception);
+        if (_early.Count > EarlyExceptionsMax)
+            _early.TryDequeue(out _);
+    }
 
     /// <summary>The host has started. Until <see cref="End"/>, a failure still takes that back.</summary>
     public void Succeed()
@@ -171,16 +194,7 @@ internal sealed class SettingsStart
         Try(() => File.Delete(_file));
     }
 
-    private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown)
-    {
-        _thrown = thrown.Exception;
-        // A silo that is disposed of cancels much.
-        if (_hasSucceeded || thrown.Exception is OperationCanceledException or ObjectDisposedException)
-            return;
-        _early.Enqueue(thrown.Exception);
-        if (_early.Count > EarlyExceptionsMax)
-            _early.TryDequeue(out _);
-    }
+    private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown) => Observe(thrown.Exception);
 
     private void OnExit(object? sender, EventArgs exit) => Exit(Environment.ExitCode);
 

@@ -4,7 +4,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace Actors.Server.Tests.Settings;
 
-/// <summary>A host that cannot start with its newest settings.</summary>
+/// <summary>A host that cannot start with its newest settings. The class runs alone: a start takes the failure of any host in the process
+/// for its own.</summary>
+[Collection(nameof(SettingsFallbackTests))]
+[CollectionDefinition(nameof(SettingsFallbackTests), DisableParallelization = true)]
 public sealed class SettingsFallbackTests : IAsyncLifetime
 {
     private readonly SettingsWorld _world = new();

@@ -37,6 +37,35 @@ public sealed class SettingsStartTests : IDisposable
     public void An_exit_code_is_a_failure() => Assert.Equal([New, Good], Starts(start => start.Exit(1), Succeeds));
 
     [Fact]
+    public void An_exit_code_after_an_exception_of_the_cluster_blames_no_setting() =>
+        Assert.Equal(
+            [New, New],
+            Starts(
+                start =>
+                {
+                    start.Observe(new NoQuorumException("No majority."));
+                    start.Exit(1);
+                },
+                Succeeds
+            )
+        );
+
+    /// <summary>Other tests throw all the time in this process.</summary>
+    [Fact]
+    public void Only_the_start_of_the_process_follows_the_exceptions_of_the_process() =>
+        Assert.Equal(
+            [New, Good],
+            Starts(
+                start =>
+                {
+                    Assert.Throws<OperationCanceledException>(new CancellationToken(canceled: true).ThrowIfCancellationRequested);
+                    start.Exit(1);
+                },
+                Succeeds
+            )
+        );
+
+    [Fact]
     public void Without_a_start_that_succeeded_the_fallback_has_no_settings()
     {
         File.Delete($"{_copy}.good");
