@@ -90,7 +90,7 @@ internal sealed class RetryingRegisters(
     private string Describe(RegisterKey key, Outcome? last)
     {
         var names = string.Join(", ", silent());
-        var missing = names.Length == 0 ? "all nodes seem to be up, but are too busy to answer in time" : $"{names} do not answer";
+        var missing = names.Length == 0 ? "all nodes seem to be up, but are too busy to answer in time" : $"no answer from {names}";
         return $"Register '{key}': no outcome within {timeout.TotalSeconds:0.#} s ({last?.Answered ?? 0} acceptors answered; {missing}). "
             + "Calls succeed again as soon as a majority answers in time.";
     }
