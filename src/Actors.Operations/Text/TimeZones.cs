@@ -13,29 +13,23 @@ internal static class TimeZones
     /// <returns>Null if the machine has it under neither name.</returns>
     public static TimeZoneInfo? TryFind(string name) =>
         TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone)
-        || TimeZoneInfo.TryFindSystemTimeZoneById(LocalName(name) ?? name, out zone)
+        || (LocalName(name) is { } local && TimeZoneInfo.TryFindSystemTimeZoneById(local, out zone))
             ? zone
             : null;
 
     /// <summary>Why the machine has no zone of this name; null if it has one.</summary>
-    public static string? ProblemOf(string name)
+    public static string? ProblemOf(string? name)
     {
-        try
-        {
-            _ = Find(name);
+        if (name is not null && TryFind(name) is not null)
             return null;
-        }
-        catch (Exception exception) when (exception is TimeZoneNotFoundException or ArgumentException)
-        {
-            if (TimeZoneInfo.GetSystemTimeZones().Count <= 1)
-                return $"This machine has no time zones but UTC, so it does not know '{name}'. Install the package tzdata.";
-            return $"This machine knows no time zone '{name}'. "
-                + (
-                    TZConvert.KnownIanaTimeZoneNames.Contains(name)
-                        ? "The name is right: update the time zones of the system, or choose a zone with the same clocks."
-                        : "Write its IANA name, such as Europe/Berlin."
-                );
-        }
+        if (TimeZoneInfo.GetSystemTimeZones().Count <= 1)
+            return $"This machine has no time zones but UTC, so it does not know '{name}'. Install the package tzdata.";
+        return $"This machine knows no time zone '{name}'. "
+            + (
+                TZConvert.KnownIanaTimeZoneNames.Contains(name)
+                    ? "The name is right: update the time zones of the system, or choose a zone with the same clocks."
+                    : "Write its IANA name, such as Europe/Berlin."
+            );
     }
 
     /// <summary>What this system calls a zone of the other list.</summary>
