@@ -23,6 +23,8 @@ small_volume() { mkdir backups; mount -t tmpfs -o "size=$1" none backups; }
 
 # The settings that give a process a drawn, wrong time of day.
 wrong_clock() { echo "LD_PRELOAD=$(find /usr/lib -name libfaketimeMT.so.1) FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 FAKETIME=$(shuf -n 1 -e -- +2h -2h +365d)"; }
+# Whether a chain other than that of file $1 has finished its full backup since the damage.
+has_new_chain() { [ "$(find backups -name full -newer undamaged -not -path "${1%/*}/*")" ]; }
 # Flips a bit of the last increment. Once the follower has noticed, and has a new chain, the file is put back.
 damage() {
   local file middle from
@@ -32,6 +34,8 @@ damage() {
   printf "\\$(printf %o $(($(od -An -tu1 -j $middle -N 1 "$file") ^ 1)))" | dd of="$file" bs=1 seek=$middle conv=notrunc status=none
   says "$from" "Lost: "
   await "the status names the damage" lists backup-damaged
+  # The increments of a new chain begin before its full backup ends, and cannot be restored until then.
+  await "the follower has a new chain" has_new_chain "$file"
   cuts
   tool usage --backup backups || fail "the latest moment needs the damaged file"
   cp undamaged "$file"
