@@ -58,6 +58,20 @@ public sealed partial class StoredDataTests
         Assert.Equal("old", (await Trolley("taken").GetAsync()).Note);
     }
 
+    /// <summary>A step that has timed out goes on while the command repeats the step.</summary>
+    [Fact]
+    public async Task Overlapping_attempts_at_a_rename_report_no_moved_state_as_left_behind()
+    {
+        string[] keys = [.. Enumerable.Range(0, 100).Select(number => $"{number}")];
+        await Task.WhenAll(keys.Select(key => KeepAsync($"dray/{key}", key)));
+
+        var attempts = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => RenameAsync(new("dray", "lorry"))));
+
+        Assert.Empty(attempts.SelectMany(steps => steps).SelectMany(step => (step.Taken ?? []).Concat(step.Refused ?? [])));
+        Assert.Equal(0, (await shop.Get<IGrainStates>().CountAsync("dray", End)).States);
+        Assert.Equal(keys.Length, (await shop.Get<IGrainStates>().CountAsync("lorry", End)).States);
+    }
+
     [Theory]
     [InlineData("invoice", "still runs on guest")]
     [InlineData("keeper", "still runs on guest, n1, n3")]
