@@ -12,19 +12,7 @@ internal static class StateReplacement
     {
         if (change is { IsRevert: true, IsDryRun: false, ETag: not null } && await TryAsync(log, change).ConfigureAwait(false) is { } made)
             return made;
-        var latest = await log.FindAsync(0).ConfigureAwait(false);
-        var isSame = false;
-        try
-        {
-            (latest, var state) = await log.LoadAsync(latest).ConfigureAwait(false);
-            isSame = state is { } stored
-                ? change.Bytes is { } bytes && stored.Span.SequenceEqual(bytes)
-                : change.Bytes is null && (change.IsRevert ? latest.IsClear : latest.IsErased);
-        }
-        catch (InvalidDataException)
-        {
-            // A damaged state needs a new version most.
-        }
+        var (latest, isSame) = await CompareAsync(log, change, fromSlot: 0).ConfigureAwait(false);
         var etag = latest.ETag;
         if (etag != change.ETag && !change.IsDryRun && (!isSame || change.IsStrict))
             return Conflict(change, etag);
@@ -51,7 +39,28 @@ internal static class StateReplacement
         }
         catch (InconsistentStateException)
         {
-            return Conflict(change, (await log.FindAsync(Math.Max(0, latest.Slot)).ConfigureAwait(false)).ETag);
+            // An attempt that has timed out may still run, and win the race against its own repetition.
+            (latest, isSame) = await CompareAsync(log, change, Math.Max(0, latest.Slot)).ConfigureAwait(false);
+            return isSame && !change.IsStrict ? new(StateChangeOutcome.Unchanged, latest.ETag) : Conflict(change, latest.ETag);
+        }
+    }
+
+    /// <summary>Finds the latest version, and whether that version is what the change would write.</summary>
+    private static async Task<(StateVersion Latest, bool IsSame)> CompareAsync(StateLog log, StateChange change, long fromSlot)
+    {
+        var latest = await log.FindAsync(fromSlot).ConfigureAwait(false);
+        try
+        {
+            (latest, var state) = await log.LoadAsync(latest).ConfigureAwait(false);
+            var isSame = state is { } stored
+                ? change.Bytes is { } bytes && stored.Span.SequenceEqual(bytes)
+                : change.Bytes is null && (change.IsRevert ? latest.IsClear : latest.IsErased);
+            return (latest, isSame);
+        }
+        catch (InvalidDataException)
+        {
+            // A damaged state needs a new version most.
+            return (latest, false);
         }
     }
 

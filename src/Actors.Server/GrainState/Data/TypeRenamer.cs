@@ -152,23 +152,15 @@ internal sealed class TypeRenamer(
         var copy = new StateChange(rename.Of(id), old.Bytes!.Value.ToArray(), ETag: null, isDryRun) { MayHaveMore = true };
         if (!isDryRun)
             await RaiseHashedFenceAsync(rename, id.Grain.ToString());
-        var copied = await MakeAsync(copy);
+        var copied = await changes.MakeAsync(copy, CancellationToken.None);
         if (copied.Outcome is StateChangeOutcome.Conflict && rename.Overwrites)
-            copied = await MakeAsync(copy with { ETag = copied.ETag });
+            copied = await changes.MakeAsync(copy with { ETag = copied.ETag }, CancellationToken.None);
         if (copied.Outcome is StateChangeOutcome.Conflict || (copied.Outcome is StateChangeOutcome.Replaced && !rename.Overwrites))
             return new(StateChangeOutcome.Conflict, null, $"The {copy.Id} exists, and differs from that of {id.Grain}.");
         if (isDryRun || copied.Refusal is not null)
             return copied;
-        var cleared = await MakeAsync(new(id, Bytes: null, old.ETag));
+        var cleared = await changes.MakeAsync(new(id, Bytes: null, old.ETag), CancellationToken.None);
         return cleared.Refusal is null ? copied : cleared with { Outcome = StateChangeOutcome.Refused };
-    }
-
-    /// <summary>An attempt at this step that has timed out may still run, and win the race to make the same change. A repeated change tells
-    /// that from a conflict, because it finds its value stored.</summary>
-    private async Task<StateChangeResult> MakeAsync(StateChange change)
-    {
-        var result = await changes.MakeAsync(change, CancellationToken.None);
-        return result.Outcome is StateChangeOutcome.Conflict ? await changes.MakeAsync(change, CancellationToken.None) : result;
     }
 
     private async Task<string?> FindObstacleAsync(TypeRename rename, StoredState old) =>
