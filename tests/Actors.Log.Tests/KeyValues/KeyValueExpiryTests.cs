@@ -14,7 +14,7 @@ public sealed class KeyValueExpiryTests
 
     [Fact(Timeout = Hang.AfterMs)]
     public Task An_item_expires_after_its_time_and_a_watch_shows_it() =>
-        Eventually.IsAsync("the items are written within their second", () => TryExpireAsync(new()));
+        Eventually.IsAsync("the items are written and watched within their second", () => TryExpireAsync(new()));
 
     private static async Task<bool> TryExpireAsync(MemoryRegisters registers)
     {
@@ -25,11 +25,12 @@ public sealed class KeyValueExpiryTests
         await map.TryAddAsync("b", [1], Second, cancellationToken: Token);
         var item = await map.GetAsync("a", Token);
         var update = await map.TryUpdateAsync("b", [2], 2, TimeSpan.FromDays(1), cancellationToken: Token);
+        var watch = await other.BeginWatchAsync("", after: null, Token);
         if (TimeProvider.System.GetElapsedTime(began) >= Second)
             return false;
         Assert.Equal(Second, item!.ExpiresAfter);
         Assert.True(update.Done);
-        var seen = await other.WatchAsync(cancellationToken: Token).UntilAsync(change => change.Kind == KeyValueChangeKind.Expired);
+        var seen = await watch.UntilAsync(change => change.Kind == KeyValueChangeKind.Expired);
         Assert.Equal("Expired a= v4", seen[^1].Text());
         Assert.True(TimeProvider.System.GetElapsedTime(began) >= Second);
         Assert.Null(await map.GetAsync("a", Token));
