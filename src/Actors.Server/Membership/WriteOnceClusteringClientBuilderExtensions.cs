@@ -43,6 +43,7 @@ public static class WriteOnceClusteringClientBuilderExtensions
         // First, so that the application's own period counts wherever it is set.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<GatewayOptions>>(AskOften));
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<TypeManagementOptions>>(AskForClassesOften));
+        LastKnownClasses.Add(builder.Services);
         builder.StayConnected();
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceGatewayOptions>>().Value.Tls);
