@@ -6,6 +6,7 @@ using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
+using Actors.Server.Sweeps;
 using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
@@ -20,6 +21,8 @@ namespace Actors.Server.Tests;
 public sealed class ErasureTests : IAsyncDisposable
 {
     private const string Kept = "a-value-that-stays";
+
+    private static readonly GrainStateId Ada = new(GrainId.Create("erased", "ada-the-customer"), "notes");
 
     private readonly NodeSet _nodes = new();
     private readonly LogLines _log = new();
@@ -81,7 +84,7 @@ public sealed class ErasureTests : IAsyncDisposable
     {
         await _nodes.StartAsync(Build);
         _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
-        var (log, secret) = (GrainLogNames.Of(new(GrainId.Create("erased", "ada-the-customer"), "notes")), "a-lone-secret"u8.ToArray());
+        var (log, secret) = (GrainLogNames.Of(Ada), "a-lone-secret"u8.ToArray());
         var value = parts == 0 ? StateRecord.Whole(secret)! : StateRecord.Part(version: wasCleared ? 0 : -1, secret);
         RegisterValue[] decided = [.. Enumerable.Repeat(StateRecord.Cleared, wasCleared ? 1 : 0), .. Enumerable.Repeat(value, parts)];
         RegisterMessage[] hints =
@@ -90,15 +93,43 @@ public sealed class ErasureTests : IAsyncDisposable
         ];
         foreach (var node in _nodes.Nodes.Keys)
             await _nodes.Services(node).GetRequiredService<RegisterHost>().Node.DoAsync(own => own.Process(hints, default));
-        var (slot, vote) = (new SlotKey(log, decided.Length), new Accept(Ballot.Fast, new(ProposalId.New(), value)));
-        await _nodes.Services("n2").GetRequiredService<RegisterHost>().Node.DoAsync(own => own.Process([new(slot.Key, vote)], default));
+        await VoteAloneAsync(decided.Length, Ballot.Fast, value);
         string[] texts = ["a-lone-secret", "ada-the-customer"];
         Assert.Equal(texts, FindOn("n2", texts));
 
-        await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Done);
+        await EraseFailedWriteAsync();
 
         await _nodes.StopAsync();
         Assert.All(_nodes.Nodes.Keys, node => Assert.Empty(FindOn(node, texts)));
+    }
+
+    [Fact]
+    public async Task A_compaction_that_completes_a_failed_write_is_no_success()
+    {
+        await _nodes.StartAsync(Build);
+        _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromMilliseconds(100);
+        // A vote of a classic round beats the tombstone's fast votes.
+        await VoteAloneAsync(0, new(1, new("n2", 1, 1)), StateRecord.Whole("a-lone-secret"u8.ToArray())!);
+
+        await EraseFailedWriteAsync();
+
+        await _nodes.StopAsync();
+        Assert.All(_nodes.Nodes.Keys, node => Assert.Empty(FindOn(node, ["a-lone-secret"])));
+    }
+
+    [Fact]
+    public async Task The_search_for_failed_writes_does_not_complete_a_lone_vote_when_a_node_falls_silent()
+    {
+        await _nodes.StartAsync(Build);
+        _nodes.Services("n2").GetRequiredService<IOptions<WriteOnceOptions>>().Value.OperationTimeout = TimeSpan.FromSeconds(2);
+        await VoteAloneAsync(0, Ballot.Fast, StateRecord.Whole("a-lone-secret"u8.ToArray())!);
+
+        var result = await _nodes.Services("n2").GetRequiredService<Sweeper>().RunAsync(onLogs: StopThirdNode, Token);
+
+        Assert.Equal(1, result.Logs);
+        Assert.Empty(FindOn("n1", ["a-lone-secret"]));
+
+        void StopThirdNode(long logs) => Task.Run(() => _nodes.StopAsync("n3"), Token).Wait(Token);
     }
 
     [Fact]
@@ -167,6 +198,28 @@ public sealed class ErasureTests : IAsyncDisposable
         await Storage.ReadStateAsync("notes", grain, state);
         state.State = new() { Note = value! };
         await (value is null ? Storage.ClearStateAsync("notes", grain, state) : Storage.WriteStateAsync("notes", grain, state));
+    }
+
+    private async Task VoteAloneAsync(long slot, Ballot ballot, RegisterValue value)
+    {
+        var vote = new RegisterMessage(new SlotKey(GrainLogNames.Of(Ada), slot).Key, new Accept(ballot, new(ProposalId.New(), value)));
+        await _nodes.Services("n2").GetRequiredService<RegisterHost>().Node.DoAsync(own => own.Process([vote], default));
+    }
+
+    /// <summary>Follows the manual: a compaction that fails may have completed the write, so the operator clears the state again.</summary>
+    private async Task EraseFailedWriteAsync()
+    {
+        using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
+        var states = _nodes.Services("n1").GetRequiredService<IGrainStates>();
+        await Eventually.IsAsync("a compaction succeeds", async () =>
+        {
+            var status = await node.CompactAsync(_ => { }, Token);
+            if (status.SweepProblem is null && status.Nodes.All(each => each.State == CompactionState.Done))
+                return true;
+            if (await states.FindAsync<Wishes>(Ada, Token) is { } created)
+                await states.ClearAsync(Ada, created.ETag, Token);
+            return false;
+        });
     }
 
     /// <summary>On a busy machine, a node may miss a sweep. The answer says so, and the operator asks again.</summary>

@@ -121,13 +121,24 @@ internal sealed class TrimPass(RegisterHost host, GrainLogs logs, Collector? col
             var open = new ConcurrentQueue<ClearedLog>();
             await pass.ForEachAsync(votes, async vote =>
             {
-                // A writer that still adds parts has not failed.
-                if (await logs.StateOf(vote.Log).FindAsync(0) is var latest && Purger.IsVacant(latest) && latest.End <= vote.Slot + 1)
+                if (await IsOpenAsync(vote))
                     open.Enqueue(vote);
             });
             votes = open;
         }
         return votes;
+    }
+
+    private async Task<bool> IsOpenAsync(ClearedLog vote)
+    {
+        // While a node is slow, a read would complete the vote of a minority, and the failed write would pass for a successful one.
+        var key = new SlotKey(vote.Log, vote.Slot).Key;
+        var rows = await Task.WhenAll(host.AcceptorsOf(key).Select(node => host.Node.Inquiries.InspectAsync(node, key, pass.Token)));
+        if (rows.All(row => row?.Chosen is null) && rows.Count(row => row?.Accepted is not null) < host.Node.Layout.Quorums.Classic)
+            return true;
+        // A writer that still adds parts has not failed.
+        var latest = await logs.StateOf(vote.Log).FindAsync(0);
+        return Purger.IsVacant(latest) && latest.End <= vote.Slot + 1;
     }
 
     private void Remember(HeldLog log)
