@@ -38,13 +38,16 @@ internal sealed class MemorySilo : IHostedLifecycleService, IDisposable
 
     /// <summary>Orleans' test clusters set names and ports after all other configuration, so these options are set later still.</summary>
     /// <param name="cluster">Its nodes.</param>
-    /// <param name="name">Its name in Orleans' test cluster, which ends with its number; null outside one.</param>
+    /// <param name="name">Its name in Orleans' test cluster, which is Primary or ends with its number; null outside one.</param>
     public static void Add(ISiloBuilder silo, MemoryCluster cluster, string? name)
     {
         var services = silo.UseWriteOnce(static (WriteOnceNodeOptions _) => { }).Services;
         if (services.Any(service => service.ServiceType == typeof(MemorySilo)))
             throw new OrleansConfigurationException("UseWriteOnceInMemory was called twice for this silo. Remove one call.");
-        int? number = int.TryParse(name?.Split('_')[^1], out var parsed) ? parsed : null;
+        int? number =
+            name == Silo.PrimarySiloName ? 0
+            : int.TryParse(name?.Split('_')[^1], out var parsed) ? parsed
+            : null;
         services.AddSingleton(provider => new MemorySilo(cluster, number, provider));
         services.AddHostedService(Of);
         services.AddOptions<WriteOnceNodeOptions>().PostConfigure<MemorySilo>((options, own) => own.Configure(options));
@@ -115,7 +118,7 @@ internal sealed class MemorySilo : IHostedLifecycleService, IDisposable
         });
     }
 
-    private static void Decorate<T>(IServiceCollection services, Func<MemorySilo, T, T> change)
+    public static void Decorate<T>(IServiceCollection services, Func<MemorySilo, T, T> change)
         where T : class
     {
         var real = services.Single(service => service.ServiceType == typeof(T)).ImplementationFactory!;

@@ -19,7 +19,7 @@ public static class UseWriteOnceInMemoryExtensions
     /// await cluster.DeployAsync();
     /// </code>
     /// The application may call <c>UseWriteOnce</c> or <c>UseWriteOnceLocalhost</c> too, before or after this call: its nodes, directory
-    /// and certificates are replaced. The silos use the membership and the grain directory of production.
+    /// and certificates are replaced. The silos use the membership of production.
     /// </summary>
     /// <param name="builder">A test cluster of one silo, or of three or more.</param>
     /// <param name="cluster">The nodes, for a test that sets faults. Default: a new node for each of the first silos.</param>
@@ -38,7 +38,6 @@ public static class UseWriteOnceInMemoryExtensions
     public static TestClusterBuilder UseWriteOnceInMemory(this TestClusterBuilder builder, MemoryCluster? cluster = null)
     {
         var source = new TestClusterConfigurator.Source(NodesFor(builder.Options.InitialSilosCount, cluster));
-        builder.Options.UseTestClusterMembership = false;
         return builder
             .ConfigureHostConfiguration(configuration => configuration.Add(source))
             .AddSiloBuilderConfigurator<TestClusterConfigurator.Silo>()

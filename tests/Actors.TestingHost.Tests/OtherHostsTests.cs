@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.GrainDirectory;
 using Orleans.TestingHost;
 
 namespace Actors.Testing.Tests;
@@ -22,10 +23,39 @@ public sealed class OtherHostsTests
 
         await cluster.KillSiloAsync(first, Token);
         Assert.Same(nodes.Nodes[0], nodes.NodeOf((await cluster.RestartSiloAsync(first))!));
-        await cluster.KillSiloAsync(cluster.Silos[0], Token);
+        await cluster.KillSiloAsync(cluster.SecondarySilos[0], Token);
         await cluster.WaitForLivenessToStabilizeAsync(didKill: true);
 
         Assert.Equal(3, await tally.AddAsync(2));
+    }
+
+    [Theory(Timeout = Hang.AfterMs), InlineData(1), InlineData(3)]
+    public async Task A_TestCluster_has_a_primary_silo_and_runs_our_grain_directory(short silos)
+    {
+        var nodes = new MemoryCluster(silos);
+        await using var cluster = new TestClusterBuilder(silos).UseWriteOnceInMemory(nodes).AddSiloBuilderConfigurator<Strong>().Build();
+        await cluster.DeployAsync(Token);
+
+        var primary = Assert.IsType<InProcessSiloHandle>(cluster.Primary);
+        Assert.Same(nodes.Nodes[0], nodes.NodeOf(primary));
+        Assert.Equal(silos - 1, cluster.SecondarySilos.Count);
+        Assert.True(primary.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted.IsCancellationRequested);
+        var grain = cluster.GrainFactory.GetGrain<ISingle>(0);
+        await grain.CallAsync();
+        var directory = primary.ServiceProvider.GetRequiredKeyedService<IGrainDirectory>("strong");
+        await Eventually.IsAsync("the primary's copy has the grain", async () => await directory.Lookup(grain.GetGrainId()) is not null);
+    }
+
+    [Theory(Timeout = Hang.AfterMs), InlineData("Primary"), InlineData("Secondary")]
+    public async Task A_TestCluster_reports_why_a_silo_does_not_start(string failing)
+    {
+        var builder = new TestClusterBuilder(3).UseWriteOnceInMemory().AddSiloBuilderConfigurator<Failing>();
+        builder.Properties[nameof(Failing)] = failing;
+        await using var cluster = builder.Build();
+
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() => cluster.DeployAsync(Token));
+
+        Assert.Contains("fails on purpose", failure.ToString(), StringComparison.Ordinal);
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -45,4 +75,29 @@ public sealed class OtherHostsTests
         }
         Assert.False(Directory.Exists("data"));
     }
+
+    private sealed class Strong : ISiloConfigurator
+    {
+        public void Configure(ISiloBuilder silo) => silo.AddWriteOnceGrainDirectory("strong");
+    }
+
+    private sealed class Failing : ISiloConfigurator
+    {
+        public void Configure(ISiloBuilder silo)
+        {
+            if (silo.Configuration["Orleans:Name"]!.StartsWith(silo.Configuration[nameof(Failing)]!, StringComparison.Ordinal))
+                silo.AddStartupTask((_, _) => throw new IOException("The silo fails on purpose."), ServiceLifecycleStage.First);
+        }
+    }
+}
+
+public interface ISingle : IGrainWithIntegerKey
+{
+    Task CallAsync();
+}
+
+[GrainDirectory("strong")]
+public sealed class SingleGrain : Grain, ISingle
+{
+    public Task CallAsync() => Task.CompletedTask;
 }

@@ -20,6 +20,11 @@ internal sealed class SiloLeaseValidator(
             throw new OrleansConfigurationException(problem);
     }
 
+    /// <summary>Orleans' distributed directory holds the entries of a dead silo for its range lease, less the time that it took to find
+    /// the silo dead.</summary>
+    public static TimeSpan RangeLeaseMin(SiloLeaseOptions lease, ClusterMembershipOptions membership) =>
+        lease.Hold + (membership.MaxProbeTimeout * membership.NumMissedProbesLimit);
+
     private string? Problem()
     {
         if (lease.Value.Problem() is { } problem)
@@ -28,12 +33,11 @@ internal sealed class SiloLeaseValidator(
             return "The lease of a silo needs its membership table. Add silo.UseWriteOnce(...) or silo.UseWriteOnceClustering(...).";
         if (!DistributedDirectory.IsIn(services))
             return null;
-        // That directory holds the entries of a dead silo for this duration, less the time that it took to find the silo dead.
-        var detection = membership.Value.MaxProbeTimeout * membership.Value.NumMissedProbesLimit;
-        return directory.Value.RangeLeaseDuration < lease.Value.Hold + detection
+        var needed = RangeLeaseMin(lease.Value, membership.Value);
+        return directory.Value.RangeLeaseDuration < needed
             ? $"Orleans' distributed grain directory gives away the grains of a dead silo before the silo's lease is over. Set "
                 + $"{nameof(GrainDirectoryOptions)}.{nameof(GrainDirectoryOptions.RangeLeaseDuration)} to at least "
-                + $"{lease.Value.Hold + detection}; it is {directory.Value.RangeLeaseDuration}."
+                + $"{needed}; it is {directory.Value.RangeLeaseDuration}."
             : null;
     }
 }

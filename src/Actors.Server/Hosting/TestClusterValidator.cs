@@ -24,7 +24,11 @@ internal sealed class TestClusterValidator(IOptions<WriteOnceNodeOptions> node, 
             ? Refuse($"tells the other silos port {options.SiloPort}, and it listens on {port}")
             : ValidateOptionsResult.Success;
 
-    private bool IsPrimary() => services.GetService<IConfiguration>()?["Orleans:Name"] == Silo.PrimarySiloName;
+    /// <summary><c>UseWriteOnceInMemory</c> removes the primary's endpoint, and starts the silos together.</summary>
+    private bool IsPrimary() =>
+        services.GetService<IConfiguration>() is { } settings
+        && settings["Orleans:Name"] == Silo.PrimarySiloName
+        && settings["Orleans:Clustering:PrimarySiloEndPoint"] is not null;
 
     private ValidateOptionsResult Refuse(string cause) =>
         node.Value.Votes
