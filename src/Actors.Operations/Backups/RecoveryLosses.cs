@@ -57,6 +57,19 @@ public sealed record RecoveryLosses
     /// <summary>The same for people, in several lines.</summary>
     public override string ToString() => string.Join('\n', Lines().Concat(RangeLines()));
 
+    /// <summary>A short sentence for each kind of loss; empty if every store is left and was readable.</summary>
+    internal IEnumerable<string> Missing()
+    {
+        if (Lost.Count > 0)
+            yield return $"The backup lacks any data that only {string.Join(", ", Lost)} had.";
+        if (WithoutStates.Count > 0)
+            yield return $"The backup has no grain state from {string.Join(", ", WithoutStates)}.";
+        if (LostSlots.Count > 0)
+            yield return $"The backup lacks {Amounts.Of(LostSlots.Values.Sum(), "slot")} of {Amounts.Of(LostSlots.Count, "log")}.";
+        foreach (var (node, count) in DamagedRanges.CountBy(range => range.Node))
+            yield return $"Values may be missing or stale in {Amounts.Of(count, "damaged key range")} of {node}.";
+    }
+
     /// <summary>The register omits these lines: keys contain the ids of grains, and a register cannot be erased.</summary>
     private IEnumerable<string> RangeLines() =>
         from range in DamagedRanges

@@ -43,10 +43,13 @@ internal sealed class ClusterCompaction(
             };
         } while (await Task.WhenAny(sweeping, Task.Delay(Interval, time, CancellationToken.None)) != sweeping);
         var (missed, problem, kept, behind) = await sweeping;
+        var full = missed.Count > 0 || problem is not null ? await FindFullDisksAsync() : [];
+        if (problem is not null)
+            problem = string.Join(' ', full.Values.Append(problem));
         for (var id = Guid.NewGuid(); ; await Task.Delay(Interval, time, cancellationToken))
         {
             var nodes = await Task.WhenAll(status.Nodes.Select(node => AskAsync(node, id, cancellationToken)));
-            yield return status = new([.. nodes.Select(node => missed.Contains(node.Name) ? Unswept(node) : node)], null, problem)
+            yield return status = new([.. nodes.Select(node => missed.Contains(node.Name) ? Unswept(node, full) : node)], null, problem)
             {
                 Kept = kept,
                 Feeds = behind,
@@ -56,13 +59,21 @@ internal sealed class ClusterCompaction(
         }
     }
 
-    private static NodeCompaction Unswept(NodeCompaction node) =>
+    /// <summary>What to tell of each node in its disk reserve. Such a node takes no part in repairs, and at last stops voting.</summary>
+    private async Task<Dictionary<string, string>> FindFullDisksAsync() =>
+        (await services.GetRequiredService<IClusterInspector>().GetNodesAsync())
+            .Where(node => node.DiskAlmostFull is not null)
+            .ToDictionary(node => node.Node, node => $"{node.DiskAlmostFull} Free or add space there first.");
+
+    private static NodeCompaction Unswept(NodeCompaction node, Dictionary<string, string> full) =>
         node.State != CompactionState.Done
             ? node
             : node with
             {
                 State = CompactionState.Down,
-                Detail = "The node has missed the sweep: it was down, did not vote, or still inherits.",
+                Detail = full.TryGetValue(node.Name, out var disk)
+                    ? $"The node has missed the sweep. {disk}"
+                    : "The node has missed the sweep: it was down, did not vote, or still inherits.",
             };
 
     /// <summary>If it fails, the nodes still remove what they have deleted.</summary>

@@ -49,10 +49,17 @@ internal static class RecoverCommand
                 )
             );
             var (summary, losses) = done!;
+            string[] missing = [.. losses.Missing()];
             return Answer.Line(
                 ExitCode.Done,
-                new { Backup = BackupAnswer.Of(path, summary), Losses = losses },
+                new
+                {
+                    Backup = BackupAnswer.Of(path, summary),
+                    Losses = losses,
+                    Missing = missing,
+                },
                 $"{losses}\n{path}: {summary}.\nStart a new cluster, and restore it there: {program.CommandOf($"restore {path}")}"
+                    + (missing is [] ? "" : $"\nincomplete: {string.Join(' ', missing)}")
             );
         });
         return command;

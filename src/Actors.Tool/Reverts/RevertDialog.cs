@@ -136,14 +136,29 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
                     + $"{counts[RevertOutcome.BroughtBack]:N0}, cleared {counts[RevertOutcome.Cleared]:N0}. "
                     + $"To undo this:\n  {UndoCommand}"
         );
-        if (isMade && counts[RevertOutcome.Refused] is > 0 and var refused)
-            answer = answer.Noting($"skipped: {Amounts.Of(refused, "refused state")}.");
-        if (conflicts > 0)
-            answer = answer.Noting(
-                $"left: {Amounts.Of(conflicts, "state")}, written after the plan was made, such as "
-                    + $"{string.Join(", ", summary.Examples[RevertOutcome.Conflict])}. Check with 'state get'."
-            );
+        if (!options.DryRun && MissingOf(summary).ToList() is [_, ..] missing)
+            answer = answer.Noting(VisibleText.InLine($"left: {string.Join(' ', missing)}"));
         return refusal is null ? answer : answer.Noting($"refused: {refusal}");
+    }
+
+    /// <summary>The states that do not get their earlier value, by cause. A revert spares states only on request.</summary>
+    private static IEnumerable<string> MissingOf(RevertSummary summary)
+    {
+        if (Some(RevertOutcome.Conflict, "written after the plan was made") is { } written)
+            yield return $"{written} Check with 'state get'.";
+        if (summary.Counts[RevertOutcome.Refused] is > 0 and var refused)
+            yield return $"{Amounts.Of(refused, "refused state")}.";
+        if (summary.To is null && Some(RevertOutcome.Spared, "changed since the revert") is { } changed)
+            yield return changed;
+        if (Some(RevertOutcome.NotBroughtBack, "perhaps erased on purpose") is { } erased)
+            yield return summary is { To: null, UndoFile: { } redo }
+                ? $"{erased} To bring such states back, rename '{redo}', and undo again with --bring-back."
+                : $"{erased} Only --bring-back brings such states back.";
+
+        string? Some(RevertOutcome outcome, string cause) =>
+            summary.Counts[outcome] is > 0 and var count
+                ? $"{Amounts.Of(count, "state")}, {cause}, such as {string.Join(", ", summary.Examples[outcome])}."
+                : null;
     }
 
     private object JsonOf(RevertSummary summary, bool isDryRun, string? refusal) =>
@@ -157,6 +172,7 @@ internal sealed class RevertDialog(Runner runner, ParseResult parsed, RevertCall
             summary.Until,
             Counts = Named(summary.Counts),
             Examples = Named(summary.Examples.Where(each => each.Value.Count > 0)),
+            Missing = MissingOf(summary),
             summary.Unchecked,
             summary.Nameless,
             Warning = _warnings.Count == 0 ? summary.Warning : string.Join(' ', _warnings.Append(summary.Warning)).TrimEnd(),

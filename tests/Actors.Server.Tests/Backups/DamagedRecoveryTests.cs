@@ -31,6 +31,7 @@ public sealed class DamagedRecoveryTests : IDisposable
         var range = Assert.Single(losses.DamagedRanges);
         Assert.All([range.First, range.Last], bound => Assert.StartsWith("log/grains/d/s/old", bound));
         Assert.Contains($"- n2, from '{range.First}' to '{range.Last}'", losses.ToString());
+        Assert.Matches("only n3 had.* 1 damaged key range of n2", string.Join(' ', losses.Missing()));
         Assert.DoesNotContain("grains/", Encoding.UTF8.GetString(losses.ToRegister().Value.Chosen!.Value.Bytes.Span));
     }
 
@@ -60,6 +61,7 @@ public sealed class DamagedRecoveryTests : IDisposable
         var losses = (await RecoverAsync("n1")).Losses;
         Assert.Equal(["n1"], losses.Damaged);
         Assert.Empty(losses.DamagedRanges);
+        Assert.Empty(losses.Missing());
     }
 
     [Fact]

@@ -27,6 +27,7 @@ public sealed class ErasureTests : IAsyncDisposable
     private readonly NodeSet _nodes = new();
     private readonly LogLines _log = new();
     private string? _almostFull;
+    private long _free = 500 << 20;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -140,8 +141,16 @@ public sealed class ErasureTests : IAsyncDisposable
         await _nodes.StartAsync(Build);
         using var node = new OperatorClient(OperatedNodes.CallerOf(_nodes.Nodes["n2"]));
 
-        await Eventually.IsAsync("the compaction asks for a sync", async () =>
-            (await node.CompactAsync(_ => { }, Token)).SweepProblem?.Contains("'actors sync'", StringComparison.Ordinal) == true
+        await Eventually.IsAsync("the compaction names the disk, and asks for a sync", async () =>
+            (await node.CompactAsync(_ => { }, Token)).SweepProblem is { } problem
+            && problem.StartsWith("The disk of node 'n3'", StringComparison.Ordinal)
+            && problem.Contains("'actors sync'", StringComparison.Ordinal)
+        );
+
+        // Now the node stops voting too.
+        Volatile.Write(ref _free, 0);
+        await Eventually.IsAsync("the node's row names the disk", async () =>
+            (await node.CompactAsync(_ => { }, Token)).Nodes[2].Detail?.Contains("disk of node 'n3'", StringComparison.Ordinal) == true
         );
     }
 
@@ -183,7 +192,7 @@ public sealed class ErasureTests : IAsyncDisposable
             builder.Logging.AddProvider(_log);
             builder.UseOrleans(silo => silo.UseWriteOnce(o => _nodes.Fill(o, node)));
             if (node == _almostFull)
-                builder.Services.Configure<WriteOnceOptions>(o => o.DiskReserveBytes = long.MaxValue / 4);
+                builder.Services.AddSingleton<DiskSpace>(_ => (Used: 100L << 30, Volatile.Read(ref _free)));
             // Only the command sweeps.
             builder.Services.Configure<WriteOnceOptions>(o => o.SweepInterval = TimeSpan.FromDays(1));
             builder.Services.AddSingleton<RegisterStoreFactory>(name =>

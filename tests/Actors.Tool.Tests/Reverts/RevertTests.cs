@@ -257,6 +257,26 @@ public sealed class RevertTests : DataTests, IClassFixture<RealDataTests.Applica
         await HasAsync(undone);
     }
 
+    [Fact]
+    public async Task A_partial_undo_ends_with_what_is_missing_and_how_to_get_it()
+    {
+        await SetAsync("a=1");
+        var good = await BackUpAsync();
+        await SetAsync("a=2 new=2");
+        await ExpectAsync(0, $"{Revert(good)} --yes");
+        await SetAsync("new=3");
+        await SetAsync("new=");
+
+        await ExpectAsync(0, $"state undo {Undo} --yes");
+        Assert.Matches(@"left: 1 state, perhaps erased.*/new .*rename '.*redo'.*--bring-back\.$", Tool.Error);
+        File.Move($"{Undo}.redo", PathOf("first.redo"));
+        await ExpectAsync(0, $"state undo {Undo} --yes --json");
+        Assert.Matches(@"""missing"":\s*\[\s*""1 state, perhaps erased", Tool.Output);
+        await ExpectAsync(0, $"state undo {Undo} --yes --bring-back --json");
+        Assert.Matches(@"""missing"":\s*\[]", Tool.Output);
+        await HasAsync("a=2 new=2");
+    }
+
     private async Task RewriteAsync(Func<BackupHeader, BackupHeader> change)
     {
         var path = Directory.GetFiles(Backups).Single();
