@@ -74,6 +74,7 @@ internal static class ProblemNames
         ProviderReplaced = "provider-replaced",
         ProviderUnused = "provider-unused",
         OrleansChanged = "orleans-changed",
+        OrleansUntested = "orleans-untested",
         ClassMissing = "class-missing",
         DataStranded = "data-stranded",
         ProblemsUnknown = "problems-unknown";
@@ -92,6 +93,7 @@ internal static class ProblemNames
                 or ClassMissing
                 or BackupMissing
                 or BackupKept
+                or OrleansUntested
                 or Drill
                 or FeedUnmatched
                 or FeedTargetOutdated

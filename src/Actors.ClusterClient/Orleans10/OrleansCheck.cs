@@ -7,7 +7,8 @@ using Microsoft.Extensions.Logging;
 namespace Actors.ClusterClient.Orleans10;
 
 /// <summary>Checks at the start that Orleans has all that a silo or a client finds there by name. Otherwise a later version could end a
-/// protection in silence. If that guards data, the start is refused; the others become problems.</summary>
+/// protection in silence. If that guards data, the start is refused; the others become problems. No check finds a change of
+/// behaviour, so any untested version is a notice.</summary>
 internal sealed partial class OrleansCheck(IEnumerable<Reliance> reliances, ILogger<OrleansCheck> logger)
     : IConfigurationValidator,
         IProblemSource
@@ -18,6 +19,13 @@ internal sealed partial class OrleansCheck(IEnumerable<Reliance> reliances, ILog
     private const string Remedy = $"Use Orleans {Tested}, or upgrade the packages of Actors.";
 
     private readonly Lazy<List<(Reliance Reliance, string Detail)>> _broken = new(() => FindBroken(reliances));
+    private readonly Lazy<List<Finding>> _untested = new(() => FindUntested(reliances));
+
+    private IReadOnlyList<Finding> Findings =>
+        [
+            .. _broken.Value.Select(each => new Finding(ProblemNames.OrleansChanged, each.Reliance.Part, each.Detail, Remedy)),
+            .. _untested.Value,
+        ];
 
     /// <summary>Adds the check once, and what it looks for.</summary>
     public static void Add(IServiceCollection services, IEnumerable<Reliance> reliances)
@@ -36,35 +44,46 @@ internal sealed partial class OrleansCheck(IEnumerable<Reliance> reliances, ILog
     {
         if (_broken.Value.Exists(each => each.Reliance.GuardsData))
             throw new OrleansConfigurationException($"{string.Join(' ', _broken.Value.Select(each => each.Detail))} {Remedy}");
-        foreach (var (_, detail) in _broken.Value)
-            LogBroken(detail, Remedy);
+        foreach (var finding in Findings)
+            LogFinding(finding.Detail, finding.Remedy);
     }
 
-    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<Finding>>([
-            .. _broken.Value.Select(each => new Finding(ProblemNames.OrleansChanged, each.Reliance.Part, each.Detail, Remedy)),
-        ]);
+    public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) => Task.FromResult(Findings);
+
+    private static List<(Reliance, string)> FindBroken(IEnumerable<Reliance> reliances) =>
+        [
+            .. from each in Loaded(reliances)
+            let reliance = each.Reliance
+            let missing = reliance.MissingIn(each.Assembly).ToList()
+            where missing.Count > 0
+            select (reliance, $"{reliance.Assembly} {VersionOf(each.Assembly)} lacks {string.Join(", ", missing)}, so {reliance.Harm}."),
+        ];
+
+    /// <summary>The previews of a release have its version, and a suffix.</summary>
+    private static List<Finding> FindUntested(IEnumerable<Reliance> reliances) =>
+        [
+            .. from version in Loaded(reliances).Select(each => VersionOf(each.Assembly)?.Split('-')[0]).Distinct()
+            where version is not (null or Tested)
+            select new Finding(
+                ProblemNames.OrleansUntested,
+                $"Orleans {version}",
+                $"This release of Actors is not tested with Orleans {version}. Even a patch of Orleans can change what Actors relies on.",
+                $"{Remedy} Otherwise, test the application and a rolling update with this version."
+            ),
+        ];
 
     /// <summary>Orleans has loaded all its packages that the application has. The others need no protection.</summary>
-    private static List<(Reliance, string)> FindBroken(IEnumerable<Reliance> reliances)
+    private static IEnumerable<(Reliance Reliance, Assembly Assembly)> Loaded(IEnumerable<Reliance> reliances)
     {
         var loaded = AppDomain.CurrentDomain.GetAssemblies().ToLookup(assembly => assembly.GetName().Name);
-        return
-        [
-            .. from reliance in reliances.Distinct()
-            from assembly in loaded[reliance.Assembly].Take(1)
-            let missing = reliance.MissingIn(assembly).ToList()
-            where missing.Count > 0
-            let version = assembly
-                .GetCustomAttribute<AssemblyInformationalVersionAttribute>()
-                ?.InformationalVersion.Split('+', ' ')[0]
-                .TrimEnd('.')
-            select (reliance, $"{reliance.Assembly} {version} lacks {string.Join(", ", missing)}, so {reliance.Harm}."),
-        ];
+        return from reliance in reliances.Distinct() from assembly in loaded[reliance.Assembly].Take(1) select (reliance, assembly);
     }
 
+    private static string? VersionOf(Assembly assembly) =>
+        assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+', ' ')[0].TrimEnd('.');
+
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem} {Remedy}")]
-    private partial void LogBroken(string problem, string remedy);
+    private partial void LogFinding(string problem, string remedy);
 }
 
 /// <summary>What a part of Actors finds in Orleans by name.</summary>
@@ -89,7 +108,10 @@ internal sealed record Reliance(string Part, bool GuardsData, string Harm, strin
 
     private static bool Has(Type type, string member) =>
         type.GetMember(member.Split('(', '=')[0], All)
-            .Any(info => info.Name == member || Describe(info).StartsWith(member, StringComparison.Ordinal));
+            .Any(info =>
+                info.Name == member
+                || (info is MethodBase ? Describe(info).StartsWith(member, StringComparison.Ordinal) : Describe(info) == member)
+            );
 
     private static string Describe(MemberInfo member) =>
         member switch

@@ -77,6 +77,14 @@ internal static class Reliances
             "Orleans.DurableJobs",
             "Orleans.DurableJobs.IDurableJobReceiverExtension HandleDurableJobAsync(IJobRunContext,CancellationToken)"
         ),
+        new(
+            "ShardOwners",
+            GuardsData: false,
+            "durable jobs in the journals of Actors.Journaling may wait until their silo ends, or permanently after a restore",
+            "Orleans.DurableJobs",
+            "Orleans.DurableJobs.JournaledJobShardManager OwnerProperty=DurableJobsOwner "
+                + "MembershipVersionProperty=DurableJobsMembershipVersion"
+        ),
     ];
 
     public static Reliance[] OfLease { get; } =

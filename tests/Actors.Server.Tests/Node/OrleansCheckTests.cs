@@ -12,11 +12,26 @@ public sealed class OrleansCheckTests
     private static readonly Reliance[] All = [.. typeof(Reliances).GetProperties().SelectMany(list => (Reliance[])list.GetValue(null)!)];
 
     [Fact]
-    public void The_Orleans_that_is_named_has_all_of_it()
+    public async Task The_Orleans_that_is_named_has_all_of_it()
     {
         Assert.Empty(All.SelectMany(reliance => reliance.MissingIn(Assembly.Load(reliance.Assembly))));
         var version = typeof(Silo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
         Assert.StartsWith(OrleansCheck.Tested, version, StringComparison.Ordinal);
+        var check = new OrleansCheck(All, new LogLines().CreateLogger<OrleansCheck>());
+        Assert.Empty(await check.FindProblemsAsync(TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task An_untested_version_starts_with_one_notice()
+    {
+        var (log, other) = (new LogLines(), Needs("System.Linq.Enumerable", guardsData: true) with { Assembly = "System.Linq" });
+        var check = new OrleansCheck([other, other with { Part = "Second" }], log.CreateLogger<OrleansCheck>());
+
+        check.ValidateConfiguration();
+
+        var notice = Assert.Single(await check.FindProblemsAsync(TestContext.Current.CancellationToken));
+        Assert.Equal(("orleans-untested", true), (notice.Kind, ProblemNames.IsNotice(notice.Kind)));
+        Assert.Contains($"not tested with Orleans {Environment.Version}", Assert.Single(log.All).Text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -24,6 +39,7 @@ public sealed class OrleansCheckTests
     [InlineData("Orleans.Runtime.Silo SiloAddress Silo", "Orleans.Runtime.Silo.Silo")]
     [InlineData("Orleans.Runtime.Silo StopAsync(CancellationToken) StopAsync(Guid", "Orleans.Runtime.Silo.StopAsync(Guid")]
     [InlineData("Orleans.Runtime.Silo PrimarySiloName=Primary PrimarySiloName=First", "Orleans.Runtime.Silo.PrimarySiloName=First")]
+    [InlineData("Orleans.Runtime.Silo PrimarySiloName=Prim", "Orleans.Runtime.Silo.PrimarySiloName=Prim")]
     public void A_type_a_member_a_parameter_or_a_value_that_has_changed_is_found(string need, string missing) =>
         Assert.Equal([missing], Needs(need, guardsData: false).MissingIn(typeof(Silo).Assembly));
 
