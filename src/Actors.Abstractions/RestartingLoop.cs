@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Actors.Runtime;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Infrastructure;
@@ -16,6 +17,7 @@ internal static partial class RestartingLoop
     /// <param name="keepsScheduler">Whether the loop must run on the caller's scheduler, such as that of a stream's agent.</param>
     public static async Task RunAsync(Func<Task> loop, Action<Exception> onFailure, CancellationToken stopping, bool keepsScheduler = false)
     {
+        await Detached.FromCaller();
         var (pause, failure) = (TimeSpan.Zero, default(Exception));
         while (!stopping.IsCancellationRequested)
         {

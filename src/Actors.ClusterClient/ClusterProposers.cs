@@ -141,6 +141,7 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
 
     private async Task<ClusterProposer?> BeginAsync()
     {
+        await Detached.FromCaller();
         var (started, attempts) = (time.GetTimestamp(), 0);
         var route = _first.Any();
         string? refusal = null;

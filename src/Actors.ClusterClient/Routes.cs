@@ -2,6 +2,7 @@ using Actors.ClusterClient.Direct;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Proposing;
+using Actors.Runtime;
 
 namespace Actors.ClusterClient;
 
@@ -180,6 +181,7 @@ internal sealed class Routes : IDisposable
 
     private async Task SearchAsync()
     {
+        await Detached.FromCaller();
         var missing = Enumerable.Range(0, _own.Length).Where(IsMissing).ToList();
         var known = missing.Select(node => _own[node]).OfType<Route>().Select(route => route.Endpoint);
         var fresh = Enumerable.Range(0, 2 * missing.Count).Select(_ => _routes(_tried++ % Max));

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Actors.Protocol.Log;
+using Actors.Runtime;
 
 namespace Actors.Log;
 
@@ -30,6 +31,7 @@ internal sealed class AppendGathering(Action lookAgain)
 
     private async Task LookAgainAsync(TimeSpan wait)
     {
+        await Detached.FromCaller();
         try
         {
             await Task.Delay((int)Math.Ceiling(wait.TotalMilliseconds)).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);

@@ -1,3 +1,5 @@
+using Actors.Runtime;
+
 namespace Actors.Log;
 
 /// <summary>Starts a service when it is first needed, and again when it has become unusable. One runs at a time.</summary>
@@ -17,6 +19,7 @@ internal sealed class LazyRunner<T>(Func<CancellationToken, Task<T>> start) : IA
     {
         if (_value is { } running && isOfUse(running))
             return running;
+        await Detached.FromCaller();
         await _starting.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {

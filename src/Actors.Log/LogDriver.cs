@@ -1,6 +1,7 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
+using Actors.Runtime;
 
 namespace Actors.Log;
 
@@ -255,6 +256,7 @@ internal sealed class LogDriver : IAsyncDisposable
     /// <summary>Forwards entries to the node that currently appends. If that fails, they wait again.</summary>
     private async Task ForwardAsync(string node, SlotBatch batch)
     {
+        await Detached.FromCaller();
         try
         {
             if (await _peer.AppendAsync(node, Next, batch, _stopping.Token).ConfigureAwait(false) is { } decided)
@@ -424,6 +426,8 @@ internal sealed class LogDriver : IAsyncDisposable
             key = _proposed.Add(wanted, own);
         // The node that was asked may be gone. Proposing again finds out what became of the proposal.
         var outcome = await RegisterRetry.UntilKnownAsync(AskAsync, _time, _stopping.Token, static _ => true).ConfigureAwait(false);
+        // This decision sends the next batch, which belongs to other callers.
+        await Detached.FromCaller();
         var winner = outcome.Proposal!;
         // The winner need not leave slots to other nodes, because they forward their entries to it.
         if (!_peer.IsOthers(winner.Id))

@@ -63,7 +63,7 @@ internal sealed class AcceptorLoop : IDisposable
         (_node, _refusesBecause) = (node, engine.NotVotingReason);
         _readers = new StoreReaders(engine.ColdReads.Load, node);
         _thread = new Thread(Run) { IsBackground = true, Name = $"acceptor {node}" };
-        _thread.Start();
+        _thread.UnsafeStart();
     }
 
     /// <summary>Why the node does not vote, null if it does.</summary>

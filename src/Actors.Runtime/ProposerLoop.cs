@@ -60,7 +60,7 @@ internal sealed class ProposerLoop : IDisposable
         (_node, _newEngine, _send, _messageTimeout, _time) = (node, newEngine, send, messageTimeout, time);
         (_onSuspicion, _onRestarted, _metrics) = (onSuspicion, onRestarted, metrics);
         _started = time.GetTimestamp();
-        _timer = time.CreateTimer(_ => OnTimer(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _timer = Detached.Timer(time, OnTimer, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <inheritdoc cref="ProposerEngine.Propose"/>
@@ -279,6 +279,7 @@ internal sealed class ProposerLoop : IDisposable
 
     private async Task DeliverAsync(ProposerEngine sender, Batch batch)
     {
+        await Detached.FromCaller();
         AcceptorAnswer? answer = null;
         try
         {

@@ -55,6 +55,7 @@ internal sealed class SuspicionLog(string node, Func<string, Task<bool>> votes, 
 
     private async Task WatchAsync(string other, Skipped skipped)
     {
+        await Detached.FromCaller();
         var start = StartTime - time.GetElapsedTime(_began);
         var pause = start > Patience ? start : Patience;
         while (true)

@@ -9,16 +9,20 @@ internal sealed class ThreadPoolWatch : IThreadPoolWorkItem
 
     private static readonly ThreadPoolWatch Shared = new();
 
-    private readonly Timer _timer;
+    private readonly ITimer _timer;
     private long _ranAt = Environment.TickCount64,
         _stalledAt = long.MinValue / 2;
 
     private ThreadPoolWatch()
     {
         // Timers overtake the pool's queue, so each tick joins its end.
-        using (ExecutionContext.SuppressFlow())
-            _timer = new(_ => ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false));
-        _timer.Change(IntervalMs, Timeout.Infinite);
+        _timer = Detached.Timer(
+            TimeProvider.System,
+            () => ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false),
+            Timeout.InfiniteTimeSpan,
+            Timeout.InfiniteTimeSpan
+        );
+        _timer.Change(TimeSpan.FromMilliseconds(IntervalMs), Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Whether work has waited for over half a second in that time. The first call begins to watch.</summary>
@@ -34,6 +38,6 @@ internal sealed class ThreadPoolWatch : IThreadPoolWorkItem
         if (now - _ranAt > StallMs)
             Volatile.Write(ref _stalledAt, now);
         Volatile.Write(ref _ranAt, now);
-        _timer.Change(IntervalMs, Timeout.Infinite);
+        _timer.Change(TimeSpan.FromMilliseconds(IntervalMs), Timeout.InfiniteTimeSpan);
     }
 }

@@ -1,4 +1,5 @@
 using Actors.Protocol.Register;
+using Actors.Runtime;
 
 namespace Actors.Infrastructure;
 
@@ -73,6 +74,7 @@ internal sealed class ClusterRoom(Func<Task<IReadOnlyList<NodeView>>> inspect, T
 
     private async Task<string?> AskAsync()
     {
+        await Detached.FromCaller();
         try
         {
             var nodes = await inspect().ConfigureAwait(false);

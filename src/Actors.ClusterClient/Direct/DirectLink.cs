@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Tls;
+using Actors.Runtime;
 
 namespace Actors.ClusterClient.Direct;
 
@@ -54,6 +55,7 @@ internal sealed class DirectLink(NodeAddress address, Greeting greeting, Cluster
 
     private async Task OpenAsync()
     {
+        await Detached.FromCaller();
         DirectConnection? opened = null;
         try
         {

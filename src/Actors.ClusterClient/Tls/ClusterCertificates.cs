@@ -52,7 +52,7 @@ internal sealed partial class ClusterCertificates : IDisposable
         (_files, _time, _import) = (new CertificateFiles(options, cluster), time, import ?? ShownCertificate.Import);
         _shown = _files.Show(_import);
         WarnOfEnds();
-        _timer = time.CreateTimer(_ => ReadAgain(), null, Interval, Timeout.InfiniteTimeSpan);
+        _timer = Detached.Timer(time, ReadAgain, Interval, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>The certificate of this process.</summary>

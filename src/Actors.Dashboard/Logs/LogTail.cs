@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Log;
+using Actors.Runtime;
 
 namespace Actors.Dashboard.Logs;
 
@@ -37,6 +38,7 @@ public sealed class LogTail<T>(int keptMax, TimeProvider time, Action changed)
         CancellationToken cancellationToken
     )
     {
+        await Detached.FromCaller();
         while (!cancellationToken.IsCancellationRequested)
         {
             try

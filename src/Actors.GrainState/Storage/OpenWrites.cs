@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Actors.GrainState.Versions;
+using Actors.Runtime;
 
 namespace Actors.GrainState.Storage;
 
@@ -61,6 +62,7 @@ internal sealed class OpenWrites
 
     private async Task ForgetAsync(string log, Task deactivated)
     {
+        await Detached.FromCaller();
         await deactivated.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _slots.TryRemove(log, out _);
     }

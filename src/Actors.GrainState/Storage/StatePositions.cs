@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Actors.GrainState.Versions;
+using Actors.Runtime;
 
 namespace Actors.GrainState.Storage;
 
@@ -42,6 +43,7 @@ internal sealed class StatePositions
 
     private async Task ForgetAsync(object grainState, Task deactivated)
     {
+        await Detached.FromCaller();
         await deactivated.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _ofActivations.TryRemove(grainState, out _);
     }

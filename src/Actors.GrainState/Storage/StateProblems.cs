@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
+using Actors.Runtime;
 
 namespace Actors.GrainState.Storage;
 
@@ -78,6 +79,7 @@ internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSour
 
     private async Task DropOverwrittenAsync()
     {
+        await Detached.FromCaller();
         var entries = _entries.ToArray();
         Random.Shared.Shuffle(entries);
         await Task.WhenAll(entries.Take(LooksMax).Select(DropAsync)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

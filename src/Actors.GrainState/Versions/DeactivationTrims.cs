@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Runtime;
 
 namespace Actors.GrainState.Versions;
 
@@ -29,6 +30,7 @@ internal sealed class DeactivationTrims
 
     private async Task RunAsync(Task deactivated)
     {
+        await Detached.FromCaller();
         await deactivated.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var log in _logs.Values)
             await log.TrimRestAsync().ConfigureAwait(false);

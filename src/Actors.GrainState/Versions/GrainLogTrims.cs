@@ -1,5 +1,6 @@
 using Actors.Log;
 using Actors.Protocol.Register;
+using Actors.Runtime;
 
 namespace Actors.GrainState.Versions;
 
@@ -133,6 +134,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     /// <summary>Waits until the writes pause. Until then they trim by themselves, which takes a guest no read.</summary>
     private async Task TrimLaterAsync()
     {
+        await Detached.FromCaller();
         for (TimeSpan? wait = Interval; wait is not null; wait = WaitForPause())
             await Task.Delay(wait.Value, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         await TrimRestAsync().ConfigureAwait(false);

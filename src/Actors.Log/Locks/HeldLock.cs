@@ -1,4 +1,5 @@
 using Actors.Log.Locks.Leases;
+using Actors.Runtime;
 
 namespace Actors.Log.Locks;
 
@@ -17,10 +18,10 @@ public sealed class HeldLock : IAsyncDisposable
     internal HeldLock(LockLeases locks, TimeProvider time, string name, long token, TimeSpan lease, long askedAt)
     {
         (_locks, _time, Name, Token, Lease) = (locks, time, name, token, lease);
-        _end = time.CreateTimer(_ => End(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _end = Detached.Timer(time, End, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         Rely(askedAt);
         // In a restored cluster all locks are free at once.
-        _ended = locks.Ended.Register(Lose);
+        _ended = locks.Ended.UnsafeRegister(_ => Lose(), null);
         _keeping = locks.Keeper.KeepAsync(this, askedAt);
     }
 

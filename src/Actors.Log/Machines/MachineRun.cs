@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.IO.Pipelines;
 using System.Text.Json;
 using Actors.Protocol.Log;
+using Actors.Runtime;
 
 namespace Actors.Log.Machines;
 
@@ -303,6 +304,7 @@ internal sealed class MachineRun<TState, TResult> : IAsyncDisposable
 
     private async Task SnapshotAsync(long next, SnapshotBody<TState, TResult> body, CancellationToken cancellationToken)
     {
+        await Detached.FromCaller();
         try
         {
             if (!await IsWantedAsync().ConfigureAwait(false))

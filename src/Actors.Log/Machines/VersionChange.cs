@@ -1,4 +1,5 @@
 using Actors.Protocol.Log;
+using Actors.Runtime;
 
 namespace Actors.Log.Machines;
 
@@ -23,6 +24,7 @@ internal sealed class VersionChange(LogDriver driver, Func<MachineVersion> prese
     /// <summary>Brings the version that this process knows, however long it takes. Ends when the machine follows it.</summary>
     public async Task BringAsync()
     {
+        await Detached.FromCaller();
         while (present().Present < host.Version)
             try
             {

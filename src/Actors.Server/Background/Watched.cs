@@ -1,3 +1,5 @@
+using Actors.Runtime;
+
 namespace Actors.Server.Background;
 
 /// <summary>Keeps open what visitors look at, each thing once, until no visitor has looked at it for a while. So a page that asks every
@@ -26,7 +28,7 @@ internal sealed class Watched<T>(Func<string, T> open, TimeProvider time)
                 if (_open.Count == Max)
                     Close(_open.MinBy(each => each.Value.LookedAt).Key);
                 found.Value = open(name);
-                _timer ??= time.CreateTimer(_ => CloseAfter(Patience), null, Patience, Patience);
+                _timer ??= Detached.Timer(time, () => CloseAfter(Patience), Patience, Patience);
             }
             _open[name] = (found.Value, time.GetTimestamp());
             return found.Value;

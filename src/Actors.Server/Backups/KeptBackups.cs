@@ -1,3 +1,5 @@
+using Actors.Runtime;
+
 namespace Actors.Server.Backups;
 
 /// <summary>What a node keeps of the backups that are being read. A backup supersedes the earlier ones of its <i>lane</i>, and no others:
@@ -20,7 +22,7 @@ internal sealed class KeptBackups<T>(TimeProvider time)
         lock (_lock)
         {
             Remove(id);
-            _kept[id] = (value, lane, time.CreateTimer(_ => Remove(id), null, HeldFor, Timeout.InfiniteTimeSpan));
+            _kept[id] = (value, lane, Detached.Timer(time, () => Remove(id), HeldFor, Timeout.InfiniteTimeSpan));
         }
     }
 

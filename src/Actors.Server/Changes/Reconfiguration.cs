@@ -82,6 +82,7 @@ internal sealed partial class Reconfiguration(string node, PeerClient peers, Sto
 
     private async Task LookAsync()
     {
+        await Detached.FromCaller();
         if (Interlocked.Exchange(ref _isLooking, 1) != 0)
             return;
         try

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Operations;
+using Actors.Runtime;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 
@@ -36,6 +37,7 @@ internal sealed class CompactionJobs(RegisterHost node, Compactor compactor)
 
     private async Task<NodeCompaction> RunAsync()
     {
+        await Detached.FromCaller();
         var before = compactor.SizeBytes;
         var problem = await compactor.CompactAsync();
         return new(node.Name, problem is null ? CompactionState.Done : CompactionState.Failed, problem, before, compactor.SizeBytes);

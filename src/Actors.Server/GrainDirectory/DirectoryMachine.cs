@@ -4,6 +4,7 @@ using Actors.Log.Machines;
 using Actors.Protocol.Activations;
 using Actors.Protocol.Log;
 using Actors.Protocol.Node.Identity;
+using Actors.Runtime;
 using Actors.Server.Node;
 using Microsoft.Extensions.Logging;
 
@@ -91,6 +92,7 @@ internal sealed class DirectoryMachine : IAsyncDisposable
 
     private async Task<IReadOnlyList<DirectoryEntry?>> SendAsync(Batch batch, Task previous)
     {
+        await Detached.FromCaller();
         await previous.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         lock (_lock)
         {

@@ -56,7 +56,7 @@ internal sealed class PauseWatch(SiloLeaseKeeper lease, LeaseGate gate, IOptions
         {
             IsBackground = true,
             Name = nameof(PauseWatch),
-        }.Start();
+        }.UnsafeStart();
         return Task.CompletedTask;
     }
 

@@ -1,5 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Activations;
+using Actors.Runtime;
 using Actors.Server.Membership;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -81,6 +82,7 @@ internal sealed partial class SiloLeaseKeeper(
 
     private async Task AskTableAsync()
     {
+        await Detached.FromCaller();
         var askedAt = MachineClocks.Read(time);
         // A later answer is of no use.
         using var deadline = new CancellationTokenSource(options.Value.Length, time);

@@ -1,5 +1,6 @@
 using Actors.Log.Machines;
 using Actors.Protocol.Activations;
+using Actors.Runtime;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -123,7 +124,7 @@ internal sealed class WriteOnceGrainDirectory : IGrainDirectory, IAsyncDisposabl
                 _dead.Learn(silo, Now);
         foreach (var silo in silos)
         foreach (var machine in _machines)
-            _ = Task.Run(() => EndAsync(machine.Value, silo), _stopping.Token);
+            Detached.Run(() => EndAsync(machine.Value, silo));
         return Task.CompletedTask;
     }
 

@@ -1,4 +1,5 @@
 using Actors.Log.KeyValues;
+using Actors.Runtime;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
@@ -57,6 +58,7 @@ internal sealed class ApplicationMap(IServiceProvider services, [OwnClock] TimeP
 
     private async Task CloseLaterAsync()
     {
+        await Detached.FromCaller();
         await Task.Delay(KeptFor, time);
         KeyValueMap? unused;
         lock (_lock)

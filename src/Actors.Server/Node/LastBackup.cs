@@ -3,6 +3,7 @@ using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
+using Actors.Runtime;
 using Actors.Server.Calls;
 using Actors.Server.Clustering;
 using Actors.Server.Transport;
@@ -83,6 +84,7 @@ internal sealed class LastBackup(MembershipSettings settings, KnownCluster clust
     /// <returns>How many nodes have stored it in time.</returns>
     private async Task<int> SpreadAsync(BackupRecord record)
     {
+        await Detached.FromCaller();
         var body = JsonSerializer.SerializeToUtf8Bytes(record, WireJson.Default.BackupRecord);
         var told = await Task.WhenAll(
             cluster.Nodes.Select(node =>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Actors.ClusterClient.Direct;
+using Actors.Runtime;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Membership;
@@ -71,6 +72,7 @@ internal sealed class OwnAddress(
 
     private async Task<IPAddress> ResolveAsync()
     {
+        await Detached.FromCaller();
         var host = NodeAddress.Parse(options.Nodes[node]).Host;
         if (IPAddress.TryParse(host, out var address))
             return address;

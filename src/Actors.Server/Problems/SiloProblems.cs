@@ -90,6 +90,7 @@ internal sealed partial class SiloProblems
 
     private async Task<IReadOnlyList<Finding>> CallAsync(IProblemSource source)
     {
+        await Detached.FromCaller();
         using var late = new CancellationTokenSource(_patience, _time);
         return await source.FindProblemsAsync(late.Token);
     }

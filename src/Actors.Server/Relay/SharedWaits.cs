@@ -97,6 +97,7 @@ internal sealed class SharedWaits(RelaySource node, Lock sessions, Action<Subscr
     /// <summary>Tells of a decided slot behind the one that sessions wait for. Their followers then fill the gap.</summary>
     private async Task CheckGapAsync(Wait wait)
     {
+        await Detached.FromCaller();
         if (
             wait.Over.IsCancellationRequested
             || !SlotKey.TryParse(wait.Key, out var slot)

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Runtime;
 using Actors.Server.Declarations;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
@@ -33,7 +34,7 @@ internal sealed class ReminderShare : IDisposable
     public ReminderShare(IServiceProvider services, KnownSilos silos, ILocalSiloDetails own, [OwnClock] TimeProvider time)
     {
         (_services, _silos, _own, _time) = (services, silos, own.SiloAddress, time);
-        _timer = time.CreateTimer(_ => LookAtWritten(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _timer = Detached.Timer(time, LookAtWritten, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         _ready = new(() =>
         {
             silos.Follow(view => Change(view, lacking: null));

@@ -2,6 +2,7 @@ using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Repairing;
 using Actors.Protocol.Register;
+using Actors.Runtime;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
 
@@ -86,6 +87,7 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
 
     private async Task<bool> RunScanAsync(CancellationToken cancellationToken)
     {
+        await Detached.FromCaller();
         var (round, absent) = await calls.OpenAsync(store, cancellationToken);
         if (round is null || !round.Layout.Covers(round.Layout.Nodes.Except(absent.Keys)))
             return false;

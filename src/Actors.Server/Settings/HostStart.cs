@@ -1,3 +1,4 @@
+using Actors.Runtime;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -41,7 +42,7 @@ internal sealed partial class HostStart(
         if (_isOver)
             return;
         start.Succeed();
-        _probation = time.CreateTimer(_ => End(), null, Probation, Timeout.InfiniteTimeSpan);
+        _probation = Detached.Timer(time, End, Probation, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>An exception that ends the process comes after this.</summary>

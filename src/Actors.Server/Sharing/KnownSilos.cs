@@ -1,5 +1,6 @@
 using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
+using Actors.Runtime;
 using Actors.Server.Declarations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -52,8 +53,7 @@ internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] T
         get
         {
             if (Interlocked.Exchange(ref _hasBegun, 1) == 0)
-                using (ExecutionContext.SuppressFlow())
-                    Begin(FollowMembersAsync);
+                Begin(FollowMembersAsync);
             return _view;
         }
     }
@@ -80,7 +80,7 @@ internal sealed partial class KnownSilos(IServiceProvider services, [OwnClock] T
     }
 
     private void Begin(Func<Task> loop) =>
-        _ = Task.Run(() => RestartingLoop.RunAsync(loop, logger.RestartsOf("the list of silos"), _stopping.Token));
+        Detached.Run(() => RestartingLoop.RunAsync(loop, logger.RestartsOf("the list of silos"), _stopping.Token));
 
     private async Task FollowMembersAsync()
     {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Actors.Operations;
+using Actors.Runtime;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -50,6 +51,7 @@ internal sealed partial class DrillGate(IServiceProvider services) : IDisposable
     /// <summary>A failed read is repeated. Only lasting failures are logged, because a cluster starts without a quorum.</summary>
     private async Task WatchAsync()
     {
+        await Detached.FromCaller();
         var quietSince = Stopwatch.GetTimestamp();
         while (true)
         {

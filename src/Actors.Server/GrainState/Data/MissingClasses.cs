@@ -3,6 +3,7 @@ using System.Runtime.ExceptionServices;
 using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
+using Actors.Runtime;
 using Actors.Server.Background;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
@@ -112,6 +113,7 @@ internal sealed class MissingClasses(
 
     private async Task CountAsync(HashSet<string> classes)
     {
+        await Detached.FromCaller();
         var (began, count) = (time.GetTimestamp(), new Count(classes, _last.Types, 0, TimeSpan.Zero));
         try
         {

@@ -1,6 +1,7 @@
 using Actors.Operations;
 using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
+using Actors.Runtime;
 using Actors.Server.Node;
 
 namespace Actors.Server.Data;
@@ -77,6 +78,7 @@ internal sealed class UsageCounter(SiloRegisters silo, [OwnClock] TimeProvider t
 
     private async Task CountAsync(UsageCount count)
     {
+        await Detached.FromCaller();
         var (at, started) = (time.GetUtcNow(), time.GetTimestamp());
         Ended ended;
         try

@@ -64,6 +64,7 @@ internal sealed partial class NodeProof(
 
     private async Task ProveAsync(CancellationToken cancellationToken)
     {
+        await Detached.FromCaller();
         try
         {
             await CheckStoresAsync(cancellationToken);

@@ -76,6 +76,7 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
     /// <summary>A move that has failed halfway cannot be repeated in memory. The next start finishes it from the stores.</summary>
     private async Task MoveAsync(Reconfiguration configurations, NodeProof proof)
     {
+        await Detached.FromCaller();
         try
         {
             await configurations.FollowAsync(proof.BeginAgainAsync, proof.RefuseAsync, Stopping.Token);
