@@ -98,6 +98,8 @@ internal sealed class StoredApplication : IAsyncDisposable
                 silo.AddWriteOnceGrainStorage(StoredThing.Expiring, options => options.ExpireAfter = TimeSpan.FromDays(36_500));
             if (release.Has("0.6"))
                 StoredFeed.Configure(silo);
+            if (release.Has("0.7"))
+                StoredDocument.Configure(silo);
         });
     }
 

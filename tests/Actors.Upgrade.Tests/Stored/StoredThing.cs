@@ -158,6 +158,7 @@ internal sealed record StoredThing(
         StoredSchedule.Thing,
         StoredItems.Thing,
         StoredFeed.Thing,
+        StoredDocument.Thing,
     ];
 
     /// <summary>The first release that can store it.</summary>
