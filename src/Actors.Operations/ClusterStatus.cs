@@ -116,13 +116,15 @@ public sealed record ClusterStatus
     /// <summary>Whether an operator lets the next format begin without waiting for <see cref="EarlierClients"/>.</summary>
     public bool DespiteClients { get; init; }
 
-    /// <summary>Whether the cluster was set up with the release that it runs, so that there is none to go back to.</summary>
+    /// <summary>Whether the cluster was set up with the release that it runs, so that there is none to go back to. False if the
+    /// previous release has the same format, because a cluster records only its first format.</summary>
     public bool BeganWithThisRelease { get; init; }
 
     /// <summary>Whether nodes can go back to the release before this one: it reads the format that they work in.</summary>
     public bool CanGoBack => Format <= FormatRange.LastRelease.Format;
 
-    /// <summary>For people: <see cref="CanGoBack"/>. Empty if the cluster never ran an earlier release, or is not upgraded yet.</summary>
+    /// <summary>For people: <see cref="CanGoBack"/>. Empty if the cluster never ran an earlier release, or if no node reads a later format
+    /// than the previous release.</summary>
     [JsonIgnore]
     public string WayBack =>
         BeganWithThisRelease || LatestFormat <= FormatRange.LastRelease.Format

@@ -52,7 +52,7 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
                     },
                 ],
                 Epoch = 7,
-                Format = 15,
+                Format = 16,
                 Decides = true,
                 Survives = new() { Zones = ["zone-n3"] },
                 Nodes =

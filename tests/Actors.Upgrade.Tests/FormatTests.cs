@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>The latest format, beside real processes of the last release.</summary>
+/// <summary>The latest format, beside real processes of the last release that cannot read it.</summary>
 public sealed class FormatTests
 {
     private const string Guest = UpgradeCluster.Guest,
@@ -18,7 +18,7 @@ public sealed class FormatTests
     private static readonly int Latest = FormatRange.Present.Max;
 
     private static readonly string Refusal =
-        $"The cluster works in format {Latest}, and this version reads formats 3 to {FormatRange.LastRelease.Format}. "
+        $"The cluster works in format {Latest}, and this version reads formats 3 to {FormatRange.Third}. "
         + "Install a later version here.";
 
     private static readonly LockCounts AllHeld = new(Waiting: 0, Held: 3, Lost: 0, Refused: 0);
@@ -28,7 +28,7 @@ public sealed class FormatTests
     {
         using TempDirectory program = new(),
             data = new();
-        var (release, backup) = (Build.Unpack(Release.Last, program.Path), Path.Combine(data.Path, "backup"));
+        var (release, backup) = (Build.Unpack(Release.BeforeLatestFormat, program.Path), Path.Combine(data.Path, "backup"));
         Heard lost;
         await using (var nodes = await UpgradeCluster.StartAsync(release))
         {
@@ -56,9 +56,7 @@ public sealed class FormatTests
 
             await nodes.AskAsync("n3", HttpMethod.Post, "/format/begin?despiteClients=true");
 
-            await Eventually.IsAsync("the way back is closed", async () =>
-                await StatusAsync(nodes) is { CanGoBack: false } status && status.Format == Latest
-            );
+            await Eventually.IsAsync("the new format begins", async () => (await StatusAsync(nodes)).Format == Latest);
             Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/other"));
             await load.EndAsync();
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
@@ -99,7 +97,7 @@ public sealed class FormatTests
 
     private static Task WaitsForAsync(UpgradeCluster nodes, bool isHeld, params string[] names) =>
         Eventually.IsAsync($"the format waits for {string.Join(", ", names)}", async () =>
-            await StatusAsync(nodes) is { CanGoBack: true, BeganWithThisRelease: false, Next: { } next } status
+            await StatusAsync(nodes) is { Format: FormatRange.Third, BeganWithThisRelease: false, Next: { } next } status
             && status.FormatHeld == isHeld
             && next.Contains($" waits for {string.Join(", ", names)}.", StringComparison.Ordinal)
         );

@@ -25,7 +25,7 @@ public sealed class ServersTests
         await nodes.ChangeAsync(Server, UpgradeCluster.Names);
 
         await nodes.AskAsync(Guest, HttpMethod.Get, OfGrains);
-        await StatusIsAsync(nodes, status => status is { CanGoBack: true, EarlierGuests: [Guest] });
+        await StatusIsAsync(nodes, status => status is { CanGoBack: true, Guests: [Guest], Next: null });
         await nodes.ChangeAsync(Build.Present, Guest);
         await StatusIsAsync(nodes, status =>
             status.Format == FormatRange.Present.Max
@@ -34,12 +34,23 @@ public sealed class ServersTests
         await nodes.AskAsync(Guest, HttpMethod.Get, "/stored");
     }
 
-    /// <summary>The servers of 0.6 run no background work.</summary>
     [Fact(Explicit = true)]
-    public async Task A_later_guest_keeps_its_states_on_servers_of_the_release_whose_upgrade_works_off_their_backlog()
+    public async Task A_later_guest_has_everything_on_servers_of_the_release()
     {
         using var program = new TempDirectory();
         await using var nodes = await UpgradeCluster.StartAsync(Build.Unpack(Release.Last, program.Path) with { IsServer = true });
+        await nodes.StartAsync(Guest, Build.Present);
+
+        await nodes.AskAsync(Guest, HttpMethod.Put, "/stored");
+        await nodes.AskAsync(Guest, HttpMethod.Get, "/stored");
+    }
+
+    /// <summary>The servers of 0.6 run no background work.</summary>
+    [Fact(Explicit = true)]
+    public async Task A_later_guest_keeps_its_states_on_servers_of_0_6_whose_upgrade_works_off_their_backlog()
+    {
+        using var program = new TempDirectory();
+        await using var nodes = await UpgradeCluster.StartAsync(Build.Unpack(new Release("0.6"), program.Path) with { IsServer = true });
         await nodes.StartAsync(Guest, Build.Present);
 
         await nodes.AskAsync(Guest, HttpMethod.Put, OfGrains);

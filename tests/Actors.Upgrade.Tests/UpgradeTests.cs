@@ -11,7 +11,7 @@ namespace Actors.Upgrade.Tests;
 /// <summary>Real processes of two versions side by side, under load.</summary>
 public sealed class UpgradeTests
 {
-    /// <summary>The way back is open until the last node is upgraded: then a new format may begin.</summary>
+    /// <summary>Both releases have the same format, so a rollback stays possible after the last node is upgraded.</summary>
     [Fact(Explicit = true)]
     public async Task Nodes_of_the_last_release_are_upgraded_one_by_one_and_back_and_callers_notice_nothing()
     {
@@ -29,9 +29,8 @@ public sealed class UpgradeTests
             await GreetAsync(client);
             await WorksAsync(nodes, client, "n1");
             await HungJob.CancelBesideAsync(nodes);
-            await Eventually.IsAsync("both releases have the problems of all silos, and wait only for n3", async () =>
-                await StatusAsync(nodes, "n1") is { Next: { } next } present
-                && next.EndsWith("It waits for n3.", StringComparison.Ordinal)
+            await Eventually.IsAsync("both releases have the problems of all silos, and no format waits", async () =>
+                await StatusAsync(nodes, "n1") is { Next: null } present
                 && await StatusAsync(nodes, "n3") is var earlier
                 && !present.Problems.Concat(earlier.Problems).Any(problem => problem.Name == "problems-unknown")
             );
@@ -39,12 +38,12 @@ public sealed class UpgradeTests
             await nodes.AskAsync("n1", HttpMethod.Post, $"/backup?file={backup}");
             await nodes.AskAsync("n3", HttpMethod.Post, $"/backup?file={backup}-by-release");
 
-            await nodes.ChangeAsync(release, "n1", "n2");
-            await WorksAsync(nodes, client, "n1");
-
-            await nodes.ChangeAsync(Build.Present, UpgradeCluster.Names);
-            await Eventually.IsAsync("the new format begins", async () => !(await StatusAsync(nodes, "n3")).CanGoBack);
+            await nodes.ChangeAsync(Build.Present, "n3");
             await WorksAsync(nodes, client, "n3");
+            Assert.True(await StatusAsync(nodes, "n3") is { CanGoBack: true, BeganWithThisRelease: false, Next: null });
+
+            await nodes.ChangeAsync(release, UpgradeCluster.Names);
+            await WorksAsync(nodes, client, "n1");
             await load.EndAsync();
         }
 
@@ -54,6 +53,20 @@ public sealed class UpgradeTests
         await restored.FindAsync();
         await using var counter = UpgradeNode.Counter(restored.Services);
         Assert.InRange((await counter.QueryAsync()).State, counted, long.MaxValue);
+    }
+
+    [Fact(Explicit = true)]
+    public async Task The_last_release_finds_all_that_this_build_has_stored()
+    {
+        using var program = new TempDirectory();
+        var release = Build.Unpack(Release.Last, program.Path);
+        await using var nodes = await UpgradeCluster.StartAsync(Build.Present);
+        await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
+
+        await Task.WhenAll(UpgradeCluster.Names.Select(nodes.StopAsync));
+        await Task.WhenAll(UpgradeCluster.Names.Select(name => nodes.StartAsync(name, release)));
+
+        await nodes.AskAsync("n2", HttpMethod.Get, "/stored");
     }
 
     [Theory(Explicit = true), InlineData("0.3"), InlineData("0.4")]

@@ -1,6 +1,7 @@
 using System.Text;
 using Actors.Log.Locks;
 using Actors.Protocol.Node.Accepting;
+using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
 using Actors.Server.Node;
@@ -50,7 +51,7 @@ public sealed class RestoredApplicationTests
         await using (var backup = File.OpenRead(file))
             await cluster.RestoreAsync(backup, cancellationToken: Token);
         await started;
-        Assert.Equal((3, false), (begun.Silos, (await cluster.GetStatusAsync(Token)).CanGoBack));
+        Assert.Equal((3, FormatRange.Present.Max), (begun.Silos, (await cluster.GetStatusAsync(Token)).Format));
         services = nodes.Services("n3");
         Assert.Equal(shipped, (await services.GetRequiredService<IRegisters>().ReadAsync(new RegisterKey("orders/17"), Token)).Proposal);
         Assert.Equal(3, await services.GetRequiredService<IGrainFactory>().GetGrain<ICartGrain>("Ada").AddAsync(1));

@@ -233,12 +233,12 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         var registers = nodes.Services("guest").GetRequiredService<IRegisters>();
         await DecideAsync(registers, "before");
         var cluster = nodes.Services("n1").GetRequiredService<IClusterOperator>();
-        Assert.True((await cluster.GetStatusAsync(Token)).CanGoBack);
+        Assert.Equal(FormatRange.First, (await cluster.GetStatusAsync(Token)).Format);
 
         await nodes.UpgradeAsync();
 
         await DecideAsync(registers, "after");
-        Assert.False((await cluster.GetStatusAsync(Token)).CanGoBack);
+        Assert.Equal(FormatRange.Present.Max, (await cluster.GetStatusAsync(Token)).Format);
 
         IHost Build(string node, FormatRange formats)
         {

@@ -36,15 +36,15 @@ public sealed class UpgradeStatusTests
     {
         var status = new ClusterStatus
         {
-            Format = 14,
-            Nodes = [new() { Name = "n1", LatestFormat = 15 }],
+            Format = 15,
+            Nodes = [new() { Name = "n1", LatestFormat = 16 }],
             EarlierGuests = ["web"],
         };
-        Assert.Equal("Rollback to 0.6 is still possible.", status.WayBack);
+        Assert.Equal("Rollback to 0.7 is still possible.", status.WayBack);
         Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
-        Assert.Equal("Rollback to 0.6 is no longer possible: that release cannot read format 15.", (status with { Format = 15 }).WayBack);
+        Assert.Equal("Rollback to 0.7 is no longer possible: that release cannot read format 16.", (status with { Format = 16 }).WayBack);
         Assert.Empty((status with { BeganWithThisRelease = true }).WayBack);
-        Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 14 }] }).WayBack);
+        Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 15 }] }).WayBack);
     }
 
     [Theory]
