@@ -126,11 +126,17 @@ public sealed class LockLeases
             if (grant != last)
                 (last, seenAt) = (grant, _time.GetTimestamp());
             var left = grant is null ? TimeSpan.Zero : _watch.TakeoverAfter(grant.Lease) - _time.GetElapsedTime(seenAt);
+            // This object may have seen the grant before this call did. Only this call counts for a grant from a snapshot.
+            if (grant is not null && _watch.LeftOf(lockName, grant) is var known && known < left)
+                left = known;
             var holder = left > TimeSpan.Zero ? grant : null;
             if (shown != (holder?.Token ?? 0))
             {
                 shown = holder?.Token ?? 0;
                 yield return holder;
+                // The lease has run on while the caller was busy.
+                cancellationToken.ThrowIfCancellationRequested();
+                continue;
             }
             // A machine that fell behind its log applies nothing more. The next look starts it again.
             await applied

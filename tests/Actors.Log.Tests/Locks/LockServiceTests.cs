@@ -1,5 +1,6 @@
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
+using Actors.Log.Locks.Leases;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 
@@ -8,6 +9,8 @@ namespace Actors.Log.Tests;
 /// <summary>Locks as an application uses them.</summary>
 public sealed class LockServiceTests
 {
+    private static readonly TimeSpan Pause = 2 * LockOptions.LeaseMin;
+
     private readonly MemoryRegisters _registers = new();
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -84,24 +87,61 @@ public sealed class LockServiceTests
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_watcher_sees_each_holder_and_that_there_is_none()
     {
-        await using LockService one = new(_registers),
-            two = new(_registers);
+        var time = new FakeTimeProvider();
+        await using LockService one = new(_registers, time: time),
+            two = new(_registers, time: time);
         await using var seen = two.Leases.WatchAsync("lock", Token).GetAsyncEnumerator(Token);
-        Assert.Null(await NextAsync());
+        Assert.Null(await NextAsync(seen));
         var held = await one.AcquireAsync("lock", cancellationToken: Token);
-        Assert.Equal(held.Token, (await NextAsync())!.Token);
+        Assert.Equal(held.Token, (await NextAsync(seen))!.Token);
         await held.DisposeAsync();
-        Assert.Null(await NextAsync());
+        Assert.Null(await NextAsync(seen));
         // The holder dies: nothing is written, and its lease ends.
         await one.Leases.AcquireAsync("lock", "dead", LockOptions.LeaseMin, Token);
-        Assert.Equal("dead", (await NextAsync())!.Owner);
-        Assert.Null(await NextAsync());
+        Assert.Equal("dead", (await NextAsync(seen))!.Owner);
+        var next = NextAsync(seen);
+        Assert.False(next.IsCompleted);
+        time.Advance(Pause);
+        Assert.Null(await next);
+    }
 
-        async Task<LockHold?> NextAsync()
+    [Theory(Timeout = Hang.AfterMs), InlineData(true), InlineData(false)]
+    public async Task A_watcher_sees_at_once_that_a_lease_has_ended_while_its_caller_was_busy(bool hasSeenHolder)
+    {
+        var time = new FakeTimeProvider();
+        await using var locks = new LockService(_registers, time: time);
+        await locks.Leases.AcquireAsync("lock", "dead", LockOptions.LeaseMin, Token);
+        await using var seen = locks.Leases.WatchAsync("lock", Token).GetAsyncEnumerator(Token);
+        if (hasSeenHolder)
+            Assert.Equal("dead", (await NextAsync(seen))!.Owner);
+        time.Advance(Pause);
+        Assert.Null(await NextAsync(seen));
+    }
+
+    /// <summary>A watcher may skip a grant that ends during the pause. The clock never reaches the watcher's periodic check, which would
+    /// hide a missed change.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_watcher_finds_the_next_holder_after_a_pause_at_any_step()
+    {
+        var outcomes = new HashSet<LockOutcome>();
+        for (var (step, hasPaused) = (1, true); hasPaused; step++)
         {
-            Assert.True(await seen.MoveNextAsync());
-            return seen.Current;
+            var (time, registers) = (new PausingClock(step), new MemoryRegisters());
+            await using LockService one = new(registers, time: time),
+                two = new(registers, time: time);
+            await using var seen = two.Leases.WatchAsync("lock", Token).GetAsyncEnumerator(Token);
+            Assert.Null(await NextAsync(seen));
+            var next = NextAsync(seen);
+
+            outcomes.Add((await one.Leases.AcquireAsync("lock", "dead", LockOptions.LeaseMin, Token)).Outcome);
+            time.Advance(Pause);
+            Assert.True((await one.Leases.AcquireAsync("lock", "next", LockOptions.LeaseMax, Token)).Done);
+
+            while (await next is not { Owner: "next" })
+                next = NextAsync(seen);
+            hasPaused = time.HasPaused;
         }
+        Assert.Equal([LockOutcome.Held, LockOutcome.TooLate], outcomes.Order());
     }
 
     [Fact]
@@ -131,5 +171,21 @@ public sealed class LockServiceTests
             Assert.ThrowsAny<ArgumentException>(() => new LockService(_registers, options: options));
         await using var locks = new LockService(_registers);
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => locks.TryAcquireAsync("lock", TimeSpan.FromSeconds(-2), Token));
+    }
+
+    private static async Task<LockHold?> NextAsync(IAsyncEnumerator<LockHold?> seen)
+    {
+        Assert.True(await seen.MoveNextAsync());
+        return seen.Current;
+    }
+
+    /// <summary>Jumps ahead once, as after a pause of the process: at the timestamp with the given number.</summary>
+    private sealed class PausingClock(int step) : FakeTimeProvider
+    {
+        private int _steps;
+
+        public bool HasPaused => Volatile.Read(ref _steps) >= step;
+
+        public override long GetTimestamp() => base.GetTimestamp() + (Interlocked.Increment(ref _steps) >= step ? Pause.Ticks : 0);
     }
 }
