@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Actors.Infrastructure;
 using Actors.Log.Locks.Leases;
 
@@ -127,10 +128,11 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
                 group.Changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
                 (changed, askedAt) = (group.Changed.Task, group.AskedAt);
             }
-            await PauseAsync(askedAt, group.Lease, changed).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            await PauseAsync(askedAt, group.Lease, changed).ConfigureAwait(false);
             // If the outcome is unknown, the last known renewal counts. The next attempt comes before its lease ends.
+            // The caller may hold the lock. A thread of the pool runs its own tasks first, while a yield queues behind the application.
             if (!changed.IsCompletedSuccessfully)
-                await RenewAsync(group).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Run(() => RenewAsync(group)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -158,14 +160,20 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
     {
         var isApplied = false;
         var known = await machine.QueryStaleAsync(CancellationToken.None).ConfigureAwait(false);
-        await Parallel
-            .ForEachAsync(renewal.Commands(known), new ParallelOptions { MaxDegreeOfParallelism = CommandsMax }, async (command, token) =>
-            {
-                await machine.ExecuteAsync(command, token).ConfigureAwait(false);
-                isApplied = true;
-            })
+        var commands = new ConcurrentQueue<LockCommand>(renewal.Commands(known));
+        // The workers of Parallel would queue behind the application.
+        await Task.WhenAll(Enumerable.Range(0, CommandsMax).Select(_ => SendEachAsync()))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return isApplied;
+
+        async Task SendEachAsync()
+        {
+            while (commands.TryDequeue(out var command))
+            {
+                await machine.ExecuteAsync(command, CancellationToken.None).ConfigureAwait(false);
+                isApplied = true;
+            }
+        }
     }
 
     /// <summary>The locks of this process that have one lease. Guarded by the keeper's lock.</summary>
