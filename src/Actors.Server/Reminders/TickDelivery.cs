@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
+using Actors.Server.Calls;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using Orleans.Serialization.Invocation;
 
 namespace Actors.Server.Reminders;
 
@@ -13,6 +15,7 @@ namespace Actors.Server.Reminders;
 /// </summary>
 internal sealed partial class TickDelivery(
     WriteOnceReminderTable table,
+    IServiceProvider silo,
     IHostApplicationLifetime process,
     IOptions<SiloMessagingOptions> messaging,
     [OwnClock] TimeProvider time,
@@ -26,6 +29,8 @@ internal sealed partial class TickDelivery(
 
     /// <summary>The last pause. With those before it, the other silos have a minute to find a dead one.</summary>
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(32);
+
+    private static readonly TimeSpan NoteWaitMax = TimeSpan.FromSeconds(5);
 
     /// <summary>The ETags of first ticks that have timed out. A second timeout counts as delivery, because silos of 0.6 and silos
     /// without reminders note nothing, and their slow handlers would run again and again.</summary>
@@ -64,7 +69,7 @@ internal sealed partial class TickDelivery(
         finally
         {
             if (first is not null)
-                await NoteAsync(grain, reminder, first);
+                await NoteBrieflyAsync(grain, reminder, first, (TickStatus)context.Request.GetArgument(1)!);
         }
     }
 
@@ -84,7 +89,20 @@ internal sealed partial class TickDelivery(
             }
             await Task.Delay(pause, time, process.ApplicationStopping)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            if (await IsUnregisteredAsync(context))
+            {
+                context.Response = Response.Completed;
+                return;
+            }
         }
+    }
+
+    /// <summary>False if the table does not answer.</summary>
+    private async Task<bool> IsUnregisteredAsync(IOutgoingGrainCallContext tick)
+    {
+        var asked = DelayedTicks.IsUnregisteredAsync(tick, silo).WaitAsync(process.ApplicationStopping);
+        await ((Task)asked).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        return asked is { IsCompletedSuccessfully: true, Result: true };
     }
 
     /// <summary>If a call that the grain makes is rejected, the tick is not: it was received, and must not come again.</summary>
@@ -111,7 +129,7 @@ internal sealed partial class TickDelivery(
         await call.WaitAsync(timeout < PauseMax ? timeout : PauseMax, time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         if (!call.IsCompleted || time.GetUtcNow().UtcDateTime - tick.CurrentTickTime > timeout / 2)
-            await NoteAsync(context.TargetId, reminder, eTag);
+            await NoteBrieflyAsync(context.TargetId, reminder, eTag, tick);
         await call;
     }
 
@@ -119,6 +137,13 @@ internal sealed partial class TickDelivery(
     private static bool IsRejection(Exception exception) =>
         exception is OrleansMessageRejectionException
         || (exception.InnerException ?? exception) is UnknownOutcomeException { IsOverloaded: true };
+
+    /// <summary>Orleans schedules the next tick, and deactivates the grains of a stopping silo, only when the call has ended. So a slow
+    /// note continues in the background.</summary>
+    private async Task NoteBrieflyAsync(GrainId grain, string reminder, string eTag, TickStatus tick) =>
+        await NoteAsync(grain, reminder, eTag)
+            .WaitAsync(tick.Period > TimeSpan.Zero && tick.Period / 10 < NoteWaitMax ? tick.Period / 10 : NoteWaitMax, time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private async Task NoteAsync(GrainId grain, string reminder, string eTag)
     {

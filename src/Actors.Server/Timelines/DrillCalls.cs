@@ -1,3 +1,4 @@
+using Actors.Server.Calls;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -34,13 +35,9 @@ internal sealed class DrillCalls(DrillGate gate, IServiceProvider services) : IO
     {
         var passed = gate.PassAsync(services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
         await ((Task)passed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-        if (passed.IsCanceled || (await passed && await IsUnregisteredAsync(context)))
+        if (passed.IsCanceled || (await passed && await DelayedTicks.IsUnregisteredAsync(context, services)))
             context.Response = Response.Completed;
         else
             await context.Invoke();
     }
-
-    private async Task<bool> IsUnregisteredAsync(IOutgoingGrainCallContext tick) =>
-        services.GetService<IReminderTable>() is { } table
-        && await table.ReadRow(tick.TargetId, (string)tick.Request.GetArgument(0)!) is null;
 }

@@ -142,12 +142,23 @@ public sealed class ReminderTableTests : IAsyncDisposable
         Assert.Null(_one.TakeFirst(entry.GrainId, entry.ReminderName));
     }
 
-    [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_tick_is_sent_again_until_its_grain_has_a_silo_that_lives()
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData("reminder", 3)]
+    [InlineData("another", 1)]
+    public async Task A_tick_is_sent_again_until_its_grain_has_a_silo_that_lives_or_unregisters(string registered, int sent)
     {
+        await _other.UpsertRow(Entry("grain", registered));
+        await using var silo = new ServiceCollection().AddSingleton<IReminderTable>(_one).BuildServiceProvider();
         var process = new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance);
         var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) };
-        var delivery = new TickDelivery(_one, process, Options.Create(new SiloMessagingOptions()), time, NullLogger<TickDelivery>.Instance);
+        var delivery = new TickDelivery(
+            _one,
+            silo,
+            process,
+            Options.Create(new SiloMessagingOptions()),
+            time,
+            NullLogger<TickDelivery>.Instance
+        );
         var tick = DispatchProxy.Create<IOutgoingGrainCallContext, Tick>();
         var sending = delivery.Invoke(tick);
         while (!sending.IsCompleted)
@@ -156,7 +167,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
             await Task.Delay(1, Token);
         }
         await sending;
-        Assert.Equal(3, ((Tick)(object)tick).Sent);
+        Assert.Equal(sent, ((Tick)(object)tick).Sent);
 
         // A silo that stops does not wait.
         process.StopApplication();
@@ -225,6 +236,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
             {
                 "get_TargetId" => GrainId.Create("test", "grain"),
                 "get_Request" => DispatchProxy.Create<IInvokable, TickRequest>(),
+                "set_Response" => null,
                 _ => ++Sent < 3 ? Task.FromException(new SiloUnavailableException()) : Task.CompletedTask,
             };
     }
