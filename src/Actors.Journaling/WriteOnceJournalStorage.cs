@@ -1,4 +1,5 @@
 using System.Buffers;
+using Actors.Protocol.Node.Admitting;
 using Orleans.Journaling;
 using Orleans.Storage;
 
@@ -101,7 +102,7 @@ internal sealed class WriteOnceJournalStorage(JournalId id, string formatKey, Jo
     {
         var log = (await OpenAsync(cancellationToken).ConfigureAwait(false)).Log;
         await catalog
-            .Admission.RunAsync(int.CreateSaturating(bytes), token => write(log, token), finishesWork: true, cancellationToken)
+            .Admission.RunAsync(int.CreateSaturating(bytes), token => write(log, token), CallPriority.Started, cancellationToken)
             .ConfigureAwait(false);
     }
 

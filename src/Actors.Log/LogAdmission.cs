@@ -17,5 +17,5 @@ internal sealed class LogAdmission(AdmissionGate? gate, string log, CallTime tim
     public ValueTask<AdmissionTurn> EnterAsync(EntryId? id, int bytes, CancellationToken cancellationToken) =>
         id is not null && _lane.Flow.Waiting.Bytes is >= LogDriver.WaitingSizeMax and var waiting
             ? throw new LogFullException(log, waiting)
-            : _lane.EnterAsync(bytes, finishesWork: false, cancellationToken);
+            : _lane.EnterAsync(bytes, CallPriority.Normal, cancellationToken);
 }

@@ -72,7 +72,7 @@ internal sealed record OverloadRow(string System, CallKind Kind, int Bytes, doub
     public string[] Cells() =>
         [
             System,
-            $"{Kind.ToString().ToLowerInvariant()}, {Bytes / 1000} KB",
+            Kind.ToString().ToLowerInvariant() + (Bytes > 0 ? $", {Bytes / 1000} KB" : ""),
             Times is null ? $"{Number(Calls, 0)} at once" : FormattableString.Invariant($"{Times} × for {Seconds} s"),
             Cell(Capacity, Capacity < 100 ? 1 : 0),
             Cell(Result?.Goodput, Capacity < 100 ? 1 : 0),

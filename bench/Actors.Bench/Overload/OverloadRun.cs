@@ -20,6 +20,9 @@ internal enum OverloadPart
 
     /// <summary>The same with states of several parts.</summary>
     Large,
+
+    /// <summary>A burst of transactions.</summary>
+    Transfers,
 }
 
 /// <summary>Offers more calls than a cluster can take, and compares the goodput with the capacity in the same run.</summary>
@@ -41,9 +44,7 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
     public async Task<OverloadResult> RunAsync(CancellationToken cancellationToken)
     {
         foreach (var part in parts)
-        foreach (
-            var system in systems.Where(system => OverloadResult.IsOurs(system) || part is OverloadPart.Bursts or OverloadPart.Processor)
-        )
+        foreach (var system in systems.Where(system => Applies(part, system)))
         {
             _system = system;
             await MeasureAsync(part, cancellationToken);
@@ -52,6 +53,10 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
         settings.EmptyPlace("database");
         return new(_rows);
     }
+
+    private static bool Applies(OverloadPart part, string system) =>
+        OverloadResult.IsOurs(system)
+        || (part, system) is (OverloadPart.Bursts or OverloadPart.Processor, _) or (OverloadPart.Transfers, StoringGrains.Redis);
 
     private async Task MeasureAsync(OverloadPart part, CancellationToken token)
     {
@@ -63,6 +68,7 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
         {
             Overloaded = IsOurs ? StoringGrains.WriteOnce : _system,
             Layout = _system == OverloadResult.Guests ? Layout.Guests : Layout.Nodes,
+            HasTransactions = part == OverloadPart.Transfers,
             HasRedis = redis is not null,
             Postgres = postgres is null ? [] : [_system],
             NarrowDisks = part is OverloadPart.Disk or OverloadPart.Large
@@ -75,6 +81,7 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
             part switch
             {
                 OverloadPart.Bursts => BurstsAsync(),
+                OverloadPart.Transfers => TransfersAsync(),
                 OverloadPart.Features => FeaturesAsync(),
                 OverloadPart.Processor => ProcessorAsync(),
                 OverloadPart.Disk => silos.NarrowDisks!.SlowWhileAsync(DiskAsync),
@@ -89,6 +96,9 @@ internal sealed class OverloadRun(OverloadPart[] parts, string[] systems, BenchS
         foreach (var calls in (int[])[20_000, 50_000])
             await OfferAsync(await SaturateAsync(CallKind.Activation, Small, 256, 0.5, 3) with { Calls = calls });
     }
+
+    private async Task TransfersAsync() =>
+        await OfferAsync(await SaturateAsync(CallKind.Transfer, 0, 64, settings.FirstWarmUp.TotalSeconds, 3) with { Calls = 6000 });
 
     private async Task FeaturesAsync()
     {

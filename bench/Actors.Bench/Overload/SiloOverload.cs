@@ -6,7 +6,6 @@ using Actors.Bench.Storage;
 using Actors.Log;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
-using Actors.Server.Overload;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Streams;
 
@@ -28,6 +27,9 @@ internal enum CallKind
 
     /// <summary>A reminder's tick activates a grain, which writes its state.</summary>
     Reminder,
+
+    /// <summary>A transaction activates and changes two accounts, one after the other.</summary>
+    Transfer,
 }
 
 /// <summary>The callers that overload a silo. The silo also holds a lock and leads a singleton.</summary>
@@ -51,9 +53,6 @@ internal sealed class SiloOverload(IServiceProvider services)
         silo.UseWriteOnceReminders().AddWriteOnceStreams(Name).Services.AddSingleton(settings).AddSingleton<SiloOverload>();
         if (settings.Node % SiloSettings.Count == 0)
             silo.Services.AddClusterSingleton<Leader>(Name);
-        // A database is measured as its users have it.
-        if (settings.Overloaded != StoringGrains.WriteOnce)
-            silo.Services.Remove(silo.Services.Single(service => service.ImplementationType == typeof(PacedCalls)));
     }
 
     public TaskCompletionSource TickOf(long key) =>
@@ -96,8 +95,21 @@ internal sealed class SiloOverload(IServiceProvider services)
                 .GetRequiredKeyedService<IStreamProvider>(Name)
                 .GetStream<string>(Name, key % 100)
                 .OnNextAsync(StoringGrains.RandomText(bytes)),
+            CallKind.Transfer => TransferAsync(key),
             _ => _grains.GetGrain<ILoadedGrain>(key).WriteAsync(bytes, deactivates: kind == CallKind.State),
         };
+    }
+
+    private Task TransferAsync(long key)
+    {
+        var type = services.GetRequiredService<SiloSettings>().Overloaded + AccountGrains.Suffix;
+        return services
+            .GetRequiredService<ITransactionClient>()
+            .RunTransaction(TransactionOption.Create, async () =>
+            {
+                await _grains.Get<IAccountGrain>(type, 2 * key).AddAsync(-1);
+                await _grains.Get<IAccountGrain>(type, (2 * key) + 1).AddAsync(1);
+            });
     }
 
     /// <summary>Ends when the reminders fall due. Their grains are all on this silo, and their ticks come from all silos.</summary>

@@ -66,6 +66,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
         Sized<FeedResult>("feed", 1_000_000, result => Table(result.Figures(), result.Rows())),
         Overload("bursts", "--on", OverloadResult.Nodes, OverloadResult.Guests, StoringGrains.Redis),
+        Overload("transfers"),
         Overload("features"),
         Overload("disk"),
         Overload("large"),

@@ -34,6 +34,10 @@ internal static class AccountGrains
     internal sealed class WriteOnceGrain([TransactionalState("balance", StoringGrains.WriteOnce)] ITransactionalState<Balance> balance)
         : AccountGrain(balance);
 
+    [GrainType(StoringGrains.Redis + Suffix), Reentrant]
+    internal sealed class RedisGrain([TransactionalState("balance", StoringGrains.Redis)] ITransactionalState<Balance> balance)
+        : AccountGrain(balance);
+
     [GrainType(StoringGrains.Replicated + Suffix), Reentrant]
     internal sealed class ReplicatedGrain([TransactionalState("balance", StoringGrains.Replicated)] ITransactionalState<Balance> balance)
         : AccountGrain(balance);

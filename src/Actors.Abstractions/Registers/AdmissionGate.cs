@@ -1,5 +1,6 @@
 using Actors.Protocol.Node.Admitting;
 using Actors.Protocol.Register;
+using Actors.Runtime;
 
 namespace Actors.Infrastructure;
 
@@ -43,11 +44,11 @@ internal sealed class AdmissionGate
         var turn = ticket.Turn = new(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)
         {
-            _timer ??= _time.CreateTimer(_ => OnTick(), null, Tick, Tick);
+            _timer ??= Detached.Timer(_time, OnTick, Tick, Tick);
             if (_queue.TryEnqueue(ticket, Now))
                 Advance(Now);
             else
-                turn.SetResult(Overloaded);
+                _refusals.Add(turn, Overloaded);
         }
         var refusal = await turn.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
         if (refusal is null or { IsOverloaded: true })
@@ -99,8 +100,8 @@ internal sealed class AdmissionGate
     }
 
     /// <summary>A call at the gate. Dispose of it when the call ends, however it ends.</summary>
-    internal sealed class Ticket(AdmissionGate gate, AdmissionFlow flow, int bytes, TimeSpan waitMax, bool finishesWork = false)
-        : AdmissionCall(flow, bytes, waitMax, finishesWork),
+    internal sealed class Ticket(AdmissionGate gate, AdmissionFlow flow, int bytes, TimeSpan waitMax, CallPriority priority = default)
+        : AdmissionCall(flow, bytes, waitMax, priority),
             IDisposable
     {
         public bool IsAdmitted { get; set; }

@@ -12,16 +12,15 @@ internal sealed class AdmissionLane(AdmissionGate? gate, CallTime time, string s
     /// <summary>Makes a call when its turn has come.</summary>
     /// <param name="bytes">The size of what the call writes; 0 for a read.</param>
     /// <param name="call">Its token is cancelled by the caller, or when the time that the wait has left is over.</param>
-    /// <param name="finishesWork">Whether the call goes first.</param>
     /// <exception cref="RegisterException">The call was not admitted, or its time is over.</exception>
     public async Task RunAsync(
         int bytes,
         Func<CancellationToken, Task> call,
-        bool finishesWork,
+        CallPriority priority,
         CancellationToken cancellationToken = default
     )
     {
-        using var turn = await EnterAsync(bytes, finishesWork, cancellationToken).ConfigureAwait(false);
+        using var turn = await EnterAsync(bytes, priority, cancellationToken).ConfigureAwait(false);
         try
         {
             await call(turn.Token).ConfigureAwait(false);
@@ -33,21 +32,21 @@ internal sealed class AdmissionLane(AdmissionGate? gate, CallTime time, string s
         }
     }
 
-    /// <inheritdoc cref="RunAsync(int, Func{CancellationToken, Task}, bool, CancellationToken)"/>
+    /// <inheritdoc cref="RunAsync(int, Func{CancellationToken, Task}, CallPriority, CancellationToken)"/>
     public async Task<T> RunAsync<T>(int bytes, Func<CancellationToken, Task<T>> call, CancellationToken cancellationToken = default)
     {
         Task<T>? admitted = null;
-        await RunAsync(bytes, token => admitted = call(token), finishesWork: false, cancellationToken).ConfigureAwait(false);
+        await RunAsync(bytes, token => admitted = call(token), CallPriority.Normal, cancellationToken).ConfigureAwait(false);
         return admitted!.Result;
     }
 
     /// <summary>Waits for the turn of a call. Appends make the call themselves: they are so cheap that each further await shows.</summary>
     /// <exception cref="RegisterException">The call was not admitted.</exception>
-    public ValueTask<AdmissionTurn> EnterAsync(int bytes, bool finishesWork, CancellationToken cancellationToken)
+    public ValueTask<AdmissionTurn> EnterAsync(int bytes, CallPriority priority, CancellationToken cancellationToken)
     {
         if (gate is null)
             return new(new AdmissionTurn(null, null, cancellationToken));
-        var ticket = new AdmissionGate.Ticket(gate, Flow, bytes, time.WaitMax, finishesWork);
+        var ticket = new AdmissionGate.Ticket(gate, Flow, bytes, time.WaitMax, priority);
         return gate.TryEnter(ticket) ? new(new AdmissionTurn(ticket, null, cancellationToken)) : WaitAsync(ticket, cancellationToken);
     }
 

@@ -139,6 +139,21 @@ internal static class Reliances
             Runtime,
             "Orleans.Runtime.ActivationDirectory FindTarget(GrainId)"
         ),
+        new(
+            "LocalActivations",
+            GuardsData: false,
+            "an overloaded silo may shed the write of a grain that deactivates",
+            Runtime,
+            "Orleans.Runtime.ActivationData State",
+            "Orleans.Runtime.ActivationState Deactivating"
+        ),
+        new(
+            "GrainLocators",
+            GuardsData: false,
+            "all activations of a burst begin at once",
+            Runtime,
+            $"{GrainLocators.Resolver} GetGrainLocator(GrainType)"
+        ),
         new("OrleansFeatures", GuardsData: false, Undeclared, Transactions, "Orleans.Transactions.Abstractions.ITransactionalStateFactory"),
         new("OrleansFeatures", GuardsData: false, Undeclared, "Orleans.DurableJobs", "Orleans.DurableJobs.ILocalDurableJobManager"),
         new(

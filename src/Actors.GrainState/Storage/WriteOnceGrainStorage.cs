@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Actors.GrainState.Fences;
 using Actors.GrainState.Transactions;
 using Actors.GrainState.Versions;
+using Actors.Protocol.Node.Admitting;
 using Orleans.Storage;
 
 namespace Actors.GrainState.Storage;
@@ -54,7 +55,11 @@ internal sealed class WriteOnceGrainStorage(
         if (fence is null && activation is not null)
             _positions.KeepFor(activation, grainState);
         // The fence and the move have had their turns.
-        await AdmitAsync(grainId, log, 0, finishesWork: fence is not null || IsMoving, ReadAsync).ConfigureAwait(false);
+        var priority =
+            fence is not null || IsMoving ? CallPriority.Started
+            : kind is StateKind.Transactional ? CallPriority.Participant
+            : CallPriority.Normal;
+        await AdmitAsync(grainId, log, 0, priority, ReadAsync).ConfigureAwait(false);
 
         async Task ReadAsync()
         {
@@ -104,7 +109,8 @@ internal sealed class WriteOnceGrainStorage(
             var log = LogOf(stateName, grainId, grainState);
             log.TrimAtEndOf(caller);
             await logs.RequireRoomAsync().ConfigureAwait(false);
-            await AdmitAsync(grainId, log, state.Length, IsStarted(grainState), WriteAsync).ConfigureAwait(false);
+            await AdmitAsync(grainId, log, state.Length, WritePriority(stateName, grainId, grainState, caller), WriteAsync)
+                .ConfigureAwait(false);
 
             async Task WriteAsync()
             {
@@ -135,7 +141,7 @@ internal sealed class WriteOnceGrainStorage(
         var (log, caller) = (LogOf(stateName, grainId, grainState), callers?.GrainContext);
         try
         {
-            await AdmitAsync(grainId, log, 0, IsStarted(grainState), ClearAsync).ConfigureAwait(false);
+            await AdmitAsync(grainId, log, 0, WritePriority(stateName, grainId, grainState, caller), ClearAsync).ConfigureAwait(false);
         }
         catch (Exception failure) when (failure is not InconsistentStateException)
         {
@@ -203,7 +209,7 @@ internal sealed class WriteOnceGrainStorage(
             throw log.Stale(etag: null, latest.Slot, latest.Record);
         var hasOpenTransaction = HasOpenTransaction(stateName, grainId, state, caller: null);
         var position = log.PositionAt(latest, etag: null);
-        await AdmitAsync(grainId, log, bytes.Length, finishesWork: true, () => log.WriteAsync(position, bytes, hasOpenTransaction))
+        await AdmitAsync(grainId, log, bytes.Length, CallPriority.Started, () => log.WriteAsync(position, bytes, hasOpenTransaction))
             .ConfigureAwait(false);
     }
 
@@ -213,10 +219,15 @@ internal sealed class WriteOnceGrainStorage(
     /// <summary>Whether both are the same when they are serialized.</summary>
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
 
-    private Task AdmitAsync(GrainId grainId, StateLog log, int bytes, bool finishesWork, Func<Task> call) =>
-        logs.Admission.LaneOf(grainId.Type).RunAsync(bytes, deadline => log.Limit.RunAsync(call, deadline), finishesWork);
+    private Task AdmitAsync(GrainId grainId, StateLog log, int bytes, CallPriority priority, Func<Task> call) =>
+        logs.Admission.RunAsync(grainId, bytes, priority, deadline => log.Limit.RunAsync(call, deadline));
 
-    private bool IsStarted(object grainState) => _positions.TryGetValue(grainState, out var position) && position.IsStarted;
+    /// <summary>Each write of a transactional state is a step of a commit that has begun.</summary>
+    private CallPriority WritePriority<T>(string stateName, GrainId grainId, IGrainState<T> grainState, IGrainContext? caller) =>
+        (_positions.TryGetValue(grainState, out var position) && position.IsStarted)
+        || _kinds.Of<T>(stateName, grainId, caller) is StateKind.Transactional
+            ? CallPriority.Started
+            : CallPriority.Normal;
 
     /// <summary>Whether a caller outside of all grains may be the grain itself, behind a wrapper that has left its scheduler. Any other
     /// such caller only looks: if it settled the state, the grain's next write would be refused.</summary>

@@ -47,6 +47,7 @@ internal sealed class NodeConfiguration(IOptions<WriteOnceNodeOptions> node)
         (options.Votes, options.Acceptors, options.StartTimeout) = (node.Value.Votes, node.Value.Acceptors, node.Value.StartTimeout);
         (options.CompactWithin, options.DiskReserveBytes) = (node.Value.CompactWithin, node.Value.DiskReserveBytes);
         options.ScrubWithin = node.Value.ScrubWithin;
+        options.HoldActivations &= node.Value.HoldActivations;
         (options.DeploymentTime, options.FormerServiceId) = (node.Value.DeploymentTime, node.Value.FormerServiceId);
         foreach (var name in node.Value.Nodes.Keys)
             options.Nodes.Add(name);

@@ -37,6 +37,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.DiskReserveBytes),
         nameof(WriteOnceNodeOptions.BlockCacheBytes),
         nameof(WriteOnceNodeOptions.MaxOpenFiles),
+        nameof(WriteOnceNodeOptions.HoldActivations),
         nameof(WriteOnceNodeOptions.Insecure),
         nameof(WriteOnceClientOptions.OperationTimeout),
         $"Tls:{nameof(ClusterTlsOptions.CaFile)}",
@@ -77,6 +78,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.DiskReserveBytes = section.Number<long>(nameof(options.DiskReserveBytes)) ?? options.DiskReserveBytes;
                 options.BlockCacheBytes = section.Number<long>(nameof(options.BlockCacheBytes)) ?? options.BlockCacheBytes;
                 options.MaxOpenFiles = section.Number(nameof(options.MaxOpenFiles)) ?? options.MaxOpenFiles;
+                options.HoldActivations = section.Flag(nameof(options.HoldActivations)) ?? options.HoldActivations;
                 options.Tls = Tls(section) ?? options.Tls;
                 options.Insecure = section.Flag(nameof(options.Insecure)) ?? options.Insecure;
             }

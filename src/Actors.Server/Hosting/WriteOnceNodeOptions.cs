@@ -67,6 +67,12 @@ public sealed class WriteOnceNodeOptions
     /// <remarks>A scrub is due after each start, and after half of this period. Nodes scrub in turn.</remarks>
     public TimeSpan ScrubWithin { get; set; } = TimeSpan.FromDays(7);
 
+    /// <summary>Whether a silo holds back a burst of its calls to inactive grains with state in the registers, until the storage can take
+    /// their activations. Default: true.</summary>
+    /// <remarks>Without the hold, all activations begin at once, and a burst that outlasts Orleans' timeouts can cost the silo its
+    /// membership.</remarks>
+    public bool HoldActivations { get; set; } = true;
+
     /// <summary>The maximum duration of a deployment, 1 s to 30 days. The status lists a problem if silos differ for longer. A guest's
     /// settings also apply for this time after the guest has left. Default: 15 minutes.</summary>
     /// <remarks>The longest value of all silos counts.</remarks>

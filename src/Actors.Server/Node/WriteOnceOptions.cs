@@ -55,6 +55,9 @@ public sealed class WriteOnceOptions
     /// <inheritdoc cref="WriteOnceNodeOptions.ScrubWithin"/>
     public TimeSpan ScrubWithin { get; set; } = TimeSpan.FromDays(7);
 
+    /// <inheritdoc cref="WriteOnceNodeOptions.HoldActivations"/>
+    public bool HoldActivations { get; set; } = true;
+
     /// <inheritdoc cref="WriteOnceNodeOptions.DeploymentTime"/>
     public TimeSpan DeploymentTime { get; set; } = TimeSpan.FromMinutes(15);
 

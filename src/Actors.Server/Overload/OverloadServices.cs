@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Orleans10;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
 using Actors.Server.Diagnostics;
@@ -15,10 +16,11 @@ internal static class OverloadServices
         services.AddSingleton<AdmissionCounts>();
         services.AddSingleton(static services => new StateAdmission(
             () => services.GetRequiredService<SiloRegisters>().Registers.Gate,
-            services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.CallTime
+            services.GetRequiredService<IOptions<WriteOnceOptions>>().Value.CallTime,
+            new LocalActivations(services).IsDeactivating
         ));
         // First: a filter around it would rethrow for each shed call, and could retry a call that has timed out but still runs.
-        services.Insert(0, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, PacedCalls>());
+        services.Insert(0, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, ActivationFilter>());
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<OverloadWatch>());
         services.AddSingleton(static services => new OverloadWatch(
             services.GetRequiredService<AdmissionCounts>(),

@@ -154,8 +154,8 @@ public sealed class OverloadTests
         Full(isDefault: true);
         var lane = new AdmissionLane(_gate, new(TimeSpan.FromSeconds(10), IsDefault: false), "Log 'orders'");
         var (first, sent) = (new TaskCompletionSource(), new TaskCompletionSource());
-        _ = lane.RunAsync(0, _ => first.Task, finishesWork: false);
-        var second = lane.RunAsync(0, HangAsync, finishesWork: false);
+        _ = lane.RunAsync(0, _ => first.Task, CallPriority.Normal);
+        var second = lane.RunAsync(0, HangAsync, CallPriority.Normal);
         _time.Advance(TimeSpan.FromSeconds(3));
         first.SetResult();
         await sent.Task;

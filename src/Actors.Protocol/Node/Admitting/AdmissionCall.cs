@@ -5,15 +5,14 @@ namespace Actors.Protocol.Node.Admitting;
 /// <summary>One call of the application, with all its rounds and parts.</summary>
 /// <param name="bytes">The size of what it writes; 0 for a read.</param>
 /// <param name="waitMax">How long it may wait: the same for all calls of a flow.</param>
-/// <param name="finishesWork">Whether it goes first, as the write of a grain that has just read.</param>
-internal class AdmissionCall(AdmissionFlow flow, int bytes, TimeSpan waitMax, bool finishesWork = false)
+internal class AdmissionCall(AdmissionFlow flow, int bytes, TimeSpan waitMax, CallPriority priority = CallPriority.Normal)
 {
     public AdmissionFlow Flow => flow;
 
     /// <summary>The size of its value.</summary>
     public int Bytes => bytes;
 
-    public bool FinishesWork => finishesWork;
+    public CallPriority Priority => priority;
 
     public TimeSpan ArrivedAt { get; set; }
 
@@ -32,6 +31,25 @@ internal class AdmissionCall(AdmissionFlow flow, int bytes, TimeSpan waitMax, bo
 
     /// <summary>Its place in its line; null unless it waits.</summary>
     public LinkedListNode<AdmissionCall>? Place { get; set; }
+}
+
+/// <summary>Where a call waits among the calls of its flow.</summary>
+internal enum CallPriority
+{
+    /// <summary>In order of arrival.</summary>
+    Normal,
+
+    /// <summary>The activation of a transaction's participant. A started transaction asks for its next participant after the whole burst
+    /// has arrived, so in order of arrival its locks would expire first. Therefore the newest such call takes three turns of four, and is
+    /// not shed early. The fourth turn keeps the oldest calls from starving.</summary>
+    Participant,
+
+    /// <summary>Finishes work in which the cluster has invested, as the write of a grain that has just read. It goes before all new
+    /// work, and is shed only at its deadline or by a full queue.</summary>
+    Started,
+
+    /// <summary>A call of a grain that deactivates, and so cannot retry. It goes before started work too.</summary>
+    Final,
 }
 
 /// <summary>Divides a call's time between the wait for admission and the work.</summary>

@@ -6,7 +6,8 @@ internal sealed class AdmissionFlow
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(2),
         BurstMax = TimeSpan.FromSeconds(5);
 
-    private readonly LinkedList<AdmissionCall> _started = [],
+    private readonly LinkedList<AdmissionCall> _final = [],
+        _started = [],
         _fresh = [];
     private long _period;
     private int _admitted,
@@ -16,9 +17,12 @@ internal sealed class AdmissionFlow
         _answeredUpTo,
         _noQuorumAt;
     private TimeSpan? _shedAt;
+    private uint _freshTurns;
 
-    /// <summary>Calls that finish started work go first.</summary>
-    public AdmissionCall? Next => (_started.First ?? _fresh.First)?.Value;
+    /// <summary>The call whose turn is next: see <see cref="CallPriority"/>.</summary>
+    public AdmissionCall? Next =>
+        (_final.First ?? _started.First)?.Value
+        ?? (_freshTurns % 4 != 0 && _fresh.Last?.Value is { Priority: CallPriority.Participant } newest ? newest : _fresh.First?.Value);
 
     public Load Waiting { get; private set; }
 
@@ -30,19 +34,40 @@ internal sealed class AdmissionFlow
     /// <summary>How often the waiting calls have failed together for lack of a quorum.</summary>
     public int Outages { get; private set; }
 
+    /// <summary>The reads that further activations would queue behind. Those of participants also count while they run: a full window of
+    /// them can take longer than the locks of their transactions last.</summary>
+    public int ReadBacklog { get; private set; }
+
+    /// <summary>How long the latest admitted read has waited; zero without a backlog.</summary>
+    public TimeSpan ReadWait
+    {
+        get => ReadBacklog > 0 ? field : default;
+        private set;
+    }
+
+    /// <summary>Whether a <see cref="CallPriority.Participant"/> has been admitted.</summary>
+    public bool HasParticipants { get; private set; }
+
     /// <summary>Lets a call wait. False if the call is shed.</summary>
     /// <param name="isFull">Whether the flow has no room for another call.</param>
     public bool TryAdd(AdmissionCall call, bool isFull, TimeSpan now)
     {
-        if (isFull || (!call.FinishesWork && IsHopeless(call, now)))
+        var line = call.Priority switch
+        {
+            CallPriority.Final => _final,
+            CallPriority.Started => _started,
+            _ => _fresh,
+        };
+        if (isFull || (call.Priority == CallPriority.Normal && ShedsEarly(call, now)))
         {
             _shedAt = now;
             return false;
         }
-        call.Place = (call.FinishesWork ? _started : _fresh).AddLast(call);
+        call.Place = line.AddLast(call);
         if (Waiting.Calls == 0)
             (_backloggedAt, _burstCalls) = (now, 0);
         Waiting = Waiting.With(call.Bytes);
+        ReadBacklog += call.Bytes == 0 ? 1 : 0;
         if (now - _backloggedAt < BurstMax)
             _burstCalls = Math.Max(_burstCalls, Waiting.Calls);
         return true;
@@ -55,17 +80,21 @@ internal sealed class AdmissionFlow
             return false;
         place.List!.Remove(place);
         (call.Place, Waiting) = (null, Waiting.Without(call.Bytes));
+        ReadBacklog -= call.Bytes == 0 ? 1 : 0;
         return true;
     }
 
     /// <summary>A call that has waited for too long, and must be shed; null if there is none.</summary>
-    public AdmissionCall? FindLate(TimeSpan now)
+    /// <param name="margin">The time that a call needs before it expires.</param>
+    public AdmissionCall? FindLate(TimeSpan now, TimeSpan margin = default)
     {
-        var late = (_started.First?.Value.ExpiresAt <= now ? _started : _fresh).First?.Value;
-        if (late is null || late.ExpiresAt > now)
-            return null;
-        _shedAt = now;
+        var late = LateOf(_final) ?? LateOf(_started) ?? LateOf(_fresh);
+        if (late is not null)
+            _shedAt = now;
         return late;
+
+        AdmissionCall? LateOf(LinkedList<AdmissionCall> line) =>
+            line.First?.Value is { } first && first.ExpiresAt <= now + margin ? first : null;
     }
 
     public void OnAdmitted(AdmissionCall call, TimeSpan now)
@@ -73,10 +102,18 @@ internal sealed class AdmissionFlow
         Turn(now);
         _admitted++;
         call.AdmittedAt = now;
+        if (call is { Bytes: 0, Priority: CallPriority.Normal })
+            ReadWait = now - call.ArrivedAt;
+        if (call.Priority == CallPriority.Participant)
+            (HasParticipants, ReadBacklog) = (true, ReadBacklog + 1);
+        if (call.Priority < CallPriority.Started)
+            _freshTurns++;
     }
 
     public void OnEnded(AdmissionCall call)
     {
+        if (call.Priority == CallPriority.Participant)
+            ReadBacklog--;
         if (call.IsAnswered && call.AdmittedAt > _answeredUpTo)
             _answeredUpTo = call.AdmittedAt;
     }
@@ -104,7 +141,7 @@ internal sealed class AdmissionFlow
 
     /// <summary>A burst may use its whole time. Under lasting overload, a long line would only delay every call and the recovery, so the
     /// line is kept to the work of 2 to 4 s.</summary>
-    private bool IsHopeless(AdmissionCall call, TimeSpan now)
+    private bool ShedsEarly(AdmissionCall call, TimeSpan now)
     {
         Turn(now);
         var (moved, age) = (_admitted + _admittedBefore, now - _backloggedAt);

@@ -40,7 +40,9 @@ internal sealed class AdmissionQueue(long waitingBytesMax)
         var flow = call.Flow;
         // Memory first, so that a failed allocation changes nothing.
         _backlogged.EnsureCapacity(_backlogged.Count + 1);
-        if (!flow.TryAdd(call, IsFull(Waiting, 1) && IsFull(flow.Waiting, _backlogged.Count), now))
+        // The activations bound the final calls, and free their memory only afterwards.
+        var isFull = call.Priority != CallPriority.Final && IsFull(Waiting, 1) && IsFull(flow.Waiting, _backlogged.Count);
+        if (!flow.TryAdd(call, isFull, now))
             return false;
         if (flow.Waiting.Calls == 1)
             _backlogged.Add(flow);

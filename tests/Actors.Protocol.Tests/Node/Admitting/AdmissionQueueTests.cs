@@ -64,7 +64,7 @@ public sealed class AdmissionQueueTests
     public void Started_work_goes_first_also_while_new_calls_are_shed()
     {
         Run(seconds: 20, everyMs: 2, () => Offer(_flood, Large));
-        var (fresh, started) = (Offer(_flood, Large), Offer(_flood, Large, finishesWork: true));
+        var (fresh, started) = (Offer(_flood, Large), Offer(_flood, Large, CallPriority.Started));
         Run(seconds: 1);
         Assert.Contains(_shed, each => each.Call == fresh);
         Assert.Contains(_done, each => each.Call == started);
@@ -81,9 +81,30 @@ public sealed class AdmissionQueueTests
         Assert.NotNull(Offer(_other, Large).Place);
     }
 
-    private AdmissionCall Offer(AdmissionFlow flow, int bytes, bool finishesWork = false)
+    [Fact]
+    public void The_last_write_of_a_grain_overtakes_a_full_queue_of_started_work()
     {
-        var call = new AdmissionCall(flow, bytes, WaitMax, finishesWork);
+        _queue = new(500 * Large);
+        for (var i = 0; i < 1000; i++)
+            Offer(_flood, Large, CallPriority.Started);
+        var last = Offer(_flood, Large, CallPriority.Final);
+        Run(seconds: 1);
+        Assert.Contains(_done, each => each.Call == last);
+    }
+
+    [Fact]
+    public void The_next_participant_of_a_transaction_overtakes_a_burst_whose_oldest_calls_still_advance()
+    {
+        var burst = Enumerable.Range(0, 3000).Select(_ => Offer(_flood, Large, CallPriority.Participant)).ToList();
+        Run(seconds: 12);
+        var next = Offer(_flood, Large, CallPriority.Participant);
+        Run(seconds: 1);
+        Assert.Subset(_done.Select(each => each.Call).ToHashSet(), burst.Take(150).Append(next).ToHashSet());
+    }
+
+    private AdmissionCall Offer(AdmissionFlow flow, int bytes, CallPriority priority = default)
+    {
+        var call = new AdmissionCall(flow, bytes, WaitMax, priority);
         if (_queue.TryAdmit(call, _now))
             Write(call);
         else if (!_queue.TryEnqueue(call, _now))
