@@ -8,9 +8,9 @@ namespace Actors.Streaming.Tests;
 /// <summary>What the next agent knows of replays and gaps, if the one before never ends in order.</summary>
 public sealed class HandOverTests
 {
-    private readonly MemoryRegisters _registers = new();
     private readonly WriteOnceStreamOptions _options = new() { Retention = TimeSpan.FromHours(1) };
     private readonly Guid _subscription = Guid.NewGuid();
+    private MemoryRegisters _registers = new();
 
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_replay_outlives_its_agent_and_the_activation_of_its_subscriber()
@@ -28,6 +28,25 @@ public sealed class HandOverTests
         Assert.Equal([2, 3, 4, 5], await next.TakeAsync(cursor, 4));
         Assert.Empty(Take(cursor, 9));
         await RunAsync(next, progress => progress.Replays is null);
+    }
+
+    [Theory(Timeout = Hang.AfterMs), InlineData(true), InlineData(false)]
+    public async Task A_replay_outlives_an_agent_that_stops_at_any_call_of_its_start(bool callArrives)
+    {
+        for (var (call, wasReached) = (1, true); wasReached; call++)
+        {
+            // Each claim would change the number of calls.
+            _registers = new();
+            await using var first = await DeliverAsync(6);
+            Assert.Equal([0, 1, 2], Take(Attach(first.Cache, A, _subscription, EventToken(0)), 3));
+            await first.EndAsync();
+
+            wasReached = await StopAtAsync(call, callArrives);
+
+            await using var next = Start();
+            var wake = Assert.Single(await next.NextAsync());
+            Assert.Equal([2, 3, 4, 5], await next.TakeAsync(Attach(next.Cache, A, _subscription, wake.SequenceToken), 4));
+        }
     }
 
     [Fact(Timeout = Hang.AfterMs)]
@@ -144,6 +163,33 @@ public sealed class HandOverTests
     private static StreamSequenceToken EventToken(long slot) => EventPosition.Token(EventPosition.Of(slot), 0);
 
     private QueueAgent Start() => new(_registers, _options, new HurriedTime());
+
+    /// <summary>Starts an agent, and stops it while its call with the given number has no answer.</summary>
+    /// <returns>Whether its first turn has so many calls.</returns>
+    private async Task<bool> StopAtAsync(int call, bool callArrives)
+    {
+        TaskCompletionSource reached = new(TaskCreationOptions.RunContinuationsAsynchronously),
+            stopped = new();
+        var registers = _registers.Connect();
+        var lost = callArrives ? RegisterFaults.UnknownOutcome : RegisterFaults.NoQuorum;
+        registers.Fault = async (each, next) =>
+        {
+            if (Interlocked.Decrement(ref call) != 0)
+                return await next();
+            var outcome = await lost(each, next);
+            reached.SetResult();
+            await stopped.Task;
+            return outcome;
+        };
+        await using var agent = new QueueAgent(registers, _options);
+        var turn = agent.NextAsync();
+        await Task.WhenAny(turn, reached.Task);
+        registers.Fault = null;
+        await agent.EndAsync();
+        stopped.SetResult();
+        await turn;
+        return call <= 0;
+    }
 
     /// <summary>An agent that has delivered some events of a stream, and has them in memory.</summary>
     private async Task<QueueAgent> DeliverAsync(int count)

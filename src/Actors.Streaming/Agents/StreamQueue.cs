@@ -98,11 +98,14 @@ internal sealed class StreamQueue(
 
     public async Task Shutdown(TimeSpan timeout)
     {
+        // Until the queue has opened, its cache lacks the stored replays, and a record would drop them.
+        var knowsProgress = _isOpen;
         log.Follow(false);
         await _ending.DisposeAsync().ConfigureAwait(false);
         cache.OnEnding();
         await _beside.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await recorder.CloseAsync(timeout).ConfigureAwait(false);
+        if (knowsProgress)
+            await recorder.CloseAsync(timeout).ConfigureAwait(false);
     }
 
     private async Task OpenAsync(CancellationToken cancellationToken)
