@@ -3,7 +3,8 @@ using static Actors.Storage.RocksDb.Native;
 
 namespace Actors.Storage.RocksDb;
 
-/// <summary>Goes through the records of a family in the order of their keys.</summary>
+/// <summary>Goes through the records of a family in the order of their keys. It stays at its first error, which a seek of RocksDB would
+/// clear.</summary>
 internal sealed class RecordIterator : IRecordIterator, IDisposable
 {
     private readonly nint _options = rocksdb_readoptions_create();
@@ -58,13 +59,25 @@ internal sealed class RecordIterator : IRecordIterator, IDisposable
     /// <summary>The present record, until the next move.</summary>
     public unsafe ReadOnlySpan<byte> Value => new((void*)rocksdb_iter_value(_handle, out var length), (int)length);
 
-    public void SeekToFirst() => rocksdb_iter_seek_to_first(_handle);
+    public void SeekToFirst()
+    {
+        if (FindError() is null)
+            rocksdb_iter_seek_to_first(_handle);
+    }
 
     /// <summary>Goes to the first key that is not before this one.</summary>
-    public void Seek(ReadOnlySpan<byte> key) => rocksdb_iter_seek(_handle, key, key.Length);
+    public void Seek(ReadOnlySpan<byte> key)
+    {
+        if (FindError() is null)
+            rocksdb_iter_seek(_handle, key, key.Length);
+    }
 
     /// <summary>Goes to the last key that is not after this one.</summary>
-    public void SeekBack(ReadOnlySpan<byte> key) => rocksdb_iter_seek_for_prev(_handle, key, key.Length);
+    public void SeekBack(ReadOnlySpan<byte> key)
+    {
+        if (FindError() is null)
+            rocksdb_iter_seek_for_prev(_handle, key, key.Length);
+    }
 
     public void Next() => rocksdb_iter_next(_handle);
 
