@@ -53,6 +53,23 @@ internal static class LogRecord
         return blocks.Length;
     }
 
+    /// <summary>The whole batches of a log, or entries of a manifest, before the first bad record.</summary>
+    internal static IEnumerable<byte[]> WholeContents(byte[] log)
+    {
+        byte[] content = [];
+        foreach (var block in log.Chunk(BlockBytes))
+            for (var offset = 0; block.Length - offset >= HeaderBytes; )
+            {
+                if (Length(block.AsSpan(offset)) is not { } length)
+                    yield break;
+                var record = block.AsSpan(offset, length);
+                content = [.. Begins(record) ? [] : content, .. record[HeaderBytes..]];
+                offset += length;
+                if (Ends(record))
+                    yield return content;
+            }
+    }
+
     /// <summary>Appends the records of a batch, or of an entry of a manifest.</summary>
     internal static void Append(Stream log, ReadOnlySpan<byte> content)
     {

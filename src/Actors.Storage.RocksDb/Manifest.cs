@@ -24,6 +24,45 @@ internal static class Manifest
             : throw new IOException($"{StoreAdvice.Corruption}'{manifest}' has a bad record at byte {whole}.");
     }
 
+    /// <summary>The number below which RocksDB ignores write-ahead logs; 0 if the manifest is lost or names none.</summary>
+    /// <exception cref="IOException">The process lacks a right or a resource.</exception>
+    public static long FindFirstLog(string database)
+    {
+        try
+        {
+            if (!File.Exists(Path.Combine(database, StoreFile.Current)) || StoreFile.FindManifest(database) is not { } manifest)
+                return 0;
+            using var file = new FileStream(StoreFile.Open(manifest), FileAccess.Read);
+            var bytes = new byte[file.Length];
+            file.ReadExactly(bytes);
+            return LogRecord.WholeContents(bytes).Select(FirstLogIn).Append(0).Max();
+        }
+        catch (IOException damage) when (StoreAdvice.IsLoss(damage))
+        {
+            // The opening, the scrub and the salvage each check the manifest themselves.
+            return 0;
+        }
+    }
+
+    /// <summary>An entry is a series of tags with values. RocksDB's <c>VersionEdit</c> writes these numbers before the tables.</summary>
+    private static long FirstLogIn(byte[] entry)
+    {
+        const int LogNumber = 2,
+            NextFileNumber = 3,
+            PrevLogNumber = 9,
+            MinLogNumberToKeep = 10,
+            MaxColumnFamily = 203;
+        using var reader = new BinaryReader(new MemoryStream(entry));
+        while (reader.BaseStream.Position < entry.Length)
+        {
+            var tag = reader.Read7BitEncodedInt();
+            if (tag is not (LogNumber or PrevLogNumber or NextFileNumber or MaxColumnFamily))
+                return tag == MinLogNumberToKeep ? reader.Read7BitEncodedInt64() : 0;
+            reader.Read7BitEncodedInt64();
+        }
+        return 0;
+    }
+
     private static bool IsTorn(ReadOnlySpan<byte> rest)
     {
         // The later sectors of a write may reach the disk without the first one.

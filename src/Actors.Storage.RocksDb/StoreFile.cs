@@ -80,7 +80,8 @@ internal sealed partial record StoreFile(string Location, long Length, uint? Che
 
     private IOException Corrupt(string finding) => new($"{StoreAdvice.Corruption}'{Location}' {finding}.");
 
-    private static SafeFileHandle Open(string path) =>
+    /// <summary>Opens a file that RocksDB may write or delete meanwhile.</summary>
+    public static SafeFileHandle Open(string path) =>
         File.OpenHandle(path, share: FileShare.ReadWrite | FileShare.Delete, options: FileOptions.RandomAccess);
 
     [LibraryImport("libc")]

@@ -49,9 +49,19 @@ internal static partial class WriteAheadLog
         return hole;
     }
 
-    /// <summary>The write-ahead logs of a database in the order in which they were written.</summary>
-    internal static string[] Logs(string database) =>
-        [.. FilesLikeLogs(database).Where(IsLog).OrderBy(NumberOf).Select(file => file.FullName)];
+    /// <summary>The write-ahead logs of a database in the order in which they were written. An obsolete log that RocksDB could not
+    /// delete is left out: the deleted logs after it would look like a hole.</summary>
+    internal static string[] Logs(string database)
+    {
+        var first = Manifest.FindFirstLog(database);
+        return
+        [
+            .. from file in FilesLikeLogs(database)
+            where IsLog(file) && NumberOf(file) >= first
+            orderby NumberOf(file)
+            select file.FullName,
+        ];
+    }
 
     /// <summary>RocksDB ignores the copies that file managers and tools that synchronize make, such as <c>000004 (1).log</c>. That is
     /// right unless the copy has what its log lacks.</summary>
