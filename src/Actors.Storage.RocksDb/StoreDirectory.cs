@@ -77,7 +77,14 @@ internal sealed class StoreDirectory : IDisposable
         }
     }
 
-    internal void EndCreation() => File.Delete(Marker);
+    internal void EndCreation()
+    {
+        if (!IsCreating)
+            return;
+        File.Delete(Marker);
+        // RocksDB syncs the names within its directory, but not the name of that directory.
+        DiskSync.Names(Path);
+    }
 
     public void Dispose() => _lock.Dispose();
 
@@ -85,6 +92,7 @@ internal sealed class StoreDirectory : IDisposable
     {
         using var marker = new FileStream(Marker, FileMode.Create, FileAccess.Write);
         DiskSync.Content(marker);
+        DiskSync.Names(Path);
     }
 
     private static FileStream Lock(string path)
@@ -118,12 +126,16 @@ internal sealed class StoreDirectory : IDisposable
 /// <summary>Directories that only their owner opens, so that no other user of the machine reads what is in them.</summary>
 internal static class PrivateDirectory
 {
-    /// <summary>Creates a directory and those above it that are missing. One that is there keeps its mode.</summary>
+    /// <summary>Creates a directory and those above it that are missing, durably. One that is there keeps its mode.</summary>
     public static void Create(string path)
     {
+        var changed = new List<string>();
+        for (var each = new DirectoryInfo(path); each is { Exists: false, Parent: { } parent }; each = parent)
+            changed.Add(parent.FullName);
         if (OperatingSystem.IsWindows())
             Directory.CreateDirectory(path);
         else
             Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        changed.ForEach(DiskSync.Names);
     }
 }

@@ -59,19 +59,8 @@ internal sealed partial record ChainFolder(string Path)
         var path = stem;
         for (var next = 2; System.IO.Path.Exists(path); next++)
             path = $"{stem}-{next}";
-        CreateDirectory(path);
+        PrivateDirectory.Create(path);
         return new(path);
-    }
-
-    /// <summary>Creates a directory for its owner alone, durably, unless it exists.</summary>
-    public static void CreateDirectory(string path)
-    {
-        if (Directory.Exists(path))
-            return;
-        var made = OperatingSystem.IsWindows()
-            ? Directory.CreateDirectory(path)
-            : Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        DiskSync.Names(made.Parent!.FullName);
     }
 
     public string PathOf(int number) =>

@@ -1,3 +1,5 @@
+using Actors.Storage.RocksDb;
+
 namespace Actors.Operations;
 
 /// <summary>A directory of chains, which one follower holds at a time.</summary>
@@ -25,7 +27,7 @@ internal sealed class FollowedDirectory : IDisposable
             options.UnixCreateMode = WholeFile.OwnerOnly;
         try
         {
-            ChainFolder.CreateDirectory(path);
+            PrivateDirectory.Create(path);
             _lock = new(name, options);
         }
         catch (IOException exception) when (Storage.RocksDb.StoreDirectory.IsHeld(exception))

@@ -1,3 +1,6 @@
+using System.Text;
+using Actors.Storage.RocksDb;
+
 namespace Actors.Operations;
 
 /// <summary>
@@ -21,9 +24,13 @@ internal static class RetentionFile
             return;
         // On a full volume, no verdict is better than an old one.
         File.Delete(path);
-        using (var file = new StreamWriter(new WholeFile(path).Open()))
-            file.Write(text);
+        using (var file = new WholeFile(path).Open())
+        {
+            file.Write(Encoding.UTF8.GetBytes(text));
+            DiskSync.Content(file);
+        }
         File.Move(path + WholeFile.Ending, path);
+        DiskSync.Names(catalog.Path);
     }
 
     /// <summary>A sentence for each chain that the directory's follower last kept beyond its window.</summary>
