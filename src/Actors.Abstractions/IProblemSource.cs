@@ -52,6 +52,7 @@ internal static class ProblemNames
         ScrubOverdue = "scrub-overdue",
         StateRefused = "state-refused",
         StateUnreadable = "state-unreadable",
+        StateLossy = "state-lossy",
         UnderReplicated = "under-replicated",
         ReplicasDiffer = "replicas-differ",
         SweepBehind = "sweep-behind",
@@ -91,6 +92,7 @@ internal static class ProblemNames
                 or ZonesUneven
                 or SingleNode
                 or ClassMissing
+                or StateLossy
                 or BackupMissing
                 or BackupKept
                 or OrleansUntested

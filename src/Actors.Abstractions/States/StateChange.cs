@@ -33,6 +33,10 @@ internal sealed record StateChange(
     [Id(7)]
     public uint? ClearedLineage { get; init; }
 
+    /// <summary>Whether the bytes are those of another stored state, so that an ambiguous value in them is no typing error.</summary>
+    [Id(8)]
+    public bool IsCopy { get; init; }
+
     /// <summary>Its outcome if it is made.</summary>
     public StateChangeOutcome Effect =>
         Bytes is null ? StateChangeOutcome.Cleared

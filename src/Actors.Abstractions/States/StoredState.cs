@@ -10,6 +10,9 @@ public record StoredState(GrainStateId Id, string ETag, int Size, ReadOnlyMemory
     /// <summary>The same in all versions from the creation of the state until it is cleared; null if it is unknown.</summary>
     internal uint? Lineage { get; init; }
 
+    /// <summary>The form of the serializer that wrote the version; null if it is unknown.</summary>
+    internal int? Form { get; init; }
+
     /// <summary>Whether both have the same class, id, ETag and size, and the same memory as their bytes.</summary>
     public virtual bool Equals(StoredState? other) =>
         EqualityContract == other?.EqualityContract && (Id, ETag, Size, Bytes).Equals((other.Id, other.ETag, other.Size, other.Bytes));

@@ -1,5 +1,4 @@
 using Newtonsoft.Json;
-using Orleans.Storage;
 
 namespace Actors.GrainState.Json;
 
@@ -7,8 +6,10 @@ namespace Actors.GrainState.Json;
 /// it keeps whole, so that other readers of the JSON get the chosen form. The storage's JSON takes the other states.</summary>
 /// <param name="settings">The application's settings.</param>
 /// <param name="own">The storage's JSON, with the same resolver and converters.</param>
+/// <param name="lenient">The same, for a state that the chosen form would change too.</param>
 /// <param name="setup">The options of the storage.</param>
-internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own, StateSetup setup) : IGrainStorageSerializer
+internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own, LenientJson lenient, StateSetup setup)
+    : IInspectedSerializer
 {
     /// <summary>Whether settings change Json.NET's metadata, the types that it guesses, or the way in which it makes objects.</summary>
     public static bool IsChosen(JsonSerializerSettings settings) =>
@@ -32,47 +33,47 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
         Trial best;
         try
         {
-            best = Try(input, Write(input));
+            best = Try(input, own.WriteByJsonNet(input));
         }
         catch (Exception)
         {
-            return TryOwn(input).Json;
+            return TryOwn(input, own).Json;
         }
         try
         {
-            if (best.Changes is not [] && TryOwn(input) is var other && other.Changes.Count < best.Changes.Count)
+            if (best.Changes is not [] && TryOwn(input, lenient) is var other && other.Changes.Count < best.Changes.Count)
                 best = other;
         }
-        catch (JsonException) when (!best.Changes.Exists(change => change.IsDropped))
+        catch (JsonException) when (setup.SystemTextJsonTypes.Count == 0 || !best.Changes.Exists(change => change.IsDropped))
         {
-            // The application's resolver may change values on purpose.
+            // The chosen form is the only one, as in release 0.6. An application that lists types has asked for their refusal.
         }
         own.Warn<T>(best.Changes);
         return best.Json;
     }
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input)
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge)
     {
         // The application's ids may look like the storage's, and stand for objects outside the state.
         var hasOwnIds = settings.ReferenceResolverProvider is not null;
         if (!hasOwnIds && StateJson.IsOwn(input))
-            return own.Deserialize<T>(input);
-        var read = Read<T>(input);
-        var (again, changes, isAlien) = own.ReadAgain(input, read);
-        if (isAlien)
-            throw AlienJson.Refusal();
-        return changes.Exists(change => change.IsDropped || !hasOwnIds) ? again : read;
+            return own.Deserialize<T>(input, judge);
+        var read = own.ReadByJsonNet<T>(input);
+        var hasIds = settings.PreserveReferencesHandling.HasFlag(PreserveReferencesHandling.Objects);
+        var (again, changes, report, isWhole) = own.ReadAgain(input, read, hasIds);
+        judge(report);
+        return isWhole && changes.Exists(change => change.IsDropped || !hasOwnIds) ? again : read;
     }
 
-    private Trial TryOwn<T>(T? state)
+    private Trial TryOwn<T>(T? state, IInspectedSerializer writer)
     {
-        var json = own.Serialize(state);
+        var json = writer.Serialize(state);
         // With these settings, release 0.6 has only Json.NET.
         if (setup.MayRollBack())
             try
             {
-                Read<T>(json);
+                own.ReadByJsonNet<T>(json);
             }
             catch (JsonException)
             {
@@ -81,18 +82,7 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
         return Try(state, json);
     }
 
-    private Trial Try<T>(T? state, BinaryData json) => new(json, own.Compare(state, Deserialize<T>(json)));
-
-    private BinaryData Write<T>(T? state)
-    {
-        using var text = new StateText();
-        var json = JsonSerializer.CreateDefault(settings);
-        json.MaxDepth = settings.MaxDepth;
-        text.Serialize(json, state, typeof(T));
-        return new(text.ToUtf8());
-    }
-
-    private T? Read<T>(BinaryData json) => JsonConvert.DeserializeObject<T>(json.ToString(), settings);
+    private Trial Try<T>(T? state, BinaryData json) => new(json, own.Compare(state, Deserialize<T>(json, static _ => { })));
 
     private sealed record Trial(BinaryData Json, List<MemberChange> Changes);
 }

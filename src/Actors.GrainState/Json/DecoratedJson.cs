@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Orleans.Storage;
 
 namespace Actors.GrainState.Json;
 
@@ -8,7 +7,7 @@ namespace Actors.GrainState.Json;
 /// <param name="check">The serializer, and its checks.</param>
 /// <param name="detour">Leads from Orleans' JSON to the storage's.</param>
 /// <param name="json">The storage's JSON.</param>
-internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, IGrainStorageSerializer json) : IGrainStorageSerializer
+internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, IInspectedSerializer json) : IInspectedSerializer
 {
     /// <summary>The classes whose reads take the detour too. Json.NET alone would lose parts of the storage's JSON.</summary>
     private readonly ConcurrentDictionary<Type, bool> _proven = new();
@@ -16,7 +15,7 @@ internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, IG
     /// <inheritdoc/>
     public BinaryData Serialize<T>(T? input)
     {
-        var (bytes, isTaken) = detour.Run<T, BinaryData>(json, () => check.Serializer.Serialize(input));
+        var (bytes, isTaken) = detour.Run<T, BinaryData>(json, judge: null, () => check.Serializer.Serialize(input));
         if (isTaken && (_proven.ContainsKey(typeof(T)) || Prove<T>(bytes)))
             return bytes;
         if (isTaken)
@@ -26,15 +25,21 @@ internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, IG
     }
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input)
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge)
     {
-        var (state, isTaken) = Read<T>(input);
+        var (state, isTaken) = Read<T>(input, (report, inner) =>
+        {
+            // The decorator has opened the envelope, whose names are the recorded ones.
+            report.HasOtherNames &= inner.Length == input.Length;
+            judge(report);
+        });
         if (!isTaken)
-            check.OnRead(input, state);
+            judge(check.ReportOf(input, state));
         return state;
     }
 
-    private (T? State, bool IsTaken) Read<T>(BinaryData bytes) => detour.Run<T, T?>(json, () => check.Serializer.Deserialize<T>(bytes));
+    private (T? State, bool IsTaken) Read<T>(BinaryData bytes, Action<ReadReport, BinaryData>? judge = null) =>
+        detour.Run<T, T?>(json, judge, () => check.Serializer.Deserialize<T>(bytes));
 
     private bool Prove<T>(BinaryData bytes)
     {

@@ -1,6 +1,5 @@
 using System.Reflection;
 using Newtonsoft.Json;
-using Orleans.Storage;
 
 namespace Actors.GrainState.Json;
 
@@ -31,11 +30,20 @@ internal sealed class JsonDetour(JsonSerializerSettings orleans) : JsonConverter
     }
 
     /// <summary>Runs a serializer. If the first value that it gives to Json.NET, or asks of it, is the state, then
-    /// <paramref name="json"/> does the work.</summary>
-    public (TResult Result, bool IsTaken) Run<TState, TResult>(IGrainStorageSerializer json, Func<TResult> serializer)
+    /// <paramref name="json"/> does the work, and <paramref name="judge"/> gets the report and the JSON of a read.</summary>
+    public (TResult Result, bool IsTaken) Run<TState, TResult>(
+        IInspectedSerializer json,
+        Action<ReadReport, BinaryData>? judge,
+        Func<TResult> serializer
+    )
     {
         var outer = Current;
-        var call = Current = new(this, typeof(TState), state => json.Serialize((TState?)state), bytes => json.Deserialize<TState>(bytes));
+        var call = Current = new(
+            this,
+            typeof(TState),
+            state => json.Serialize((TState?)state),
+            bytes => json.Deserialize<TState>(bytes, report => judge?.Invoke(report, bytes))
+        );
         try
         {
             return (serializer(), call.IsTaken);

@@ -43,17 +43,18 @@ internal sealed class KeyShape
     {
         if (IsExact || _isText || (_isConvertible && key is DateOnly or DateTime { Kind: not DateTimeKind.Local }))
             return Print(key);
-        if (!_isConvertible || Print(key) is var name && Convert(name) is not { } read)
+        if (!_isConvertible || Print(key) is var name && Convert(name, Json) is not { } read)
             return null;
         return key.Equals(read) || (!Shape.HasEquality(key.GetType()) && Print(read) == name) ? name : null;
     }
 
+    /// <param name="formats">Reads a time that Json.NET has stored in the format of the application's settings.</param>
     /// <exception cref="JsonSerializationException">The name does not tell the key.</exception>
-    public object Parse(string name, int depth = 0)
+    public object Parse(string name, int depth = 0, JsonSerializer? formats = null)
     {
         if (_isText)
             return name;
-        var key = _isConvertible ? Convert(name) : null;
+        var key = _isConvertible ? Convert(name, formats ?? Json) : null;
         if (key is not null && (IsExact || Place.Type.Namespace is "System" || Print(key) == name))
             return key;
         return PrintedKeys.Find(name, Place.Type, depth)
@@ -86,19 +87,19 @@ internal sealed class KeyShape
         return JObject.FromObject(alone, Json).Properties().Single().Name;
     }
 
-    private object? Convert(string name) =>
+    private object? Convert(string name, JsonSerializer formats) =>
         Place.Type is var type && type == typeof(int) && int.TryParse(name, Invariant, out var number) ? number
         : type == typeof(long) && long.TryParse(name, Invariant, out var large) ? large
         : type == typeof(Guid) && Guid.TryParse(name, out var id) ? id
         : type == typeof(DateOnly) && DateOnly.TryParseExact(name, "O", Invariant, DateTimeStyles.None, out var day) ? day
         : type == typeof(DateTime) && DateTime.TryParseExact(name, IsoTime, Invariant, DateTimeStyles.RoundtripKind, out var time) ? time
-        : _enumValues.GetValueOrDefault(name) ?? AskForKey(name);
+        : _enumValues.GetValueOrDefault(name) ?? AskForKey(name, formats);
 
-    private object? AskForKey(string name)
+    private object? AskForKey(string name, JsonSerializer formats)
     {
         try
         {
-            return ((IDictionary)new JObject { [name] = null }.ToObject(_dictionary, Json)!).Keys.Cast<object>().Single();
+            return ((IDictionary)new JObject { [name] = null }.ToObject(_dictionary, formats)!).Keys.Cast<object>().Single();
         }
         catch (JsonException)
         {

@@ -160,7 +160,7 @@ internal sealed class Member
     public static string NameOf(MemberInfo field) => field.Name.StartsWith('<') ? field.Name[1..field.Name.LastIndexOf('>')] : field.Name;
 
     /// <summary>A name without the separators of its words. A leading one tells a field from its property.</summary>
-    private static string Joined(string name) => string.Concat(name.Where((each, index) => index == 0 || each is not ('_' or '-')));
+    public static string Joined(string name) => string.Concat(name.Where((each, index) => index == 0 || each is not ('_' or '-')));
 
     private static FieldInfo? FieldOf(MemberInfo info) =>
         info as FieldInfo ?? info.DeclaringType!.GetField($"<{info.Name}>k__BackingField", Declared);

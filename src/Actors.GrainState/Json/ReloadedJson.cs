@@ -9,14 +9,14 @@ namespace Actors.GrainState.Json;
 /// <summary>A serializer that is made anew after each hot reload, as by <c>dotnet watch</c>. It remembers the members of each class, and
 /// would not store one that is added.</summary>
 /// <param name="create">Makes it, and is told whether it replaces an earlier one.</param>
-internal sealed class ReloadedJson(Func<bool, IGrainStorageSerializer> create) : IGrainStorageSerializer
+internal sealed class ReloadedJson(Func<bool, GuardedSerializer> create) : IGrainStorageSerializer
 {
     private static int Reloads;
 
     private Made _made = new(Volatile.Read(ref Reloads), create(false));
 
     /// <summary>The serializer for the classes as they are now.</summary>
-    public IGrainStorageSerializer Present
+    public GuardedSerializer Present
     {
         get
         {
@@ -25,6 +25,13 @@ internal sealed class ReloadedJson(Func<bool, IGrainStorageSerializer> create) :
         }
     }
 
+    /// <summary>Reads a state with any serializer of a storage.</summary>
+    /// <param name="writer">The <see cref="SerializerForm"/> that the version records; null if it records none.</param>
+    public static T? Read<T>(IGrainStorageSerializer serializer, ReadOnlyMemory<byte> bytes, int? writer) =>
+        serializer is ReloadedJson guarded && writer is { } bits
+            ? guarded.Present.Deserialize<T>(new(bytes), new SerializerForm(bits))
+            : serializer.Deserialize<T>(new BinaryData(bytes));
+
     /// <summary>Called by a hot reload, which finds it by its name.</summary>
     public static void ClearCache(Type[]? _) => Interlocked.Increment(ref Reloads);
 
@@ -32,10 +39,10 @@ internal sealed class ReloadedJson(Func<bool, IGrainStorageSerializer> create) :
     public static void UpdateApplication(Type[]? types) => ClearCache(types);
 
     /// <inheritdoc/>
-    public BinaryData Serialize<T>(T? input) => Present.Serialize(input);
+    public BinaryData Serialize<T>(T? input) => Present.Inner.Serialize(input);
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input) => Present.Deserialize<T>(input);
+    public T? Deserialize<T>(BinaryData input) => Present.Deserialize<T>(input, writer: null);
 
-    private sealed record Made(int Reloads, IGrainStorageSerializer Serializer);
+    private sealed record Made(int Reloads, GuardedSerializer Serializer);
 }

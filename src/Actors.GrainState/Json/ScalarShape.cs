@@ -33,9 +33,6 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
 
     public bool IsText => isText;
 
-    /// <summary>Whether the type is a time, and no setting tells the order of day and month.</summary>
-    public bool GuessesDates => (_code is TypeCode.DateTime || Type == typeof(DateTimeOffset)) && !_hasOwnFormat && json.Culture.Name is "";
-
     /// <summary>Whether each value reads back. Otherwise that depends on a conversion to text.</summary>
     public bool IsExact { get; } = Type.GetTypeCode(type) > TypeCode.DBNull || Exact.Contains(type);
 

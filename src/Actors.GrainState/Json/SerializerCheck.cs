@@ -1,77 +1,93 @@
-using System.Reflection;
 using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 using Orleans.Storage;
 
 namespace Actors.GrainState.Json;
 
-/// <summary>Finds what an application's serializer loses. Its rules are unknown, and it may change or omit values on purpose. So only
-/// the loss of what is known to be data is refused: a member with <c>[Id]</c>, or one that the storage's JSON has stored.</summary>
+/// <summary>Finds what an application's serializer loses. Its rules are unknown: it may have names and formats of its own. So a stored name
+/// or value that the serializer would write again is no loss.</summary>
 /// <param name="serializer">The application's serializer.</param>
 /// <param name="own">The storage's JSON, which reads and compares for a second opinion.</param>
 internal sealed class SerializerCheck(IGrainStorageSerializer serializer, StateJson own)
 {
     public IGrainStorageSerializer Serializer => serializer;
 
-    /// <exception cref="JsonSerializationException">The state has not come back with its data.</exception>
-    public void OnWritten<T>(T? written, T? read)
+    public void OnWritten<T>(T? written, T? read) => own.Warn<T>(own.Compare(written, read).FindAll(IsUnintended));
+
+    public ReadReport ReportOf<T>(BinaryData stored, T? read)
     {
-        var changes = own.Compare(written, read).FindAll(IsUnintended);
-        Refuse(changes.FindAll(IsLostData));
-        own.Warn<T>(changes);
+        var (again, changes, report, _) = own.ReadAgain(stored, read, expectsIds: false);
+        // The second opinion has converted these values, and the serializer has not.
+        if (report.Losses.RemoveWhere(loss => loss.Kind is LossKind.Converted && changes.Exists(each => Covers(each, loss))) > 0)
+            report.Dates = DateOrder.None;
+        var dropped = changes.FindAll(each =>
+            IsUnintended(each) && each is not { IsDropped: false, IsScalar: true, Member.Access: Access.Public }
+        );
+        if (dropped is [] && report.Losses.Count == 0 && !report.IsAlien)
+            return report;
+        var rewritten = TryWrite(read) ?? BinaryData.Empty;
+        var next = own.ReadAgain(rewritten, read, expectsIds: false);
+        report.Losses.ExceptWith(next.Report.Losses);
+        report.WasOwn = StateJson.IsOwn(stored) && !StateJson.IsOwn(rewritten);
+        if (!report.WasOwn && own.Compare(again, next.State) is var lasting)
+            dropped = dropped.FindAll(each => lasting.Exists(other => other.Member == each.Member));
+        var unknown = report.Losses.Where(loss => loss.Kind is LossKind.NoMember).Select(loss => loss.Member).ToHashSet();
+        report.HasOtherNames = report.HasOtherNames && Ignores(stored, read, unknown);
+        report.IsAlien =
+            (report.IsAlien || dropped.Exists(each => each.IsDropped))
+            && NamesOf(stored) is var names
+            && !names.Overlaps(NamesOf(TryWrite(again) ?? stored))
+            && Ignores(stored, read, names);
+        report.Dropped = dropped;
+        report.Losses.UnionWith(dropped.Select(each => each.ToLoss(typeof(T))));
+        return report;
     }
 
-    /// <exception cref="JsonSerializationException">The state lacks data that its JSON has.</exception>
-    public void OnRead<T>(BinaryData stored, T? read)
+    private static bool Covers(MemberChange change, Loss loss) => change.Member is null || change.Member.Name == loss.Member;
+
+    private static bool IsUnintended(MemberChange change) => change.Member is null || !ClassMembers.IsIgnoredByAny(change.Member.Info);
+
+    private static HashSet<string> NamesOf(BinaryData json)
     {
-        var (again, changes, isAlien) = own.ReadAgain(stored, read);
-        if (isAlien && Ignores(stored, read))
-            throw AlienJson.Refusal();
-        changes = changes.FindAll(IsUnintended);
-        if (StateJson.IsOwn(stored))
-            Refuse(changes.FindAll(each => each is not { IsDropped: false, IsScalar: true, Member.Access: Access.Public }));
-        else if (changes.Exists(IsLostData))
-        {
-            // A converter may store a default as another value. Nothing is lost if the next write stores that value again.
-            var lasting = own.Compare(again, own.ReadAgain(serializer.Serialize(read), read).State);
-            Refuse(changes.FindAll(each => IsLostData(each) && lasting.Exists(other => other.Member == each.Member)));
-        }
+        using var document = PlainJson.Parse(json);
+        return document?.RootElement is { ValueKind: System.Text.Json.JsonValueKind.Object } root
+            ? [.. root.EnumerateObject().Select(each => each.Key()).Where(name => name is not ['$', ..])]
+            : [];
     }
 
-    /// <summary>Whether the serializer writes none of the stored names, and reads the same state without the stored values.</summary>
-    private bool Ignores<T>(BinaryData stored, T? read)
+    /// <summary>Whether the serializer reads the same state without the values under some names. A fallback may read names that the
+    /// serializer no longer writes.</summary>
+    private bool Ignores<T>(BinaryData stored, T? read, HashSet<string> names)
     {
+        if (names.Count == 0)
+            return false;
         try
         {
-            var (next, blank) = (serializer.Serialize(read), JObject.Parse(stored.ToString()));
-            if (JObject.Parse(next.ToString()).Properties().Any(each => each.Name is not ['$', ..] && blank.ContainsKey(each.Name)))
-                return false;
-            foreach (var property in blank.Properties().Where(each => each.Name is not ['$', ..]))
+            using var document = PlainJson.Parse(stored)!;
+            var blank = (JContainer)document.RootElement.ToToken(new());
+            foreach (var property in blank.Descendants().OfType<JProperty>().Where(each => names.Contains(each.Name)).ToList())
                 property.Value = "?";
-            return serializer.Serialize(serializer.Deserialize<T>(new(blank.ToString(Formatting.None)))).ToString() == next.ToString();
+            var differing = own.Compare(read, serializer.Deserialize<T>(new(blank.ToString(Formatting.None))));
+            // An initializer may give each object another value.
+            return differing is [] || !differing.Except(own.Compare(read, serializer.Deserialize<T>(stored))).Any();
         }
         catch (Exception)
         {
-            // The serializer needs the values, or writes no JSON.
+            // The serializer needs the values.
             return false;
         }
     }
 
-    private static bool IsUnintended(MemberChange change) => change.Member is null || !ClassMembers.IsIgnoredByAny(change.Member.Info);
-
-    /// <summary>An application cannot change the classes of Orleans.</summary>
-    private static bool IsLostData(MemberChange change) =>
-        change is { IsDropped: true, Member: { } member }
-        && member.Info.IsDefined(typeof(IdAttribute))
-        && member.Owner.Namespace?.Split('.')[0] is not nameof(Orleans);
-
-    private void Refuse(List<MemberChange> lost)
+    /// <summary>Null if the serializer refuses the state, which a grain may complete before it writes.</summary>
+    private BinaryData? TryWrite<T>(T? state)
     {
-        if (lost is not [])
-            throw new JsonSerializationException(
-                $"The serializer {serializer.GetType()} loses {string.Join(", ", lost)}. Remove the serializer, so that the storage uses "
-                    + "its own JSON. Or make the serializer keep the member, for example with a public setter or [JsonInclude]. If the "
-                    + "member need not be stored, mark it with [JsonIgnore]."
-            );
+        try
+        {
+            return serializer.Serialize(state);
+        }
+        catch (Exception)
+        {
+            return null;
+        }
     }
 }

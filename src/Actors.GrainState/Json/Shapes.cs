@@ -27,6 +27,16 @@ internal sealed class Shapes(JsonSerializerSettings settings, StateTypeNames nam
     /// <summary>Whether the settings ask for new objects instead of filling those of initializers.</summary>
     public bool Replaces => _json.ObjectCreationHandling is ObjectCreationHandling.Replace;
 
+    /// <summary>Json.NET with only those settings that tell the meaning of a text: formats and the time zone.</summary>
+    public JsonSerializer Formats =>
+        field ??= new()
+        {
+            MetadataPropertyHandling = MetadataPropertyHandling.Ignore,
+            DateFormatString = _json.DateFormatString,
+            DateTimeZoneHandling = _json.DateTimeZoneHandling,
+            Culture = _json.Culture,
+        };
+
     /// <summary>Whether an attribute or the settings give a missing member its default instead of its initializer.</summary>
     public bool IsPopulated(Member member) =>
         member.IsPopulated

@@ -71,5 +71,7 @@ internal sealed partial class StateDifference
 /// <param name="IsScalar">Whether the member is a number, a text or the like.</param>
 internal sealed record MemberChange(Member? Member, bool IsDropped, bool IsScalar)
 {
+    public Loss ToLoss(Type state) => new(LossKind.BySerializer, Member?.Owner ?? state, Member?.Name ?? "");
+
     public override string ToString() => Member is null ? "the content of the state" : $"'{Member.Name}' of {Member.Owner}";
 }

@@ -41,25 +41,48 @@ internal sealed partial class StateJson
 
     /// <summary>Reads a state that another serializer has read, and names the stored members that differ. None does if only the other
     /// serializer understands the bytes.</summary>
-    public (T? State, List<MemberChange> Changes, bool IsAlien) ReadAgain<T>(BinaryData stored, T? read)
+    /// <param name="expectsIds">See <see cref="StateReader.ExpectsIds"/>.</param>
+    public (T? State, List<MemberChange> Changes, ReadReport Report, bool IsWhole) ReadAgain<T>(BinaryData stored, T? read, bool expectsIds)
     {
         if (stored.ToMemory().Span is not [(byte)'{' or (byte)'[', ..])
-            return (read, [], false);
+            return (read, [], new(), false);
         try
         {
             using var document = JsonDocument.Parse(stored.ToMemory(), Parsing);
-            var reader = new StateReader(_shapes, _names, Quiet()._warnings, document.RootElement) { Found = [] };
+            var reader = new StateReader(_shapes, _names, Quiet()._warnings, document.RootElement)
+            {
+                Found = [],
+                Unread = [],
+                ExpectsIds = expectsIds,
+            };
             var again = (T?)reader.ReadState(document.RootElement, new(typeof(T)));
+            reader.Found.ExceptWith(reader.Unread);
             var changes = Compare(again, read).FindAll(change => change.Member is null || reader.Found.Contains(change.Member));
-            return (again, changes, reader.IsAlien);
+            return (again, changes, reader.Report, reader.Unread.Count == 0);
         }
         catch (Exception)
         {
-            return (read, [], false);
+            return (read, [], new(), false);
         }
     }
 
-    /// <summary>Logs once what another serializer changes.</summary>
-    public void Warn<T>(List<MemberChange> changes) =>
-        _warnings.Say(changes.Select(each => new Loss(LossKind.BySerializer, each.Member?.Owner ?? typeof(T), each.Member?.Name ?? "")));
+    /// <summary>Reports what another serializer changes.</summary>
+    public void Warn<T>(List<MemberChange> changes) => _warnings.Say(changes.Select(each => each.ToLoss(typeof(T))));
+
+    /// <summary>The JSON of a state, even if it reads back changed; null if it cannot be written, or needs a form that 0.6 lacks.</summary>
+    public BinaryData? WriteAnyway<T>(T? state) =>
+        Choose(state, new(_shapes.IsListed)) is { Json: [_, ..] json, Writer.FirstNewForm: null } ? new(json) : null;
+
+    /// <summary>The JSON that Json.NET alone writes with the application's settings.</summary>
+    public BinaryData WriteByJsonNet<T>(T? state)
+    {
+        using var text = new StateText();
+        var json = Newtonsoft.Json.JsonSerializer.CreateDefault(_settings);
+        json.MaxDepth = _settings.MaxDepth;
+        text.Serialize(json, state, typeof(T));
+        return new(text.ToUtf8());
+    }
+
+    /// <summary>The state that Json.NET alone reads with the application's settings.</summary>
+    public T? ReadByJsonNet<T>(BinaryData json) => Newtonsoft.Json.JsonConvert.DeserializeObject<T>(json.ToString(), _settings);
 }

@@ -1,9 +1,7 @@
-using System.Text;
 using System.Text.Json;
 using Actors.Protocol.Node.Identity;
 using Microsoft.Extensions.Logging.Abstractions;
 using Newtonsoft.Json;
-using Orleans.Storage;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
 
 namespace Actors.GrainState.Json;
@@ -15,7 +13,7 @@ namespace Actors.GrainState.Json;
 /// </summary>
 /// <remarks>The JSON names a class only if it is not the declared one. So a state needs no class that Orleans allows by name, and stays
 /// readable when its class is renamed.</remarks>
-internal sealed partial class StateJson : IGrainStorageSerializer
+internal sealed partial class StateJson : IInspectedSerializer
 {
     private static readonly JsonDocumentOptions Parsing = new()
     {
@@ -63,8 +61,13 @@ internal sealed partial class StateJson : IGrainStorageSerializer
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
-    public T? Deserialize<T>(BinaryData input) =>
-        Read<T>(input.ToMemory(), out var reader) is var state && reader is not { IsAlien: true } ? state : throw AlienJson.Refusal();
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge)
+    {
+        var state = Read<T>(input.ToMemory(), out var reader);
+        if (reader is not null)
+            judge(reader.Report);
+        return state;
+    }
 
     /// <summary>The same serializer, for states that are not stored: it warns of nothing.</summary>
     public StateJson Quiet()
@@ -72,15 +75,6 @@ internal sealed partial class StateJson : IGrainStorageSerializer
         var quiet = (StateJson)MemberwiseClone();
         quiet._warnings = new("", NullLogger.Instance);
         return quiet;
-    }
-
-    /// <summary>The members with data that a state has, and its classes lack.</summary>
-    /// <inheritdoc cref="Deserialize" path="/exception"/>
-    public IEnumerable<Loss> UnknownMembersOf<T>(ReadOnlyMemory<byte> json)
-    {
-        var quiet = Quiet();
-        quiet.Read<T>(json, out _);
-        return quiet._warnings.Said.Where(loss => loss.Kind is LossKind.NoMember);
     }
 
     /// <summary>A class may compute members that release 0.4 did not set, and not stand their stored values. So each such member that
@@ -142,7 +136,7 @@ internal sealed partial class StateJson : IGrainStorageSerializer
         reader = null;
         // A converter may write what only Json.NET takes for JSON, such as "new Date(0)".
         if (document is null)
-            return JsonConvert.DeserializeObject<T>(Encoding.UTF8.GetString(json.Span), _settings);
+            return ReadByJsonNet<T>(new(json));
         reader = new(_shapes, _names, _warnings, document.RootElement);
         try
         {

@@ -25,6 +25,10 @@ internal sealed class StatePath
     /// <summary>The members on the way.</summary>
     public IEnumerable<Member> Members => _steps.Select(each => each.Step).OfType<Member>();
 
+    /// <summary>The name of the innermost member; empty if there is none.</summary>
+    public string LastName =>
+        _steps.FindLast(each => each.Index is IsName).Step is var step && step is Member member ? member.Name : $"{step}";
+
     public void Enter(Member member) => Enter(member, IsName);
 
     public void Enter(string name) => Enter(name, IsName);

@@ -70,7 +70,10 @@ internal sealed partial class StateReader
         {
             var name = body.Current.Key();
             Path.EnterKey(name);
-            items.Add(shape.Pair(shape.Key.Parse(name), Read(body.Current.Value, inside)));
+            var key = shape.Key.Parse(name, formats: _shapes.Formats);
+            if (!shape.Key.IsExact)
+                CheckConversion(name, key);
+            items.Add(shape.Pair(key, Read(body.Current.Value, inside)));
             Path.Leave();
         }
         _isInExpando = wasInExpando;

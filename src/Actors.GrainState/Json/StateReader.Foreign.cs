@@ -22,7 +22,10 @@ internal sealed partial class StateReader
         node.ValueKind switch
         {
             JsonValueKind.Object or JsonValueKind.Array => node.ToToken(Serializer),
-            JsonValueKind.String when node.Text() is var text && !ScalarShape.LooksLikeDate(text) => text,
+            JsonValueKind.String
+                when node.Text() is var text
+                    && !ScalarShape.LooksLikeDate(text)
+                    && !(_objects.IsEarlier && Conversions.HasDateFormat(text, _shapes.Formats)) => text,
             JsonValueKind.Number when node.TryGetInt64(out var number) => number,
             // StateWriter names each type that Json.NET would not guess with its usual settings.
             _ when !_objects.IsEarlier

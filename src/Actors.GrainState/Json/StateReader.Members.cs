@@ -28,6 +28,7 @@ internal sealed partial class StateReader
             return;
         var (place, depth) = (target.Place.Inside(member.Place), Path.Depth);
         Path.Enter(member);
+        _class = target.Shape.Type;
         try
         {
             if (member.CanSet)
@@ -54,7 +55,7 @@ internal sealed partial class StateReader
         var isScalar = place.In(_shapes) is ScalarShape && place.Converter is null;
         var before = isScalar && member.IsPlain ? null : member.Peek(target.Value);
         var present = before is null || isScalar ? default : PresentOf(target, member, before);
-        var value = stored.IsDefault ? member.Default : Read(stored.Node, place, present);
+        var value = stored.IsDefault ? member.Default : ReadValue(member, stored.Node, place, present);
         target.IsUnsettled |= present.IsOwn;
         if (member.IsPlain)
         {

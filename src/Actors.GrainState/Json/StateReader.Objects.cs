@@ -17,6 +17,7 @@ internal sealed partial class StateReader
         var value = Note(header.Id, isPresent ? present.Value! : shape.Create());
         var target = new Target(value, shape, place, isPresent ? present.Initial : null, StoredMember.AllOf(node, header, shape));
         Found?.UnionWith(target.Body.Select(stored => stored.Member).OfType<Member>());
+        var outer = _class;
         if (!isPresent && shape.Arguments is not [])
             Construct(target);
         Call(shape.Contract.OnDeserializingCallbacks, value);
@@ -25,10 +26,12 @@ internal sealed partial class StateReader
         ReadMissing(target);
         CheckRequired(target);
         ReadUnknown(target);
-        IsAlien |= Path.Depth == 0 && value is not ValueType && AlienJson.Is(header, shape, target.Body);
+        if (Path.Depth == 0 && value is not ValueType)
+            Report.IsAlien |= AlienJson.Is(header, shape, target.Body, ExpectsIds && shape.Contract.IsReference is not false);
         Call(shape.Contract.OnDeserializedCallbacks, value);
         if (late is not null)
             ReadSkipped(target, late);
+        _class = outer;
         return shape.ConstantLike(value) is { } constant ? Note(header.Id, constant) : value;
     }
 
@@ -46,7 +49,8 @@ internal sealed partial class StateReader
                 continue;
             }
             Path.Enter(argument.Name);
-            values[index] = stored.IsDefault ? null : Read(stored.Node, target.Place.Inside(argument.Place));
+            _class = shape.Type;
+            values[index] = stored.IsDefault ? null : ReadValue(argument.Member, stored.Node, target.Place.Inside(argument.Place));
             Path.Leave();
             stored.IsTaken = true;
             // The constructor may change what it gets.
@@ -127,21 +131,19 @@ internal sealed partial class StateReader
     private void ReadUnknown(Target target)
     {
         if (target.Body.Exists(IsUnknown))
-            ReadUnknown(target.Value, target.Shape.Contract, target.Body.Where(IsUnknown));
+            ReadUnknown(target, target.Shape.Contract, target.Body.Where(IsUnknown));
 
         static bool IsUnknown(StoredMember stored) => stored is { Member: null, IsTaken: false };
     }
 
-    private void ReadUnknown(object owner, JsonObjectContract contract, IEnumerable<StoredMember> unknown)
+    private void ReadUnknown(Target target, JsonObjectContract contract, IEnumerable<StoredMember> unknown)
     {
         unknown = unknown.Where(stored => contract.Properties.GetClosestMatchProperty(stored.Name) is null);
         if (contract.ExtensionDataSetter is not { } keep)
-            _warnings.Say(
-                unknown.Where(each => each.Node.HasData()).Select(each => new Loss(LossKind.NoMember, owner.GetType(), each.Name))
-            );
+            ReportUnknown(target, unknown);
         else
             foreach (var stored in unknown)
-                keep(owner, stored.Name, Read(stored.Node, new(contract.ExtensionDataValueType ?? typeof(object))));
+                keep(target.Value, stored.Name, Read(stored.Node, new(contract.ExtensionDataValueType ?? typeof(object))));
     }
 
     private void Call(IList<SerializationCallback> callbacks, object value)

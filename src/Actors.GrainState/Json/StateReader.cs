@@ -27,12 +27,6 @@ internal sealed partial class StateReader
 
     public StatePath Path { get; } = new();
 
-    /// <summary>Takes the members that the state has a value for; null if they are not needed.</summary>
-    public HashSet<Member>? Found { get; init; }
-
-    /// <summary>Whether the state is <see cref="AlienJson"/>.</summary>
-    public bool IsAlien { get; private set; }
-
     private JsonSerializer Serializer => field ??= _shapes.NewSerializer(_objects);
 
     /// <summary>The object that was read under an id; null if there is none.</summary>
@@ -40,6 +34,7 @@ internal sealed partial class StateReader
 
     public object? ReadState(JsonElement root, Place place)
     {
+        _class = place.Type;
         var state = Read(root, place);
         _unsettled?.ForEach(static each => each.Shape.Fill(each.Collection, each.Items));
         return state;
@@ -144,13 +139,12 @@ internal sealed partial class StateReader
     {
         if (realType is not null && node.ValueKind is not JsonValueKind.Object)
             shape = _shapes.Of(_names.Find(realType)) as ScalarShape ?? shape;
-        if (_objects.HasIdsOfJsonNet && shape.GuessesDates && AlienJson.IsAmbiguousDate(node))
-            throw new JsonSerializationException(
-                "The stored date may begin with the day or with the month. Set Json.NET's DateFormatString to the format of the date."
-            );
         try
         {
-            return shape.Read(node);
+            var value = shape.Read(node);
+            if (!Conversions.IsPlain(node, value))
+                CheckConversion(node.ValueKind is JsonValueKind.String ? node.Text() : node.GetRawText(), value!);
+            return value;
         }
         catch (Exception exception) when (exception is Newtonsoft.Json.JsonException or FormatException or OverflowException)
         {

@@ -10,7 +10,8 @@ namespace Actors.GrainState.Json;
 /// <param name="setup">The options of the storage.</param>
 /// <param name="orleans">Orleans' settings, with the changes of the application.</param>
 /// <param name="logger">Hears what cannot be stored.</param>
-internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings orleans, ILogger logger)
+/// <param name="notices">Lists what is lost.</param>
+internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings orleans, ILogger logger, StateLosses? notices = null)
 {
     private static readonly Action<ILogger, string, Type, Exception?> StaleResolver = LoggerMessage.Define<string, Type>(
         LogLevel.Warning,
@@ -26,7 +27,12 @@ internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings 
             .Own;
 
     /// <summary>The serializer in the place of Orleans' JSON.</summary>
-    public IGrainStorageSerializer Json() => new ReloadedJson(isReload => Create(orleans, isReload).Serializer);
+    public IGrainStorageSerializer Json() =>
+        new ReloadedJson(isReload =>
+        {
+            var (json, _, warnings) = Create(orleans, isReload);
+            return new(json, isCustom: orleans.ContractResolver is { } resolver && !StateContracts.OnlyNames(resolver), warnings);
+        });
 
     /// <summary>The application's serializer, guarded against losses. Orleans' binary serializer stores each <c>[Id]</c> member and reads
     /// no JSON, so it needs no guard.</summary>
@@ -37,11 +43,12 @@ internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings 
             {
                 // Unlike Json(), Orleans' serializer takes the default resolver of the process, and has stored states by its names.
                 var resolver = orleans.ContractResolver ?? JsonConvert.DefaultSettings?.Invoke()?.ContractResolver;
-                var (json, own) = Create(new(orleans) { ContractResolver = resolver }, isReload);
-                return new DecoratedJson(new(chosen, own), JsonDetour.In(orleans), json);
+                var (json, own, warnings) = Create(new(orleans) { ContractResolver = resolver }, isReload);
+                var inner = json == own ? new LenientJson(own, warnings) : json;
+                return new(new DecoratedJson(new(chosen, own), JsonDetour.In(orleans), inner), isCustom: true, warnings);
             });
 
-    private (IGrainStorageSerializer Serializer, StateJson Own) Create(JsonSerializerSettings given, bool isReload)
+    private (IInspectedSerializer Json, StateJson Own, StateWarnings Warnings) Create(JsonSerializerSettings given, bool isReload)
     {
         if (isReload && given.ContractResolver is { } resolver)
             StaleResolver(logger, setup.Storage, resolver.GetType(), null);
@@ -53,8 +60,13 @@ internal sealed class StateSerializers(StateSetup setup, JsonSerializerSettings 
             SerializationBinder = names,
             Converters = [.. given.Converters.Where(converter => converter is not JsonDetour)],
         };
-        var own = new StateJson(settings, names, new(setup.Storage, logger), setup);
-        return (ChosenJson.IsChosen(settings) ? new ChosenJson(settings, own, setup) : own, own);
+        var warnings = new StateWarnings(setup.Storage, logger, notices);
+        var own = new StateJson(settings, names, warnings, setup);
+        IInspectedSerializer json =
+            ChosenJson.IsChosen(settings) ? new ChosenJson(settings, own, new(own, warnings), setup)
+            : LenientJson.IsNeeded(settings) ? new LenientJson(own, warnings)
+            : own;
+        return (json, own, warnings);
     }
 }
 

@@ -6,7 +6,8 @@ namespace Actors.GrainState.Json;
 /// <summary>Says what a class loses in a storage: each member once, and those of a class in one line.</summary>
 /// <param name="storage">The name of the storage.</param>
 /// <param name="logger">Takes the warnings.</param>
-internal sealed class StateWarnings(string storage, ILogger logger)
+/// <param name="notices">Takes each loss, also a repeated one.</param>
+internal sealed class StateWarnings(string storage, ILogger logger, StateLosses? notices = null)
 {
     /// <summary>A dictionary that became a class has any number of names.</summary>
     private const int NamedMax = 10_000,
@@ -15,15 +16,15 @@ internal sealed class StateWarnings(string storage, ILogger logger)
     private readonly ConcurrentDictionary<Loss, bool> _named = new();
     private int _count;
 
-    /// <summary>All that it has said.</summary>
-    public IEnumerable<Loss> Said => _named.Keys;
-
     public void Say(IEnumerable<Loss> losses, Exception? cause = null)
     {
+        losses = losses.Where(loss => loss.Class != typeof(SerializerForm.Sample));
+        foreach (var loss in losses)
+            notices?.Note(storage, loss);
         foreach (var group in losses.Where(IsNew).GroupBy(loss => (loss.Kind, loss.Class)))
         {
             var (kind, type) = group.Key;
-            var members = string.Join(", ", group.Take(ShownMax).Select(loss => loss.Member is "" ? "the content" : $"'{loss.Member}'"));
+            var members = string.Join(", ", group.Take(ShownMax).Select(loss => loss.Subject));
             LoggerMessage.Define<string, string, Type>(LogLevel.Warning, new((int)kind, kind.ToString()), TextOf(kind))(
                 logger,
                 storage,
@@ -55,16 +56,23 @@ internal sealed class StateWarnings(string storage, ILogger logger)
             LossKind.Required => "A state in grain storage '{Storage}' has no value for {Members}, which {Class} marks as required. It is "
                 + "written and read all the same. Give the member a value, or throw in an [OnDeserialized] method to refuse such states.",
             LossKind.BySerializer => "The serializer of grain storage '{Storage}' reads {Members} of {Class} back with another value. If "
-                + "that is not intended, correct the serializer, its settings or the member.",
+                + "that is not intended, correct the serializer, its settings or the member. [JsonIgnore] on the member ends this "
+                + "warning.",
             LossKind.Untyped => "In grain storage '{Storage}', each object in {Members} of {Class} comes back as a JsonElement, because "
                 + "System.Text.Json does not store its type. Expect a JsonElement there, or declare the type.",
+            LossKind.Converted => "A state in grain storage '{Storage}' has a value that does not fit the type of {Members} of {Class}. "
+                + "The read has rounded the value or guessed its format, and the grain's next write stores the result. Restore the type "
+                + "or the DateFormatString with which the value was written, or give the member a [JsonConverter].",
             _ => "In grain storage '{Storage}', {Members} of {Class} comes back changed. A converter, a callback such as [OnDeserialized], "
                 + "or ISerializable decides its value. Correct that code if the change is not intended.",
         };
 }
 
 /// <summary>Data of a member that does not come back, although its state is accepted.</summary>
-internal readonly record struct Loss(LossKind Kind, Type Class, string Member);
+internal readonly record struct Loss(LossKind Kind, Type Class, string Member)
+{
+    public string Subject => Member is "" ? "the content" : $"'{Member}'";
+}
 
 internal enum LossKind
 {
@@ -94,4 +102,7 @@ internal enum LossKind
 
     /// <summary>System.Text.Json keeps the JSON of a value, but not its type.</summary>
     Untyped,
+
+    /// <summary>A stored value was rounded, or its format was guessed, to fit the type of its member.</summary>
+    Converted,
 }

@@ -76,7 +76,7 @@ internal sealed class StateListing(ILogRegisters registers, GrainLogs logs, Time
 
     /// <summary>The version in a slot, as lists show it.</summary>
     public static StoredState Describe(GrainStateId id, long slot, Proposal version, int size, ReadOnlyMemory<byte>? bytes) =>
-        new(id, StateETag.Of(slot, version.Id), size, bytes) { Lineage = StateLineage.Of(version.Id) };
+        new(id, StateETag.Of(slot, version.Id), size, bytes) { Lineage = StateLineage.Of(version.Id), Form = FormMark.Of(version) };
 
     /// <summary>The latest version in the log of a row; null if that has no state of the query.</summary>
     private async Task<Head?> ConfirmAsync(StateQuery query, RegisterKey key, Proposal? winner)

@@ -48,19 +48,27 @@ internal sealed class StateCodec(
     /// <inheritdoc cref="StateCodec" path="/param[@name='bytesMax']"/>
     public int BytesMax => bytesMax;
 
-    private StateJson? OwnJson => (serializer as ReloadedJson)?.Present as StateJson;
+    /// <summary>The <see cref="SerializerForm"/> that a version from <see cref="Encode"/> records; null if it is unknown.</summary>
+    public int? Form => Guarded?.Form?.Bits;
 
-    /// <summary>Why a class cannot read bytes that are not stored yet; null if it can.</summary>
-    /// <param name="bytes">A serialized state.</param>
-    /// <param name="mayHaveMore">See <see cref="StateChange.MayHaveMore"/>.</param>
-    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes, bool mayHaveMore)
+    private GuardedSerializer? Guarded => (serializer as ReloadedJson)?.Present;
+
+    private StateJson? OwnJson => Guarded?.Inner is LenientJson lenient ? lenient.Own : Guarded?.Inner as StateJson;
+
+    /// <summary>Why a class cannot read the bytes of a change; null if it can.</summary>
+    public string? ProblemOf<T>(StateChange change)
     {
         try
         {
-            if (!mayHaveMore && OwnJson?.UnknownMembersOf<T>(bytes).ToList() is [var unknown, ..])
-                return $"{unknown.Class} has no member '{unknown.Member}', so the grain would lose its value. Correct the name, or remove "
-                    + "the member. 'actors state set --raw' keeps it.";
-            return serializer.Deserialize<T>(new BinaryData(bytes)) is null ? "The grain would get null. Clear the state instead." : null;
+            var bytes = new BinaryData(change.Bytes!);
+            var (state, report) = Guarded?.Inspect<T>(bytes) ?? (serializer.Deserialize<T>(bytes), new ReadReport());
+            foreach (var loss in report.Losses)
+                if (loss.Kind is LossKind.NoMember && !change.MayHaveMore && OwnJson is not null)
+                    return $"{loss.Class} has no member '{loss.Member}', so the grain would lose its value. Correct the name, or remove "
+                        + "the member. 'actors state set --raw' keeps it.";
+                else if (change is { IsRevert: false, IsCopy: false } && report.Guesses.TryGetValue(loss, out var path))
+                    return $"{path} is an ambiguous number or date. Write a number as 1234.56, and a date as 2026-12-31.";
+            return state is null ? "The grain would get null. Clear the state instead." : null;
         }
         catch (Exception cause)
         {
@@ -108,12 +116,13 @@ internal sealed class StateCodec(
         return bytes;
     }
 
+    /// <param name="form">The <see cref="Form"/> that the version records.</param>
     /// <exception cref="InvalidDataException">The bytes do not fit the class.</exception>
-    public T Decode<T>(string stateName, GrainId grainId, ReadOnlyMemory<byte> bytes)
+    public T Decode<T>(string stateName, GrainId grainId, ReadOnlyMemory<byte> bytes, int? form)
     {
         try
         {
-            var state = serializer.Deserialize<T>(new BinaryData(bytes))!;
+            var state = ReloadedJson.Read<T>(serializer, bytes, form)!;
             if (stateName == SubscriptionLists.StateName)
                 _lists.OnStored(state);
             problems.OnRead(new(grainId, stateName, storage));
@@ -146,7 +155,7 @@ internal sealed class StateCodec(
         var empty = SerializeEmpty<T>();
         if (empty is not null && IsSame(written, empty))
             return;
-        var read = serializer.Deserialize<T>(written);
+        var read = ReloadedJson.Read<T>(serializer, written, Form);
         if (empty is not null && IsSame(serializer.Serialize(read), empty))
             throw new InvalidDataException(
                 $"The serializer writes {typeof(T)}, but reads an empty one back. Give each property a setter or a constructor "
@@ -161,7 +170,7 @@ internal sealed class StateCodec(
     {
         try
         {
-            return (OwnJson?.Quiet() ?? serializer).Serialize(Empty<T>());
+            return OwnJson?.Quiet().Serialize(Empty<T>()) ?? serializer.Serialize(Empty<T>());
         }
         catch (Exception)
         {

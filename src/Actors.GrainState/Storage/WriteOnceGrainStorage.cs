@@ -116,6 +116,7 @@ internal sealed class WriteOnceGrainStorage(
             {
                 var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
                 position.HasWritten = true;
+                position.Form = codec.Form;
                 await log.WriteAsync(position, state, hasOpenTransaction).ConfigureAwait(false);
                 (grainState.ETag, grainState.RecordExists) = (position.ETag, true);
             }
@@ -168,7 +169,7 @@ internal sealed class WriteOnceGrainStorage(
     public Type? ClassOf(GrainStateId id) => _classes.GetValueOrDefault((id.Grain.Type, id.State));
 
     /// <inheritdoc cref="StateCodec.ProblemOf"/>
-    public string? ProblemOf<T>(ReadOnlyMemory<byte> bytes, bool mayHaveMore) => codec.ProblemOf<T>(bytes, mayHaveMore);
+    public string? ProblemOf<T>(StateChange change) => codec.ProblemOf<T>(change);
 
     /// <inheritdoc cref="StateReplacement.MakeAsync"/>
     public Task<StateChangeResult> ChangeAsync(StateChange change) =>
@@ -209,6 +210,7 @@ internal sealed class WriteOnceGrainStorage(
             throw log.Stale(etag: null, latest.Slot, latest.Record);
         var hasOpenTransaction = HasOpenTransaction(stateName, grainId, state, caller: null);
         var position = log.PositionAt(latest, etag: null);
+        position.Form = codec.Form;
         await AdmitAsync(grainId, log, bytes.Length, CallPriority.Started, () => log.WriteAsync(position, bytes, hasOpenTransaction))
             .ConfigureAwait(false);
     }
@@ -270,7 +272,7 @@ internal sealed class WriteOnceGrainStorage(
     {
         try
         {
-            return codec.Decode<T>(id.State, id.Grain, bytes);
+            return codec.Decode<T>(id.State, id.Grain, bytes, FormMark.Of(version.Record));
         }
         catch (InvalidDataException)
         {

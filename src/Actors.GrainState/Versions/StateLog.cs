@@ -170,11 +170,15 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
     /// <summary>Writes the parts of a state anew if its list has been taken often. A log is trimmed only below the first part, so the
     /// copies of the list would pile up. On average, it adds at most one decision to each of them.</summary>
     /// <inheritdoc cref="StateWrite.RunAsync" path="/exception"/>
-    public Task RenewAsync(StatePosition position, StateVersion taken, ReadOnlyMemory<byte> state) =>
-        StateRecord.PartsOf(taken.Record!.Value) is { Places: [.., var last] places }
-        && taken.Slot - last > Math.Max(GrainLogTrims.Every, places.Length)
+    public Task RenewAsync(StatePosition position, StateVersion taken, ReadOnlyMemory<byte> state)
+    {
+        position.Form = FormMark.Of(taken.Record);
+        return
+            StateRecord.PartsOf(taken.Record!.Value) is { Places: [.., var last] places }
+            && taken.Slot - last > Math.Max(GrainLogTrims.Every, places.Length)
             ? WriteAsync(position, state, OpenTransactions.IsMarked(taken.Record))
             : Task.CompletedTask;
+    }
 
     /// <summary>Stores the name of the state if its log has only a hash of it, so that lists can place it. It is purged with the log, so it
     /// is written in the same generation.</summary>
@@ -212,5 +216,8 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
         new($"{Name}: no state here has the ETag '{etag}'. Read the state before it is written.", "", etag);
 
     private Proposal CopyOf(Proposal? version) =>
-        new(StateLineage.NewId(version?.Id, OpenTransactions.IsMarked(version)), StateRecord.IsState(version) ? version.Value : Tombstone);
+        new(
+            FormMark.Add(StateLineage.NewId(version?.Id, OpenTransactions.IsMarked(version)), FormMark.Of(version)),
+            StateRecord.IsState(version) ? version.Value : Tombstone
+        );
 }

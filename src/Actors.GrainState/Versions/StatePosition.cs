@@ -24,6 +24,9 @@ internal sealed class StatePosition
     /// <summary>The ETag that the activation has; null for none.</summary>
     public string? ETag { get; set; }
 
+    /// <summary>The <see cref="FormMark"/> of the state that is written next; null for none.</summary>
+    public int? Form { get; set; }
+
     /// <summary>The slot of the last version that the activation has read or written; -1 for none.</summary>
     public long Version { get; private set; }
 

@@ -55,7 +55,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
 
     private void DrawId()
     {
-        _id = StateLineage.NewId(position.StateId, hasOpenTransaction);
+        _id = FormMark.Add(StateLineage.NewId(position.StateId, hasOpenTransaction), state is null ? null : position.Form);
         if (IsRevert)
             _id = UndoMark.Add(_id, position.Life.Time.GetUtcNow());
     }

@@ -1,3 +1,4 @@
+using Actors.GrainState.Json;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
@@ -23,6 +24,10 @@ internal static class GrainLogServices
         services.TryAddSingleton<StateProblems>();
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IProblemSource, StateProblems>(static services => services.GetRequiredService<StateProblems>())
+        );
+        services.TryAddSingleton<StateLosses>();
+        services.TryAddEnumerable(
+            ServiceDescriptor.Singleton<IProblemSource, StateLosses>(static services => services.GetRequiredService<StateLosses>())
         );
         services.TryAddSingleton<IAttributeToFactoryMapper<FenceAttribute>, FenceMapper>();
     }

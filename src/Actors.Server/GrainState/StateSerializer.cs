@@ -32,7 +32,8 @@ internal sealed class StateSerializer(IServiceProvider services) : IPostConfigur
         new(
             new(name, options.FormerNames, options.SystemTextJsonTypes, options.StateBytesMax, MayRollBack),
             services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings,
-            services.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategories.Json)
+            services.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategories.Json),
+            services.GetRequiredService<StateLosses>()
         );
 
     /// <summary><c>AddWriteOnce</c> alone never leaves the first format, so nothing can wait there.</summary>

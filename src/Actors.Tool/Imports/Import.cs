@@ -40,6 +40,9 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
     /// <summary>The states that have got back digits that a program had rounded.</summary>
     public ProblemSample Rounded { get; } = new();
 
+    /// <summary>The states of which a node warns in the dry run.</summary>
+    public ProblemSample Warned { get; } = new();
+
     /// <summary>The changes that were not made, although their dry run has passed.</summary>
     public ProblemSample Failed { get; } = new();
 
@@ -111,6 +114,8 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
     {
         if (state.WasRounded)
             Rounded.Add(state.Line, $"{state.Id}");
+        if (result.Warning is { } warning)
+            Warned.Add(state.Line, warning);
         if (result.Outcome == StateChangeOutcome.Unchanged)
         {
             Unchanged++;

@@ -150,6 +150,8 @@ internal static class StateImportCommand
                 $"rounded: A program such as jq 1.6 has rounded numbers of {Amounts.Of(import.Rounded.Count, "state")}. They keep the "
                     + $"exported digits.{import.Rounded}"
             );
+        if (import.Warned.Count > 0)
+            answer = answer.Noting($"warning: Check {Amounts.Of(import.Warned.Count, "state")}.{import.Warned}");
         return import.Unchecked == 0
             ? answer
             : answer.Noting(
@@ -178,5 +180,6 @@ internal static class StateImportCommand
             Uncertain = import.Uncertain.Count,
             Advice = import.UncertainLeft > 0 ? UncertainAdvice : null,
             Rounded = import.Rounded.Count,
+            Warning = import.Warned.Count > 0 ? $"{import.Warned}".Trim() : null,
         };
 }

@@ -124,7 +124,7 @@ internal static class StateChangeCommands
             throw new UsageException(
                 used.Count == 0
                     ? $"No grain of the type '{type}' has a state: see 'actors state types'. To create the first one, name it with --state."
-                    : $"Grains of the type '{type}' have only {StateSearch.TextOf(used)}. "
+                    : $"Grains of the type '{type}' have only {StateSearch.TextOf(used)}.{StateSearch.SuggestionOf(query, used)} "
                         + "To create another state, give --state and --if-absent."
             );
         return query.Storage is { } storage ? new(grain, state, storage) : new(grain, state);

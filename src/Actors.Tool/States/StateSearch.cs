@@ -22,6 +22,13 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
     public static string TextOf(IEnumerable<(string State, string Storage)> names) =>
         string.Join(", ", names.Select(name => $"'{name.State}' in '{name.Storage}'"));
 
+    /// <summary>A question, after a space, if a query has one of the state names in another letter case; else empty.</summary>
+    public static string SuggestionOf(StateQuery query, IEnumerable<(string State, string Storage)> names) =>
+        names
+            .Where(name => name.State != query.State && name.State.Equals(query.State, StringComparison.OrdinalIgnoreCase))
+            .Select(name => $" Do you mean --state '{name.State}'?")
+            .FirstOrDefault("");
+
     public async Task<Answer> MissingAsync(StateQuery query) => Answer.Failure(ExitCode.Lost, "missing", await WhyEmptyAsync(query));
 
     /// <summary>Says that a query selects nothing, and what exists instead.</summary>
@@ -82,7 +89,7 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
         {
             var any = await data.Of(query with { State = null, Storage = null }, withBytes: false).TakeAsync(NamedMax, cancellationToken);
             if (any.Items.Count > 0)
-                return $"There is {TextOf(NamesOf(any.Items))}.";
+                return $"There is {TextOf(NamesOf(any.Items))}.{SuggestionOf(query, NamesOf(any.Items))}";
         }
         if (query.Prefix.Length == 0)
             return "";

@@ -31,6 +31,9 @@ internal sealed class FakeData : ILiveData
     /// <summary>Whether it answers as a node of 0.6 after a purge, which cannot tell whether it has had a missing state.</summary>
     public bool HasPurged { get; set; }
 
+    /// <summary>The warning of each dry run.</summary>
+    public string? Warning { get; set; }
+
     /// <summary>Gets the token of each call for a page of states.</summary>
     public Action<string?> BeforePage { get; set; } = _ => { };
 
@@ -130,7 +133,7 @@ internal sealed class FakeData : ILiveData
             : present is null ? StateChangeOutcome.Created
             : StateChangeOutcome.Replaced;
         if (change.IsDryRun)
-            return new(outcome, present?.ETag, CheckedAs: Class) { NeverExisted = !HasPurged };
+            return new(outcome, present?.ETag, CheckedAs: Class) { NeverExisted = !HasPurged, Warning = Warning };
         if (change.ETag != present?.ETag)
             return new(StateChangeOutcome.Conflict, present?.ETag, "It has another version.");
         Writes++;

@@ -161,8 +161,8 @@ public sealed class ImportTests : DataTests
 
         await ImportAsync(0, file, " --keep-newer");
         Assert.Equal(("2", "9"), (Data.TextOf("cart/edited"), Data.TextOf("cart/newer")));
-        (Data.IsActive, Data.Class) = (true, null);
-        await ImportAsync(0, file, " --overwrite", "active:", "unchecked:");
+        (Data.IsActive, Data.Class, Data.Warning) = (true, null, "Do you mean");
+        await ImportAsync(0, file, " --overwrite", "active:", "unchecked:", "Do you mean");
         Assert.Equal(
             ("1", "imported: 0 created, 0 replaced, 1 newer overwritten, 3 unchanged\n"),
             (Data.TextOf("cart/newer"), Tool.Output)

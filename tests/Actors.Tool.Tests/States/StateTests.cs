@@ -124,8 +124,9 @@ public sealed class StateTests : DataTests
         await ExpectAsync(0, "state list carts", "Grain types with states: cart.");
         await ExpectAsync(2, "state get ada", "TYPE/KEY");
         await ExpectAsync(2, "state set carts/ada 1", "--state");
-        await ExpectAsync(2, "state set cart/ada 1 --state Cart", "have only 'cart' in 'Default'");
+        await ExpectAsync(2, "state set cart/ada 1 --state Cart", "have only 'cart' in 'Default'. Do you mean --state 'cart'?");
         await ExpectAsync(0, "state set cart/ada 1 --state Cart --if-absent");
+        await ExpectAsync(1, "state get cart/ada --state CART", "Do you mean --state 'Cart'?");
         await ExpectAsync(0, "state set carts/ada 1 --state cart");
         // All seats are cleared.
         await ExpectAsync(0, "state set seat/a 1");

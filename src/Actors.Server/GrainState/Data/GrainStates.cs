@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Actors.GrainState.Json;
 using Actors.GrainState.Listing;
 using Actors.Infrastructure;
 using Actors.Server.Hosting;
@@ -147,7 +148,7 @@ internal sealed partial class GrainStates(
             );
         try
         {
-            return SerializerOf(state.Id).Deserialize<T>(new BinaryData(bytes))!;
+            return ReloadedJson.Read<T>(SerializerOf(state.Id), bytes, state.Form)!;
         }
         catch (Exception exception)
         {

@@ -69,7 +69,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         );
         if (result.Outcome is StateChangeOutcome.Refused && wrapper is not null && type != declared)
             return result with { Refusal = $"{result.Refusal} This is the class that the application's {wrapper.GetType()} stores." };
-        return await DeactivateAsync(change, result);
+        return await DeactivateAsync(change, type is null && change.Bytes is not null ? result with { Warning = SpellingOf(id) } : result);
     }
 
     /// <summary>The class that the registers have for a state, if this silo can tell, and the application's wrapper, if any.</summary>
@@ -99,6 +99,12 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
     public static StateChangeResult Refuse(StateChange change, string reason) =>
         new(StateChangeOutcome.Refused, null, $"The {change.Id} was not changed. {reason}");
 
+    /// <summary>The warning for a state whose grain declares the name in another letter case; null for any other state.</summary>
+    private string? SpellingOf(GrainStateId id) =>
+        classes.Of(id.Grain.Type).FirstOrDefault(each => each.State != id.State && ClassMembers.AreAlike(each.State, id.State)) is { } meant
+            ? $"The grain {id.Grain} declares no state '{id.State}'. Do you mean '{meant.State}'?"
+            : null;
+
     /// <summary>A change that is repeated after an unknown outcome finds its own version.</summary>
     private async Task<StateChangeResult> DeactivateAsync(StateChange change, StateChangeResult result) =>
         change.IsDryRun || change.IsRevert || result.Refusal is not null || result.ETag == change.ETag
@@ -125,7 +131,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         MovingGrainStorage? move
     )
     {
-        if (change.Bytes is { } bytes && storage.ProblemOf<T>(bytes, change.MayHaveMore) is { } problem)
+        if (change.Bytes is not null && storage.ProblemOf<T>(change) is { } problem)
             return Refuse(change, $"The class {typeof(T)} cannot read the value. {problem}");
         var result = await (Passed(change) ?? move?.ChangeAsync<T>(change) ?? storage.ChangeAsync(change));
         return result with { CheckedAs = typeof(T).ToString() };

@@ -149,7 +149,7 @@ internal sealed class TypeRenamer(
             return null;
         if (await FindObstacleAsync(rename, old) is { } obstacle)
             return new(StateChangeOutcome.Refused, null, $"The {id} {obstacle}");
-        var copy = new StateChange(rename.Of(id), old.Bytes!.Value.ToArray(), ETag: null, isDryRun) { MayHaveMore = true };
+        var copy = new StateChange(rename.Of(id), old.Bytes!.Value.ToArray(), ETag: null, isDryRun) { MayHaveMore = true, IsCopy = true };
         if (!isDryRun)
             await RaiseHashedFenceAsync(rename, id.Grain.ToString());
         var copied = await changes.MakeAsync(copy, CancellationToken.None);

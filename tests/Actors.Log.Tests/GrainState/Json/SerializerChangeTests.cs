@@ -18,7 +18,7 @@ namespace Actors.Log.Tests;
 [Collection<SerializerChangeTests>]
 public sealed class SerializerChangeTests : IDisposable
 {
-    private static readonly Dictionary<string, Action<JsonSerializerSettings>> Settings = new()
+    internal static readonly Dictionary<string, Action<JsonSerializerSettings>> Settings = new()
     {
         ["UTC"] = json => json.DateTimeZoneHandling = DateTimeZoneHandling.Utc,
         ["day first"] = json => json.DateFormatString = "dd/MM/yyyy HH:mm:ssK",
@@ -41,10 +41,10 @@ public sealed class SerializerChangeTests : IDisposable
         ["errors handled"] = json => json.Error = (_, error) => error.ErrorContext.Handled = true,
     };
 
-    private static readonly Setup PassThrough = Around(inner => new Transforming(inner, bytes => bytes, bytes => bytes)),
+    internal static readonly Setup PassThrough = Around(inner => new Transforming(inner, bytes => bytes, bytes => bytes)),
         SystemTextJson = services => services.AddSingleton<IGrainStorageSerializer, SystemTextJsonGrainStorageSerializer>();
 
-    private static readonly Dictionary<string, Setup> Opaque = new()
+    internal static readonly Dictionary<string, Setup> Opaque = new()
     {
         ["compressed"] = Around(Compressing),
         ["encrypted"] = Around(inner => new Transforming(inner, Encrypt, Decrypt)),
@@ -126,15 +126,17 @@ public sealed class SerializerChangeTests : IDisposable
     }
 
     [Fact]
-    public async Task A_serializer_that_loses_a_member_is_refused_at_the_read_and_at_each_write()
+    public async Task A_new_serializer_that_loses_a_member_is_refused_at_the_read_and_reported_at_a_write()
     {
         var (plain, changed) = (_silos.Present(), _silos.Build(SystemTextJson));
         await WriteAsync(plain, Wallet.Used());
         await RequireRefusedAsync(changed, "state", "'BalanceInCents'");
 
-        await WriteAsync(changed, new Wallet { Active = false }, "new");
-        var refusal = await Assert.ThrowsAsync<ArgumentException>(() => WriteAsync(changed, Wallet.Used(), "new"));
-        Assert.Contains("'BalanceInCents'", refusal.Message, StringComparison.Ordinal);
+        await WriteAsync(_silos.Release06(), Wallet.Used(), "earlier");
+        await RequireRefusedAsync(changed, "earlier", "'BalanceInCents'");
+
+        await WriteAsync(changed, Wallet.Used(), "new");
+        Assert.Contains("'BalanceInCents'", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
         Assert.False((await ReadAsync<Wallet>(plain, "new")).Active);
     }
 
@@ -173,7 +175,8 @@ public sealed class SerializerChangeTests : IDisposable
         var silo = _silos.Build(Around(inner => new Untyped(inner)));
         await WriteAsync(silo, new Wallet { Pin = "1" });
         Assert.Equal("1", (await ReadAsync<Wallet>(silo)).Pin);
-        await Assert.ThrowsAsync<ArgumentException>(() => WriteAsync(silo, Wallet.Used()));
+        await WriteAsync(silo, Wallet.Used());
+        Assert.Contains("'BalanceInCents'", Assert.Single(await _silos.ProblemsAsync()).Detail, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Actors.GrainState.Json;
+using Microsoft.Extensions.DependencyInjection;
 using Newtonsoft.Json.Serialization;
 using Orleans.Storage;
 using static Actors.Log.Tests.StateSilos;
@@ -28,6 +30,10 @@ public sealed class SerializerGuardTests : IDisposable
         await WriteAsync(packing, new Order { Total = 5 });
         Assert.Equal(5, (await ReadAsync<Order>(packing)).Total);
         await RequireRefusedAsync<Order>(SiloOf(reader), "decorator");
+
+        await WriteAsync(Earlier(new Packing()), new Order { Total = 6 });
+        Assert.Equal(6, (await ReadAsync<Order>(packing)).Total);
+        await RequireRefusedAsync<Order>(SiloOf(reader), "decorator");
     }
 
     [Fact]
@@ -39,14 +45,80 @@ public sealed class SerializerGuardTests : IDisposable
         await RequireRefusedAsync<Order>(_silos.Present(), "resolver");
     }
 
-    [Fact]
-    public async Task The_order_of_day_and_month_is_not_guessed()
+    [Theory, MemberData(nameof(Readers))]
+    public async Task Any_names_of_a_recorded_serializer_are_refused_without_it(string reader)
     {
-        await WriteAsync(_silos.Present(), new Order());
-        _silos.Replace(_ => """{"$id":"1","Due":"04/03/2024"}""");
-        await RequireRefusedAsync<Order>(_silos.Present(), "DateFormatString");
-        Assert.Equal(3, (await ReadAsync<Order>(_silos.WithJson(json => json.DateFormatString = "dd/MM/yyyy"))).Due.Month);
+        var reversing = new Plain(new() { PropertyNamingPolicy = new Reversing() });
+        await WriteAsync(With(reversing), new Order { Total = 5 });
+        Assert.Equal(5, (await ReadAsync<Order>(With(reversing))).Total);
+        Assert.Empty(_silos.Warnings);
+        await RequireRefusedAsync<Order>(SiloOf(reader), "resolver");
     }
+
+    [Fact]
+    public async Task A_fallback_reads_the_names_of_the_recorded_serializer()
+    {
+        await WriteAsync(With(new Packing()), new Order { Total = 5 });
+        var strict = new Plain(new() { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow });
+        Assert.Equal(5, (await ReadAsync<Order>(With(new GrainStorageSerializer(strict, new Packing())))).Total);
+    }
+
+    [Fact]
+    public async Task A_setting_that_drops_a_member_is_refused_if_the_writer_is_recorded()
+    {
+        var withFields = new Plain(new() { IncludeFields = true });
+        await WriteAsync(Earlier(withFields), new Counter { Name = "a", Count = 5 });
+        Assert.Equal("a", (await ReadAsync<Counter>(With(new Plain()))).Name);
+        Assert.Contains("'Count'", Assert.Single(await _silos.ProblemsAsync()).Detail, StringComparison.Ordinal);
+
+        await WriteAsync(With(withFields), new Counter { Name = "a", Count = 5 });
+        await RequireRefusedAsync<Counter>(With(new Plain()), "'Count'");
+        await _silos.TakeAsync();
+        await RequireRefusedAsync<Counter>(With(new Plain()), "'Count'");
+    }
+
+    [Fact]
+    public async Task An_earlier_state_is_refused_if_the_serializer_reads_none_of_its_members()
+    {
+        await WriteAsync(Earlier(new Plain()), new Order { Total = 5 });
+        await RequireRefusedAsync<Order>(With(new Plain(new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase })), "Restore");
+    }
+
+    [Fact]
+    public async Task A_changed_serializer_is_not_blamed_for_other_losses()
+    {
+        var (before, after) = (With(new Plain()), With(new Plain(new(JsonSerializerDefaults.Web))));
+        await WriteAsync(before, new Ticket(), "never kept");
+        await ReadAsync<Ticket>(after, "never kept");
+        await WriteAsync(before, new { Total = 5, Removed = 1 });
+        Assert.Equal(5, (await ReadAsync<Order>(after)).Total);
+    }
+
+    [Theory, InlineData(null), InlineData("MM/dd/yyyy")]
+    public async Task Day_and_month_of_a_recorded_format_are_not_swapped(string? format)
+    {
+        await WriteAsync(WithFormat("dd/MM/yyyy"), new Order { Due = new(2024, 3, 4) });
+        await RequireRefusedAsync<Order>(format is null ? _silos.Present() : WithFormat(format), "DateFormatString");
+        Assert.Equal(3, (await ReadAsync<Order>(_silos.WithJson(json => json.DateFormatString = "dd/MM/yyyy"))).Due.Month);
+
+        IGrainStorage WithFormat(string dates) =>
+            _silos.WithJson(SerializerChangeTests.Settings["no ids"] + (json => json.DateFormatString = dates));
+    }
+
+    [Fact]
+    public async Task A_guess_at_day_and_month_of_an_earlier_state_is_a_notice()
+    {
+        await WriteAsync(_silos.Release06(), new Order());
+        _silos.Replace(_ => """{"$id":"1","Due":"04/03/2024"}""");
+        Assert.Equal(3, (await ReadAsync<Order>(_silos.WithJson(json => json.DateFormatString = "dd/MM/yyyy"))).Due.Month);
+        await ReadAsync<Order>(_silos.Present());
+        Assert.Contains("DateFormatString", Assert.Single(_silos.Warnings), StringComparison.Ordinal);
+        Assert.Contains("'Due'", Assert.Single(await _silos.ProblemsAsync()).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_stored_form_of_the_default_serializer_never_changes() =>
+        Assert.Equal(0x707f7ba, ((ReloadedJson)_silos.SerializerOf(silos => silos.Present())).Present.Form?.Bits);
 
     [Fact]
     public async Task A_converter_may_store_a_default_as_another_value()
@@ -86,6 +158,8 @@ public sealed class SerializerGuardTests : IDisposable
 
     private IGrainStorage With(IGrainStorageSerializer serializer) => _silos.With(options => options.GrainStorageSerializer = serializer);
 
+    private IGrainStorage Earlier(IGrainStorageSerializer serializer) => _silos.Release06(services => services.AddSingleton(serializer));
+
     private IGrainStorage SiloOf(string reader) =>
         reader switch
         {
@@ -121,6 +195,18 @@ public sealed class SerializerGuardTests : IDisposable
     {
         [Id(0)]
         public Guid Number { get; private set; } = Guid.NewGuid();
+    }
+
+    private sealed class Counter
+    {
+        public int Count;
+
+        public string? Name { get; set; }
+    }
+
+    private sealed class Reversing : JsonNamingPolicy
+    {
+        public override string ConvertName(string name) => string.Concat(name.Reverse());
     }
 
     private sealed class Prefixing : DefaultContractResolver

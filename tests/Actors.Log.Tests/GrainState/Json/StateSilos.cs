@@ -4,6 +4,7 @@ using System.Runtime.Loader;
 using System.Text;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
+using Actors.Infrastructure;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -22,7 +23,8 @@ internal sealed class StateSilos : IDisposable
     private const int BytesMax = 1024 * 1024;
 
     private static readonly Lazy<Assembly> Log04 = new(() => Load("0.4", "Actors.Log.dll")),
-        GrainState06 = new(() => Load("0.6", "Actors.GrainState.dll"));
+        GrainState06 = new(() => Load("0.6", "Actors.GrainState.dll")),
+        GrainState07 = new(() => Load("0.7", "Actors.GrainState.dll"));
 
     private readonly MemoryRegisters _registers = new();
     private readonly List<IHost> _silos = [];
@@ -55,18 +57,53 @@ internal sealed class StateSilos : IDisposable
             return (IGrainStorageSerializer)Create("StateJson", settings, names);
         });
 
+    public IGrainStorage Release06(Action<IServiceCollection>? add = null) => Released(add, Serializer06);
+
+    public IGrainStorage Release07(Action<IServiceCollection> add) => Released(add, Serializer07);
+
     /// <summary>The serializer that release 0.6 chooses among these services, from the assembly of the release.</summary>
-    public IGrainStorage Release06(Action<IServiceCollection>? add = null) => Released(add, services =>
-        {
-            if (services.GetRequiredService<IGrainStorageSerializer>() is var shared and not JsonGrainStorageSerializer)
-                return shared;
-            var create = GrainState06.Value.GetType("Actors.GrainState.Json.StateJson", throwOnError: true)!.GetMethod("For")!;
-            object[] arguments = ["Default", SettingsOf(services), new Dictionary<string, Type>(), BytesMax, NullLogger.Instance];
-            return (IGrainStorageSerializer)create.Invoke(null, arguments)!;
-        });
+    public static IGrainStorageSerializer Serializer06(IServiceProvider services)
+    {
+        if (services.GetRequiredService<IGrainStorageSerializer>() is var shared and not JsonGrainStorageSerializer)
+            return shared;
+        var create = GrainState06.Value.GetType("Actors.GrainState.Json.StateJson", throwOnError: true)!.GetMethod("For")!;
+        object[] arguments = ["Default", SettingsOf(services), new Dictionary<string, Type>(), BytesMax, NullLogger.Instance];
+        return (IGrainStorageSerializer)create.Invoke(null, arguments)!;
+    }
+
+    /// <summary>The same for release 0.7, with its guards.</summary>
+    public static IGrainStorageSerializer Serializer07(IServiceProvider services)
+    {
+        var setup = New("StateSetup", "Default", new Dictionary<string, Type>(), new List<Type>(), BytesMax, () => false);
+        var serializers = New("StateSerializers", setup, SettingsOf(services), NullLogger.Instance);
+        var shared = services.GetRequiredService<IGrainStorageSerializer>();
+        return shared is JsonGrainStorageSerializer ? Call("Json") : Call("Around", shared);
+
+        IGrainStorageSerializer Call(string method, params object[] arguments) =>
+            (IGrainStorageSerializer)serializers.GetType().GetMethod(method)!.Invoke(serializers, arguments)!;
+
+        static object New(string type, params object[] arguments) =>
+            Activator.CreateInstance(GrainState07.Value.GetType($"Actors.GrainState.Json.{type}", throwOnError: true)!, arguments)!;
+    }
+
+    /// <summary>What the newest silo lists about its states.</summary>
+    public async Task<IEnumerable<Finding>> ProblemsAsync()
+    {
+        var sources = _silos[^1]
+            .Services.GetServices<IProblemSource>()
+            .Where(each => each.GetType().Assembly == typeof(StateCodec).Assembly);
+        return (await Task.WhenAll(sources.Select(each => each.FindProblemsAsync(CancellationToken.None)))).SelectMany(found => found);
+    }
 
     /// <summary>The JSON that was last written under a name.</summary>
     public string Stored(string name = "state") => Encoding.UTF8.GetString(Last(name).Value.Value.Bytes.Span);
+
+    /// <summary>Writes the latest version once more, as the activation of a fenced grain does.</summary>
+    public async Task TakeAsync()
+    {
+        var log = _silos[^1].Services.GetRequiredService<GrainLogs>().StateOf(new GrainStateId(CartStorage.Grain, "state"));
+        await log.TakeAsync(await log.FindAsync(0));
+    }
 
     /// <summary>Changes what is stored.</summary>
     public void Replace(Func<string, string> change)
@@ -126,7 +163,7 @@ internal sealed class StateSilos : IDisposable
             .Decided.Where(register => register.Key.Value.Contains($"/{Uri.EscapeDataString(name)}/", StringComparison.Ordinal))
             .MaxBy(register => register.Key.Value, StringComparer.Ordinal);
 
-    private static Newtonsoft.Json.JsonSerializerSettings SettingsOf(IServiceProvider services) =>
+    public static Newtonsoft.Json.JsonSerializerSettings SettingsOf(IServiceProvider services) =>
         services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings;
 
     /// <summary>A storage that uses a serializer without the checks of the present release.</summary>

@@ -77,6 +77,12 @@ internal sealed class StateZoo(Random random, bool isInitial = false)
     /// <summary>A class with a member.</summary>
     public Type NextClass(int depth) => Pick(Members).MakeGenericType(NextType(depth - 1));
 
+    /// <summary>A class with a dictionary whose keys are times, which several settings of Json.NET affect.</summary>
+    public Type NextCalendar() =>
+        typeof(Positional<>).MakeGenericType(
+            typeof(Dictionary<,>).MakeGenericType(Pick([typeof(DateTime), typeof(DateTimeOffset)]), Pick([typeof(object), NextType(0)]))
+        );
+
     public object? Next(Type type, bool mayBeNull = true)
     {
         if (mayBeNull && !isInitial && random.Next(6) == 0)

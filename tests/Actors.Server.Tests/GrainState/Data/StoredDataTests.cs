@@ -142,6 +142,16 @@ public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
     }
 
     [Fact]
+    public async Task A_state_name_in_another_letter_case_gets_a_suggestion()
+    {
+        var id = WishesOf("shouted");
+        var change = new StateChange(id with { State = id.State.ToUpperInvariant() }, "{}"u8.ToArray(), null, IsDryRun: true);
+        var result = await shop.Operator.ChangeStateAsync(change, End);
+        Assert.Equal(StateChangeOutcome.Created, result.Outcome);
+        Assert.EndsWith($"Do you mean '{id.State}'?", result.Warning, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_state_of_an_earlier_class_keeps_its_further_members()
     {
         var change = new StateChange(WishesOf("earlier"), """{"Note":"tea","Gone":1}"""u8.ToArray(), null) { MayHaveMore = true };

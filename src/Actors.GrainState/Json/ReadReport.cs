@@ -1,0 +1,35 @@
+namespace Actors.GrainState.Json;
+
+/// <summary>A serializer that tells what a read loses.</summary>
+internal interface IInspectedSerializer
+{
+    BinaryData Serialize<T>(T? input);
+
+    /// <param name="judge">Refuses the read by throwing. It runs inside a decorator, so that Orleans' fallback serializer gets its
+    /// turn.</param>
+    T? Deserialize<T>(BinaryData input, Action<ReadReport> judge);
+}
+
+/// <summary>How a state that was read differs from its JSON.</summary>
+internal sealed class ReadReport
+{
+    public HashSet<Loss> Losses { get; } = [];
+
+    /// <summary>The stored members that the class has, and the application's serializer does not read.</summary>
+    public IReadOnlyList<MemberChange> Dropped { get; set; } = [];
+
+    /// <summary>Whether the JSON shows that <see cref="StateWriter"/> has written it, and another serializer reads it.</summary>
+    public bool WasOwn { get; set; }
+
+    /// <summary>Whether no stored member is read, and the JSON shows another writer: see <see cref="AlienJson"/>.</summary>
+    public bool IsAlien { get; set; }
+
+    /// <summary>Whether an object has data under an unknown name, and no value for one of its members.</summary>
+    public bool HasOtherNames { get; set; }
+
+    /// <summary>How the dates were read that may begin with the day or with the month.</summary>
+    public DateOrder Dates { get; set; }
+
+    /// <summary>The first path of each loss that is a guess at an ambiguous number or date.</summary>
+    public Dictionary<Loss, string> Guesses => field ??= [];
+}

@@ -1,0 +1,60 @@
+using System.Text.Json;
+
+namespace Actors.GrainState.Json;
+
+internal sealed partial class StateReader
+{
+    /// <summary>The class of the innermost object that is being read, or else of the state.</summary>
+    private Type _class = typeof(object);
+
+    public ReadReport Report { get; } = new();
+
+    /// <summary>Whether the storage's serializer gives each object an id, so that JSON without ids has another writer.</summary>
+    public bool ExpectsIds { get; init; } = true;
+
+    /// <summary>Takes the members that the state has a value for; null if they are not needed.</summary>
+    public HashSet<Member>? Found { get; init; }
+
+    /// <summary>Takes the members that only another serializer can read; null if such a member ends the read.</summary>
+    public HashSet<Member>? Unread { get; init; }
+
+    private void CheckConversion(string stored, object value)
+    {
+        Report.Dates |= Conversions.OrderOf(stored, value);
+        var isGuess = Conversions.IsGuess(stored, value, _shapes.Formats);
+        if (!isGuess && !Conversions.IsRounded(stored, value))
+            return;
+        var loss = new Loss(LossKind.Converted, _class, Path.LastName);
+        Report.Losses.Add(loss);
+        if (isGuess && !Report.Guesses.ContainsKey(loss))
+            Report.Guesses[loss] = $"{Path}";
+    }
+
+    private void ReportUnknown(Target target, IEnumerable<StoredMember> unknown)
+    {
+        // Other serializers have metadata of their own.
+        foreach (var stored in unknown.Where(each => each.Node.HasData() && (Found is null || each.Name is not ['$', ..])))
+        {
+            Report.Losses.Add(new(LossKind.NoMember, target.Value.GetType(), stored.Name));
+            Report.HasOtherNames |= target.Shape.Members.Any(member => !member.IsComputed && !target.Has(member));
+        }
+    }
+
+    private object? ReadValue(Member? member, JsonElement node, Place place, Present present = default)
+    {
+        if (Unread is null || member is null)
+            return Read(node, place, present);
+        var depth = Path.Depth;
+        try
+        {
+            if (!Unread.Contains(member))
+                return Read(node, place, present);
+        }
+        catch (Exception) when (member.Access is Access.Public || member.IsArgument)
+        {
+            Path.ReturnTo(depth);
+            Unread.Add(member);
+        }
+        return DefaultOf(place.Type);
+    }
+}
