@@ -56,6 +56,13 @@ internal sealed class AdmissionGate
         return refusal;
     }
 
+    /// <inheritdoc cref="AdmissionFlow.OnLastingOverload"/>
+    public void OnLastingOverload(AdmissionFlow flow)
+    {
+        lock (_lock)
+            flow.OnLastingOverload(Now);
+    }
+
     private void OnNoQuorum(Ticket ticket, Outcome outcome)
     {
         lock (_lock)

@@ -50,6 +50,9 @@ internal sealed class AdmissionLane(AdmissionGate? gate, CallTime time, string s
         return gate.TryEnter(ticket) ? new(new AdmissionTurn(ticket, null, cancellationToken)) : WaitAsync(ticket, cancellationToken);
     }
 
+    /// <inheritdoc cref="AdmissionFlow.OnLastingOverload"/>
+    public void OnLastingOverload() => gate?.OnLastingOverload(Flow);
+
     /// <summary>The error of a call that was not admitted.</summary>
     public RegisterException Refusal(bool isOverloaded) =>
         isOverloaded

@@ -59,7 +59,10 @@ internal sealed class ActivationQueue(
             if (_flow.TryAdd(turn, _flow.Waiting.Calls >= AdmissionQueue.WaitingMax, Now))
                 Schedule();
             else
+            {
+                states.OnLastingOverload();
                 End(turn, states.Refusal(isOverloaded: true));
+            }
         }
     }
 

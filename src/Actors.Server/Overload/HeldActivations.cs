@@ -99,7 +99,7 @@ internal sealed class HeldActivations(ActivationQueue queue, IGrainLocator direc
         await answer.ConfigureAwait(false);
     }
 
-    /// <summary>Waits until any call to the grain gets its turn or finds the grain active, and then for the sender's previous call.</summary>
+    /// <summary>Waits until any call to the grain has its turn or finds the grain active, then for the sender's previous call.</summary>
     /// <returns>The error of a call that is refused.</returns>
     private async Task<RegisterException?> WaitAsync(Place place)
     {

@@ -97,6 +97,10 @@ internal sealed class AdmissionFlow
             line.First?.Value is { } first && first.ExpiresAt <= now + margin ? first : null;
     }
 
+    /// <summary>A call was shed on its way to this flow. Otherwise the flow would take the next calls for a new burst, and grow long
+    /// again.</summary>
+    public void OnLastingOverload(TimeSpan now) => _shedAt = now;
+
     public void OnAdmitted(AdmissionCall call, TimeSpan now)
     {
         Turn(now);
