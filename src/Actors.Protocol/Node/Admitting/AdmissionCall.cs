@@ -29,6 +29,9 @@ internal class AdmissionCall(AdmissionFlow flow, int bytes, TimeSpan waitMax, Ca
     /// <summary>A large value travels in parts, one after the other.</summary>
     public int Steps => 1 + (Bytes / RegisterValue.MaxBytes);
 
+    /// <summary>How many calls of its flow were waiting when it arrived.</summary>
+    public int CallsAhead { get; set; }
+
     /// <summary>Its place in its line; null unless it waits.</summary>
     public LinkedListNode<AdmissionCall>? Place { get; set; }
 }

@@ -63,8 +63,10 @@ internal sealed class AdmissionFlow
             _shedAt = now;
             return false;
         }
-        call.Place = line.AddLast(call);
-        if (Waiting.Calls == 0)
+        // A backlog that does not grow, as that of callers in a loop, must not make a later burst look like lasting overload.
+        var isSteady = Waiting.Calls <= (_fresh.First?.Value.CallsAhead ?? 0);
+        (call.Place, call.CallsAhead) = (line.AddLast(call), Waiting.Calls);
+        if (isSteady)
             (_backloggedAt, _burstCalls) = (now, 0);
         Waiting = Waiting.With(call.Bytes);
         ReadBacklog += call.Bytes == 0 ? 1 : 0;

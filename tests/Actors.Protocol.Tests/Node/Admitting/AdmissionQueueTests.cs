@@ -35,6 +35,18 @@ public sealed class AdmissionQueueTests
         Assert.Empty(_shed);
     }
 
+    [Fact]
+    public void A_burst_beside_a_steady_backlog_may_use_its_whole_time()
+    {
+        for (var i = 0; i < 150; i++)
+            Offer(_flood, Large);
+        Run(seconds: 20, everyMs: Large / BytesPerMs, () => Offer(_flood, Large));
+        for (var i = 0; i < 500; i++)
+            Offer(_flood, Large);
+        Run(seconds: 15, everyMs: Large / BytesPerMs, () => Offer(_flood, Large));
+        Assert.Empty(_shed);
+    }
+
     [Theory]
     [InlineData(2)]
     [InlineData(8)]
