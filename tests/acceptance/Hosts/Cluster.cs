@@ -4,7 +4,7 @@ using Xunit.Sdk;
 
 namespace Actors.Acceptance;
 
-/// <summary>The running processes of a host: its silos, and the follower of its continuous backups.</summary>
+/// <summary>The running processes of a host: its silos, and others such as the follower of its continuous backups.</summary>
 internal sealed class Cluster(Host host) : IAsyncDisposable
 {
     public const string Follower = "follower",
@@ -16,7 +16,7 @@ internal sealed class Cluster(Host host) : IAsyncDisposable
 
     public ClusterLog Log { get; } = new(host.PathOf("log"));
 
-    public string[] Silos => [.. _services.Keys.Except([Follower]).Order()];
+    public string[] Silos => [.. _services.Keys.Intersect([.. host.Nodes, .. host.Guests]).Order()];
 
     public string[] Applications => [.. Silos.Where(silo => !host.IsServer(silo))];
 
@@ -43,6 +43,8 @@ internal sealed class Cluster(Host host) : IAsyncDisposable
         foreach (var silo in silos)
             Run(silo, host.Silo(silo, host.Nodes.Contains(silo) ? ofNodes : []));
     }
+
+    public void Run(string name, ProcessStartInfo start) => _services[name] = new(start, line => Log.Add(name, line));
 
     public Task ReadyAsync() => Task.WhenAll(Silos.Select(silo => this.GetAsync("health/ready", silo)));
 
@@ -81,8 +83,6 @@ internal sealed class Cluster(Host host) : IAsyncDisposable
         UntilAsync(() => Assert.True(Log.Find(pattern, since).Count > 0, $"No process has logged '{pattern}'."));
 
     public async ValueTask DisposeAsync() => await Task.WhenAll(_services.Values.Select(each => each.EndAsync(process => process.Kill())));
-
-    private void Run(string name, ProcessStartInfo start) => _services[name] = new(start, line => Log.Add(name, line));
 
     private Task<int[]> EndAsync(string[] names, Action<Process> signal)
     {

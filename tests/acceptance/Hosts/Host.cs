@@ -11,6 +11,9 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
     /// <summary>The first of four ports for each silo. The last one serves HTTP.</summary>
     private readonly Dictionary<string, int> _ports = Nodes.Concat(Guests).ToDictionary(silo => silo, _ => FreePorts.Consecutive(4));
 
+    /// <summary>The application, among the programs that <c>run</c> has built.</summary>
+    public string Program { get; init; } = "application/Branch";
+
     public bool IsLocal => Nodes.Length == 1;
 
     public bool HasServers => Guests.Length > 0;
@@ -31,7 +34,7 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
     public ProcessStartInfo Silo(string silo, string[] more) =>
         IsServer(silo)
             ? Command("tools/actors-node", [.. Server(silo), .. more])
-            : Command("application/Branch", [.. Application(silo), .. IsLocal ? Local(silo) : Member(silo), .. more]);
+            : Command(Program, [.. Application(silo), .. IsLocal ? Local(silo) : Member(silo), .. more]);
 
     public ProcessStartInfo Tool(params string[] arguments)
     {
