@@ -3,6 +3,7 @@ using System.Globalization;
 using Actors.Log.Machines;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Node;
+using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -37,6 +38,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     private readonly Lazy<IGrainContextAccessor> _callers;
     private readonly ConcurrentDictionary<(GrainId, string), string> _new = [];
     private readonly ConcurrentDictionary<(string?, string), bool> _scheduling = [];
+    private readonly DrillGate? _drill;
     private readonly TimeProvider _time;
     private readonly string _name;
     private readonly MachineLimit<ReminderState> _limit;
@@ -49,6 +51,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     )
     {
         (_time, _name) = (time, $"reminders/{cluster.Value.ServiceId}");
+        _drill = services.GetService<DrillGate>();
         _limit = new(TableQuota.Of(services), static state => state.Size, "reminders", Remedy);
         // Made on demand, because the silo, which has them, needs this table.
         _callers = new(services.GetRequiredService<IGrainContextAccessor>);
@@ -110,6 +113,8 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
             if (share is not null)
                 await share.FindOwnersAsync(cancellationToken);
             var rows = (await ReadAsync(cancellationToken)).State.Between(begin, end).Where(row => share?.Ticks(row.Grain) != false);
+            if (isScheduled && rows.Any())
+                await AskDrillGateAsync(cancellationToken);
             return new(rows.Select(row => isScheduled && row.Reminder.IsNew ? BeforeFirstTick(ToEntry(row)) : ToEntry(row)));
         }
         catch (OperationCanceledException) when (isScheduled && cancellationToken.IsCancellationRequested)
@@ -140,6 +145,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         if (!isScheduled)
             return eTag;
         entry.ETag = eTag;
+        await AskDrillGateAsync(cancellationToken);
         // The owner may have changed since the grain chose this silo. Orleans would tick here too, until it reads the table again.
         if (Share?.Ticks(entry.GrainId) == false)
             entry.StartAt = Never;
@@ -176,6 +182,14 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         return RegisterRetry.UntilKnownAsync(_machine.Value.QueryAsync, _time, cancellationToken, exception =>
             exception is RegisterException && _time.GetElapsedTime(began) < Patience
         );
+    }
+
+    /// <summary>Asks before Orleans schedules a stored reminder. Otherwise the first ticks would wait for the answer, and calls would
+    /// overtake them. After a failure, the ticks ask again.</summary>
+    private async Task AskDrillGateAsync(CancellationToken cancellationToken)
+    {
+        if (_drill?.IsDrillAsync() is Task asking)
+            await asking.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<bool> ChangeAsync(ReminderCommand command, CancellationToken cancellationToken) =>
