@@ -1,19 +1,32 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+
 namespace Actors.Testing;
 
-/// <summary>Waits for conditions.</summary>
+/// <summary>Waits for conditions. A wait that hangs names its condition.</summary>
 internal static class Eventually
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
-
     /// <param name="what">Names the condition in the message if it never holds.</param>
     /// <param name="condition">Checked again and again.</param>
-    public static async Task IsAsync(string what, Func<Task<bool>> condition)
+    public static Task IsAsync(string what, Func<Task<bool>> condition) => IsAsync(() => what, condition);
+
+    /// <summary>The same with a message that can quote the last check.</summary>
+    public static Task IsAsync(Func<string> what, Func<Task<bool>> condition) => PollAsync(what, condition, pauseMs: 100);
+
+    /// <summary>Waits for a condition that is cheap enough to check every millisecond.</summary>
+    public static Task IsAsync(Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
+        PollAsync(() => what, () => Task.FromResult(condition()), pauseMs: 1);
+
+    private static async Task PollAsync(Func<string> what, Func<Task<bool>> condition, int pauseMs)
     {
-        var deadline = DateTime.UtcNow + Hang.OfWait;
+        var (waited, output) = (Stopwatch.StartNew(), TestContext.Current.TestOutputHelper);
+        // The test's own timeout comes first if the wait began late, or if a check hangs.
+        using var timeout = TestContext.Current.CancellationToken.Register(() => output?.WriteLine($"Still not: {what()}."));
         while (!await condition())
         {
-            Assert.True(DateTime.UtcNow < deadline, $"Still not: {what}.");
-            await Task.Delay(Pause);
+            if (waited.Elapsed > Hang.OfWait)
+                Assert.Fail($"Still not: {what()}.");
+            await Task.Delay(pauseMs, CancellationToken.None);
         }
     }
 }
