@@ -1,5 +1,7 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Text.Json;
+using Actors.Protocol.Node.Identity;
 using Actors.Tool.Tests;
 
 namespace Actors.Client.Tests.EndToEnd;
@@ -7,6 +9,9 @@ namespace Actors.Client.Tests.EndToEnd;
 /// <summary>Scripts of a release get the same answers from real nodes of this build, and the same refusals.</summary>
 public sealed class ReleasedNodeTests
 {
+    private const string ClientAnswers = "client-cluster-answers.txt",
+        ToolAnswers = "tool-answers.txt";
+
     /// <summary>Those of <c>actors</c> and <c>client cluster</c>. In <c>DIR</c> are a file <c>text</c> and an empty folder.</summary>
     private static readonly string[] OperatorCommands =
     [
@@ -104,6 +109,12 @@ public sealed class ReleasedNodeTests
     {
         await using var silo = await SharedSilo.StartAsync();
         await silo.HealedAsync();
+        // If a node came late, the cluster has begun in an earlier format.
+        await Eventually.IsAsync("the latest format is settled", async () =>
+            await silo.Client.GetFromJsonAsync<JsonElement>("/cluster") is var status
+            && status.GetProperty("format").GetInt32() == FormatRange.Present.Max
+            && status.GetProperty("settled").GetBoolean()
+        );
         var node = IPEndPoint.Parse(silo.Cluster.Split(',')[0].Split('=')[1]);
         using var transport = new HttpClient
         {
@@ -113,24 +124,32 @@ public sealed class ReleasedNodeTests
         };
         var demo = await StatusesAsync(silo.Client, silo.Url, BadRequests.ToDemo);
         var operators = await StatusesAsync(transport, $"http://{node.Address}:{node.Port + 2}/v1/operator", BadRequests.ToOperator);
-        var client = await AnswersAsync(OperatorCommands, words =>
+        var client = await AnswersAsync(ClientAnswers, OperatorCommands, words =>
             new CommandLine().RunJsonAsync(["cluster", .. words, .. IsLocal(words) ? [] : new[] { "--http", silo.Url }])
         );
-        var tool = await AnswersAsync([.. OperatorCommands, .. ToolCommands], words =>
+        var tool = await AnswersAsync(ToolAnswers, [.. OperatorCommands, .. ToolCommands], words =>
             new ToolLine().RunJsonAsync(words.Contains("--node") ? words : [.. words, "--node", $"{node}", "--connect-timeout", "60"])
         );
         Assert.Multiple(
             () => Released.Require("http-statuses.txt", demo),
             () => Released.Require("operator-statuses.txt", operators),
-            () => Released.Require("client-cluster-answers.txt", client),
-            () => Released.Require("tool-answers.txt", tool)
+            () => Released.Require(ClientAnswers, client),
+            () => Released.Require(ToolAnswers, tool)
         );
     }
 
     /// <summary>Whether a command needs no node. The client takes no address then.</summary>
     private static bool IsLocal(string[] words) => words is ["recover" or "certificates", ..] or ["backup", "verify", ..];
 
-    private static async Task<List<string>> AnswersAsync(string[] commands, Func<string[], Task<(int ExitCode, JsonElement Json)>> run)
+    /// <summary>Whether a command changes nothing, and shows what nodes learn in the background: the comparison of replicas, the last
+    /// scrub and backup, problems, and decisions.</summary>
+    private static bool ShowsMoment(string[] words) => words is ["status", ..] or ["register", "acceptors", ..];
+
+    private static async Task<List<string>> AnswersAsync(
+        string list,
+        string[] commands,
+        Func<string[], Task<(int ExitCode, JsonElement Json)>> run
+    )
     {
         using var directory = new TempDirectory();
         await File.WriteAllTextAsync(Path.Combine(directory.Path, "text"), "Dear reader");
@@ -138,10 +157,20 @@ public sealed class ReleasedNodeTests
         var (down, lines) = ($"127.0.0.1:{FreePorts.Consecutive(3)}", new List<string>());
         foreach (var (index, command) in commands.Index())
         {
-            var (exitCode, json) = await run([
-                .. command.Split(' ').Select(word => word.Replace("DOWN", down).Replace("DIR", directory.Path)),
-            ]);
-            lines.AddRange(AnswerText.Of(commands[..index].Contains(command) ? $"{command}, again" : command, exitCode, json));
+            var name = commands[..index].Contains(command) ? $"{command}, again" : command;
+            string[] words = [.. command.Split(' ').Select(word => word.Replace("DOWN", down).Replace("DIR", directory.Path))];
+            List<string> answer = [],
+                missing = [];
+            await Eventually.IsAsync(
+                () => $"one answer has\n{string.Join('\n', missing)}",
+                async () =>
+                {
+                    var (exitCode, json) = await run(words);
+                    answer = [.. AnswerText.Of(name, exitCode, json)];
+                    return !ShowsMoment(words) || (missing = Released.Missing(list, answer, $"{name}: ")) is [];
+                }
+            );
+            lines.AddRange(answer);
         }
         // Whether a member is null depends on the moment.
         return lines.FindAll(line => !line.EndsWith(": Null", StringComparison.Ordinal));

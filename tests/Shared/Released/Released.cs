@@ -11,12 +11,22 @@ internal static class Released
     {
         SortedSet<string> lines = new(present, StringComparer.Ordinal);
         File.WriteAllLines(Path.Combine(Folder("present").FullName, file), lines);
+        var missing = Missing(file, lines);
+        Assert.True(missing.Count == 0, $"A release had this, and every later build has it too:\n{string.Join('\n', missing)}");
+    }
+
+    /// <summary>The lines with a prefix that a release had and the present build lacks, each after the name of its release.</summary>
+    public static List<string> Missing(string file, IReadOnlyCollection<string> present, string prefix = "")
+    {
         var lists = Folder("Releases").GetFiles(file, SearchOption.AllDirectories);
         Assert.NotEmpty(lists);
-        var missing = lists
-            .SelectMany(list => File.ReadLines(list.FullName).Except(lines).Select(line => $"{list.Directory!.Parent!.Name}: {line}"))
-            .ToList();
-        Assert.True(missing.Count == 0, $"A release had this, and every later build has it too:\n{string.Join('\n', missing)}");
+        return
+        [
+            .. from list in lists
+            from line in File.ReadLines(list.FullName).Except(present)
+            where line.StartsWith(prefix, StringComparison.Ordinal)
+            select $"{list.Directory!.Parent!.Name}: {line}",
+        ];
     }
 
     private static DirectoryInfo Folder(string name) => Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, name));
