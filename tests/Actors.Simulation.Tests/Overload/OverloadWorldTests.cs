@@ -39,6 +39,21 @@ public sealed class OverloadWorldTests
     public void Without_admission_the_goodput_collapses() =>
         Assert.Contains("goodput", Flood(new(1, [Disk, Disk, Disk]) { AdmitsAll = true }, 3, 10));
 
+    /// <summary>Admission keeps the acceptors' queues short, and small requests overtake anyway. So these guests have no admission, and
+    /// the modest one writes large values.</summary>
+    [Theory, InlineData(false), InlineData(true)]
+    public void Only_fair_queues_let_a_modest_guest_write_beside_a_flood(bool isFair)
+    {
+        var world = new OverloadWorld(2, [Disk, Disk, Disk]) { AdmitsAll = true, NoFairness = !isFair };
+        var modest = new LoadedGuest(world, "modest", Bytes / 2);
+        world.Offer(2, 10, modest.Write);
+        for (var number = 0; number < 3; number++)
+            world.Offer(10 * Capacity / 3, 10, new LoadedGuest(world, $"g{number}", Bytes).Write);
+        world.Run(25);
+        var longest = modest.Writes.Max(TimeToDecide);
+        Assert.True(longest < 4 == isFair, $"The longest call of the modest guest took {longest:0.##} s.");
+    }
+
     private static void RequireNone(string violations) => Assert.True(violations is "", violations);
 
     /// <returns>What is violated.</returns>
@@ -70,7 +85,7 @@ public sealed class OverloadWorldTests
             "; ",
             checks.Where(check => check.Measured > check.Most).Select(check => $"{check.What}: {check.Measured:0.##}")
         );
-
-        static double TimeToDecide(EndedCall call) => call.Kind == OutcomeKind.Decided ? call.Seconds : double.PositiveInfinity;
     }
+
+    private static double TimeToDecide(EndedCall call) => call.Kind == OutcomeKind.Decided ? call.Seconds : double.PositiveInfinity;
 }

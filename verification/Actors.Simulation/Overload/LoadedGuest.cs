@@ -78,7 +78,10 @@ internal sealed class LoadedGuest
     private void Send(Batch batch)
     {
         var isOver = false;
-        var request = new AcceptorRequest(_name, batch.Seen, batch.Heard, batch.Messages) { Epoch = batch.Epoch };
+        var request = new AcceptorRequest(_world.NoFairness ? "all" : _name, batch.Seen, batch.Heard, batch.Messages)
+        {
+            Epoch = batch.Epoch,
+        };
         _world.Events.After(Latency, () =>
             _world.Nodes[batch.NodeIndex].Receive(request, result => _world.Events.After(Latency, () => End(result)))
         );

@@ -21,6 +21,9 @@ internal sealed class OverloadWorld
     /// <summary>Sabotage: every call runs at once.</summary>
     public bool AdmitsAll { get; init; }
 
+    /// <summary>Sabotage: acceptors take all requests for those of one sender.</summary>
+    public bool NoFairness { get; init; }
+
     public ClusterLayout Layout { get; }
 
     public IReadOnlyList<SlowNode> Nodes { get; }
