@@ -20,6 +20,7 @@ public sealed class LayoutChangeTests : IAsyncDisposable
     private readonly string _run = $"{Guid.NewGuid():N}";
     private readonly int[] _confirmed = new int[Carts];
     private readonly ConcurrentQueue<Exception> _failures = [];
+    private readonly ConcurrentDictionary<GrainId, ActivationId> _lastWriters = [];
     private Task _load = Task.CompletedTask;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -107,6 +108,7 @@ public sealed class LayoutChangeTests : IAsyncDisposable
 
     private async Task StartAsync()
     {
+        _layout.EachSilo = silo => silo.AddIncomingGrainCallFilter(RequireRivalOfConflictAsync);
         await _layout.Nodes.StartAsync(node => _layout.ApplicationNode(node));
         foreach (var cart in Enumerable.Range(0, Carts))
             await _layout
@@ -116,6 +118,23 @@ public sealed class LayoutChangeTests : IAsyncDisposable
         await _layout.StartGuestAsync("guest");
         _load = Task.WhenAll(Enumerable.Range(0, Carts).Select(cart => Task.Run(() => FillAsync(cart))));
         await GoesOnAsync();
+    }
+
+    /// <summary>A cart has one caller, so a conflict needs a write by another activation.</summary>
+    private async Task RequireRivalOfConflictAsync(IIncomingGrainCallContext call)
+    {
+        var own = call.TargetContext.ActivationId;
+        try
+        {
+            await call.Invoke();
+            if (call.Grain is CartGrain)
+                _lastWriters[call.TargetId] = own;
+        }
+        catch (InconsistentStateException conflict)
+            when (call.Grain is CartGrain && _lastWriters.GetValueOrDefault(call.TargetId, own) == own)
+        {
+            throw new InvalidOperationException($"{call.TargetId} had a conflict, although no other activation had written.", conflict);
+        }
     }
 
     private async Task FillAsync(int cart)
@@ -146,7 +165,7 @@ public sealed class LayoutChangeTests : IAsyncDisposable
     }
 
     /// <summary>Orleans may reject a call to a silo that stops, and may activate a grain twice while silos come and go. The
-    /// stale activation writes nothing. No other call fails, and no confirmed write is lost.</summary>
+    /// stale activation writes nothing, and ends with its conflict. No other call fails, and no confirmed write is lost.</summary>
     private async Task EndAsync(string node)
     {
         await _ended.CancelAsync();
@@ -154,6 +173,7 @@ public sealed class LayoutChangeTests : IAsyncDisposable
         TestContext.Current.TestOutputHelper?.WriteLine($"{_confirmed.Sum()} calls, and these failures: {string.Join("\n", _failures)}");
         Exception[] unknown = [.. _failures.Where(failure => failure is not InconsistentStateException)];
         Assert.All(unknown, failure => Assert.True(failure is OrleansMessageRejectionException, $"{failure}"));
+        Assert.InRange(_failures.Count - unknown.Length, 0, Carts);
         await _layout.Nodes.StopAsync("guest");
         foreach (var cart in Enumerable.Range(0, Carts))
             Assert.InRange(

@@ -19,6 +19,9 @@ internal sealed class Layout(int nodes = 3) : IAsyncDisposable
     /// <summary>The nodes in the settings of the silos that are made from now on; null for all.</summary>
     public string[]? Listed { get; set; }
 
+    /// <summary>Configures each silo that is made from now on.</summary>
+    public Action<ISiloBuilder>? EachSilo { get; set; }
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public ValueTask DisposeAsync() => Nodes.DisposeAsync();
@@ -72,7 +75,7 @@ internal sealed class Layout(int nodes = 3) : IAsyncDisposable
             builder =>
             {
                 builder.Logging.AddProvider(Log);
-                builder.UseOrleans(silo => configure?.Invoke(silo));
+                builder.UseOrleans(silo => (configure + EachSilo)?.Invoke(silo));
             },
             from setting in settings
                 .Concat((Listed ?? Nodes.Nodes.Keys).Select(node => $"Nodes:{node}={Nodes.Nodes[node]}"))
