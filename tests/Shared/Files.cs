@@ -4,28 +4,19 @@ namespace Actors.Testing;
 
 internal static class Files
 {
-    /// <summary>Copies a store, as a backup would: without the file that says who uses it.</summary>
+    /// <summary>Copies a store as it is at one moment, also while the store runs: without the file that says who uses it.</summary>
     public static void Copy(string from, string to)
     {
-        foreach (
-            var file in Directory
-                .EnumerateFiles(from, "*", SearchOption.AllDirectories)
-                .Where(file => Path.GetFileName(file) is not ("lock" or "LOCK"))
-        )
+        for (var attempt = 1; !TryCopy(from, to); attempt++)
         {
-            var target = Path.Combine(to, Path.GetRelativePath(from, file));
-            Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-            File.Copy(file, target);
+            Assert.True(attempt < 1000, $"The files of {from} keep changing.");
+            Directory.Delete(to, recursive: true);
         }
     }
 
     /// <summary>The files below a directory that have a text, also while a store uses them.</summary>
     public static string[] With(string directory, string text) =>
-        [
-            .. from file in Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories)
-            where Path.GetFileName(file) is not ("lock" or "LOCK") && Read(file).AsSpan().IndexOf(Encoding.UTF8.GetBytes(text)) >= 0
-            select file,
-        ];
+        [.. Unlocked(directory).Where(file => Read(file).AsSpan().IndexOf(Encoding.UTF8.GetBytes(text)) >= 0)];
 
     /// <summary>Makes a file or a directory appear at a second path. Windows allows links only to administrators, so it copies.</summary>
     public static void Link(FileSystemInfo entry, string path)
@@ -47,6 +38,34 @@ internal static class Files
         file.Position--;
         file.WriteByte((byte)(value ^ 16));
     }
+
+    /// <summary>False if a file came, went or grew meanwhile, as in a compaction.</summary>
+    private static bool TryCopy(string from, string to)
+    {
+        Directory.CreateDirectory(to);
+        try
+        {
+            var before = List();
+            foreach (var (file, _) in before)
+            {
+                var target = Path.Combine(to, Path.GetRelativePath(from, file));
+                Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+                File.Copy(file, target);
+            }
+            return before.SetEquals(List());
+        }
+        catch (FileNotFoundException)
+        {
+            return false;
+        }
+
+        HashSet<(string File, long Length)> List() => [.. Unlocked(from).Select(file => (file, new FileInfo(file).Length))];
+    }
+
+    private static IEnumerable<string> Unlocked(string directory) =>
+        Directory
+            .EnumerateFiles(directory, "*", SearchOption.AllDirectories)
+            .Where(file => Path.GetFileName(file) is not ("lock" or "LOCK"));
 
     private static byte[] Read(string file)
     {

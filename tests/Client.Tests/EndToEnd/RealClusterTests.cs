@@ -5,9 +5,17 @@ using Actors.Tool.Tests;
 
 namespace Actors.Client.Tests.EndToEnd;
 
-/// <summary>Every command against real nodes.</summary>
-public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo>
+/// <summary>Every command against real nodes. Nodes that stall for 2 s are "no quorum" with any <c>--timeout</c>, so the tests follow
+/// the advice of that error.</summary>
+public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo>, IAsyncLifetime
 {
+    private static readonly string[] Timeouts = ["--connect-timeout", "60", "--timeout", "60"];
+
+    /// <summary>The process is ready as soon as a majority votes.</summary>
+    public async ValueTask InitializeAsync() => await silo.HealedAsync();
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
     [Fact]
     public async Task A_register_takes_one_value()
     {
@@ -23,7 +31,7 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
     public async Task Nodes_that_are_down_do_not_keep_it_from_the_others()
     {
         var cluster = $"{FreePorts.Cluster(60)},up={silo.Cluster.Split(',')[0].Split('=')[1]}";
-        var run = await ClientRun.HereAsync(cluster, "register", "set", "some-down", "yes", "--connect-timeout", "60");
+        var run = await UntilKnownAsync(["register", "set", "some-down", "yes"], words => ClientRun.HereAsync(cluster, words));
         Expect(0, "won: some-down = yes\n", run);
     }
 
@@ -31,20 +39,10 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
     public async Task The_program_reads_a_value_from_its_standard_input()
     {
         byte[] value = [0, 1, 2, 0xFF];
-        var set = await ClientRun.ProcessAsync(
-            silo.Cluster,
-            value,
-            "register",
-            "set",
-            "bytes",
-            "-",
-            "--content-type",
-            "image/png",
-            "--json",
-            "--connect-timeout",
-            "60"
+        var set = await UntilKnownAsync(["register", "set", "bytes", "-", "--content-type", "image/png", "--json"], words =>
+            ClientRun.ProcessAsync(silo.Cluster, value, words)
         );
-        Assert.Equal(0, set.ExitCode);
+        Expect(0, set);
         Assert.Equal(Convert.ToBase64String(value), set.Json.GetProperty("valueBase64").GetString());
     }
 
@@ -55,27 +53,45 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
         using var directory = new TempDirectory();
         var file = Path.Combine(directory.Path, "backup");
         var program = Path.Combine(AppContext.BaseDirectory, "Actors.Tool.dll");
-        Expect(0, "won: tool = works\n", await ClientRun.BuildAsync(program, "", null, WithNode("register", "set", "tool", "works")));
+        Expect(
+            0,
+            "won: tool = works\n",
+            await UntilKnownAsync(["register", "set", "tool", "works"], words => ClientRun.BuildAsync(program, "", null, WithNode(words)))
+        );
         Assert.Equal(3, (await ToolAsync("status", "--json")).Json.GetProperty("nodes").GetArrayLength());
-        Assert.Equal(0, (await ToolAsync("backup", file)).ExitCode);
-        Assert.Equal(0, (await ToolAsync("backup", "verify", file)).ExitCode);
+        Expect(0, await ToolAsync("backup", file));
+        Expect(0, await ToolAsync("backup", "verify", file));
         Assert.Contains("The node is in use", (await ToolAsync("restore", file)).Error, StringComparison.Ordinal);
+        // A repeated change of the map would have another answer, so each attempt takes a new key.
+        var (prefix, runs) = ("", Array.Empty<ClientRun>());
+        await Eventually.IsAsync("each call of the map has a known outcome", async () =>
+        {
+            prefix = $"{Guid.NewGuid():N}/";
+            runs =
+            [
+                await ToolAsync("kv", "set", $"{prefix}./a", "ä", "--if-absent"),
+                await ToolAsync("kv", "set", $"{prefix}./a", "b", "--if-version", "999999"),
+                await ToolAsync("kv", "list", prefix),
+                await ToolAsync("kv", "delete", $"{prefix}./a"),
+                await ToolAsync("kv", "get", $"{prefix}./a"),
+            ];
+            return !runs.Any(IsUnknown);
+        });
         // Other tests use the map too, and each change has a version of its own.
-        Assert.StartsWith("set: the key has version ", (await ToolAsync("kv", "set", "tool/./a", "ä", "--if-absent")).Output);
-        Assert.Equal(1, (await ToolAsync("kv", "set", "tool/./a", "b", "--if-version", "7")).ExitCode);
-        Expect(0, "tool/./a = ä\n", await ToolAsync("kv", "list", "tool/"));
-        Expect(0, "deleted: the key does not exist\n", await ToolAsync("kv", "delete", "tool/./a"));
-        Assert.Equal(1, (await ToolAsync("kv", "get", "tool/./a")).ExitCode);
+        Assert.StartsWith("set: the key has version ", runs[0].Output);
+        Expect(1, runs[1]);
+        Expect(0, $"{prefix}./a = ä\n", runs[2]);
+        Expect(0, "deleted: the key does not exist\n", runs[3]);
+        Expect(1, runs[4]);
 
         // All of the program but its console.
         async Task<ClientRun> ToolAsync(params string[] arguments)
         {
             var tool = new ToolLine();
-            return new ClientRun(await tool.RunAsync(WithNode(arguments)), tool.Output, tool.Error);
+            return new ClientRun(await tool.RunAsync(WithNode([.. arguments, .. Timeouts])), tool.Output, tool.Error);
         }
 
-        string[] WithNode(params string[] arguments) =>
-            [.. arguments, "--node", silo.Cluster.Split(',')[0].Split('=')[1], "--connect-timeout", "60"];
+        string[] WithNode(params string[] arguments) => [.. arguments, "--node", silo.Cluster.Split(',')[0].Split('=')[1]];
     }
 
     [Fact]
@@ -97,11 +113,14 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
     [Fact]
     public async Task An_order_is_shipped_or_cancelled()
     {
-        Expect(
-            0,
-            "placed: order 17 of anna: 2 x tea; Pending\n",
-            await RunAsync("order", "place", "--id", "17", "--customer", "anna", "--item", "tea:2")
-        );
+        var attempts = 0;
+        var placed = await UntilKnownAsync(["order", "place", "--id", "17", "--customer", "anna", "--item", "tea:2"], words =>
+        {
+            attempts++;
+            return ClientRun.HereAsync(silo.Cluster, words);
+        });
+        Expect(0, placed);
+        Assert.Matches($"^({(attempts == 1 ? "placed" : "placed|repeated")}): order 17 of anna: 2 x tea; Pending\n$", placed.Output);
         var both = await Task.WhenAll(RunAsync("order", "ship", "17"), RunAsync("order", "cancel", "17"));
         Assert.Equal([0, 1], both.Select(run => run.ExitCode).Order());
         var state = (await RunAsync("order", "show", "17", "--json")).Json.GetProperty("state").GetString();
@@ -144,8 +163,8 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
     public async Task Racers_through_three_nodes_agree()
     {
         var pid = silo.Process.Id.ToString(CultureInfo.InvariantCulture);
-        var race = await RunAsync("race", "--keys", "200", "--racers", "8", "--pids", pid, "--json");
-        Assert.Equal(0, race.ExitCode);
+        var race = await RunAsync("race", "--keys", "200", "--racers", "8", "--concurrency", "4", "--pids", pid, "--json");
+        Expect(0, race);
         Assert.Equal(3, race.Json.GetProperty("nodes").GetInt32());
         Assert.Equal(200, race.Json.GetProperty("decided").GetInt32());
         Assert.Equal(200, race.Json.GetProperty("confirmed").GetInt32());
@@ -157,32 +176,16 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
     public async Task Random_calls_are_linearizable()
     {
         using var file = new TempFile();
-        var torture = await RunAsync("torture", "--duration", "3s", "--callers", "8", "--history", file.Path, "--json");
-        Assert.Equal(0, torture.ExitCode);
-        Assert.Empty(torture.Json.GetProperty("all").GetProperty("errors").EnumerateObject());
-        Assert.All(torture.Json.GetProperty("routes").EnumerateArray(), route =>
-            Assert.True(route.GetProperty("decisions").GetInt64() > 0)
-        );
+        var torture = await TortureAsync("--history", file.Path);
         var check = await RunAsync("torture", "--check", file.Path, "--json");
-        Assert.Equal(0, check.ExitCode);
+        Expect(0, check);
         Assert.Equal(torture.Json.GetProperty("all").GetProperty("calls").GetInt64(), check.Json.GetProperty("calls").GetInt64());
     }
 
     [Fact]
     public async Task Random_calls_over_http_are_linearizable()
     {
-        var torture = await RunAsync(
-            "torture",
-            "--duration",
-            "3s",
-            "--callers",
-            "8",
-            "--http",
-            $"{silo.Url},{silo.Url},{silo.Url}",
-            "--json"
-        );
-        Assert.Equal(0, torture.ExitCode);
-        Assert.Empty(torture.Json.GetProperty("all").GetProperty("errors").EnumerateObject());
+        var torture = await TortureAsync("--http", $"{silo.Url},{silo.Url},{silo.Url}");
         Assert.False(torture.Json.GetProperty("all").TryGetProperty("fastShare", out _));
     }
 
@@ -211,18 +214,71 @@ public sealed class RealClusterTests(SharedSilo silo) : IClassFixture<SharedSilo
         )
         {
             var own = new Proposal(ProposalId.New(), new RegisterValue(Encoding.UTF8.GetBytes(key), "text/plain"));
-            Assert.Equal(own, (await registers.ProposeAsync(new RegisterKey(key), own)).Proposal);
+            Proposal? winner = null;
+            await Eventually.IsAsync($"{key} is decided", async () =>
+                (winner = (await registers.ProposeAsync(new RegisterKey(key), own)).Proposal) is not null
+            );
+            Assert.Equal(own, winner);
         }
         foreach (var key in (string[])["..", "jobs/nightly", "jobs%2Fnightly", "a/acceptors", "%FF", "é🔑"])
             Expect(0, $"{key}\n", await RunAsync("register", "get", key));
         Assert.StartsWith("set: ", (await RunAsync("kv", "set", "jobs/nightly", "x")).Output);
-        Assert.Equal("x", await http.GetStringAsync("/kv/jobs%2fnightly"));
+        Assert.Equal("x", await http.ReadKnownAsync("/kv/jobs%2fnightly"));
     }
 
-    // However busy the machine is.
-    private Task<ClientRun> RunAsync(params string[] arguments) =>
-        ClientRun.HereAsync(silo.Cluster, [.. arguments, "--connect-timeout", "60", "--timeout", "60"]);
+    /// <summary>The first run in which each route decides and no call fails. An anomaly or an unexpected error fails any run.</summary>
+    private async Task<ClientRun> TortureAsync(params string[] arguments)
+    {
+        ClientRun run = null!;
+        await Eventually.IsAsync(
+            () => $"each route decides without an error: {run?.Output}",
+            async () =>
+            {
+                run = await ClientRun.HereAsync(
+                    silo.Cluster,
+                    ["torture", "--duration", "3s", "--callers", "8", "--json", .. arguments, .. Timeouts]
+                );
+                Assert.True(run.Json.TryGetProperty("linearizable", out var verdict) && verdict.GetBoolean(), run.Output);
+                var errors = run.Json.GetProperty("all").GetProperty("errors").EnumerateObject().ToList();
+                Assert.All(errors, error => Assert.True(KnownOutcomes.IsUnknown(error.Name), run.Output));
+                return errors is []
+                    && run.Json.GetProperty("routes").EnumerateArray().All(route => route.GetProperty("decisions").GetInt64() > 0);
+            }
+        );
+        Expect(0, run);
+        return run;
+    }
 
-    private static void Expect(int exitCode, string output, ClientRun run) =>
-        Assert.Equal((exitCode, output), (run.ExitCode, run.Output.ReplaceLineEndings("\n")));
+    private Task<ClientRun> RunAsync(params string[] arguments) =>
+        UntilKnownAsync(arguments, words => ClientRun.HereAsync(silo.Cluster, words));
+
+    /// <summary>Retries a command after "no quorum" or "unknown outcome", and a proposal under the same id.</summary>
+    private static async Task<ClientRun> UntilKnownAsync(string[] arguments, Func<string[], Task<ClientRun>> start)
+    {
+        string[] id = arguments is ["register", "set", ..] ? ["--proposal", $"{Guid.NewGuid()}"] : [];
+        ClientRun run = null!;
+        await Eventually.IsAsync(
+            () => $"'{string.Join(' ', arguments)}' has a known outcome: {run?.Output}{run?.Error}",
+            async () => !IsUnknown(run = await start([.. arguments, .. id, .. Timeouts]))
+        );
+        return run;
+    }
+
+    /// <summary>A report in JSON, as of a race, names no error if it only lacks answers.</summary>
+    private static bool IsUnknown(ClientRun run) =>
+        run.ExitCode == ExitCode.Unknown
+        && (
+            run.Output.StartsWith('{')
+                ? !run.Json.TryGetProperty("error", out var error) || KnownOutcomes.IsUnknown(error.GetString())
+                : KnownOutcomes.IsUnknown(run.Error.Split(':')[0])
+        );
+
+    private static void Expect(int exitCode, ClientRun run) =>
+        Assert.True(run.ExitCode == exitCode, $"Exit code {run.ExitCode} instead of {exitCode}: {run.Output}{run.Error}");
+
+    private static void Expect(int exitCode, string output, ClientRun run)
+    {
+        Expect(exitCode, run);
+        Assert.Equal(output, run.Output.ReplaceLineEndings("\n"));
+    }
 }

@@ -60,6 +60,10 @@ public sealed class ProcessCluster : IAsyncDisposable
         {
             using var answer = await this[through].Client.PostAsync($"/cluster/replace/{node}", null);
             // An earlier change may not be settled yet.
+            Assert.True(
+                answer.IsSuccessStatusCode || (int)answer.StatusCode is 409 or 503 or 504,
+                await answer.Content.ReadAsStringAsync()
+            );
             return answer.IsSuccessStatusCode;
         });
         await this[Nodes.Single(other => other != node && other != through)].Client.VotesAsync();

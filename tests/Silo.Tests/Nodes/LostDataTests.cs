@@ -15,8 +15,7 @@ public sealed class LostDataTests(ProcessCluster shared)
         var outcome = Answers.NewKey();
         var copy = $"{cluster.DataOf("n1")}.copy";
         Files.Copy(cluster.DataOf("n1"), copy);
-        using (var decided = await cluster["n1"].Client.PutAsync(outcome, "shipped"))
-            Assert.Equal(HttpStatusCode.Created, decided.StatusCode);
+        Assert.Equal(HttpStatusCode.Created, (await cluster["n1"].Client.DecideAsync(outcome, "shipped")).Status);
         await cluster.StopAsync("n1");
         await cluster.KillAsync("n2");
         await cluster["n3"].StopAsync();
@@ -32,14 +31,7 @@ public sealed class LostDataTests(ProcessCluster shared)
             var problem = await ready.RequireProblemAsync(HttpStatusCode.ServiceUnavailable, "not-ready");
             Assert.Contains("put back from an older copy", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
         }
-        await Eventually.IsAsync("the two others decide", async () =>
-        {
-            using var late = await cluster["n2"].Client.PutAsync(outcome, "cancelled");
-            if (!late.IsSuccessStatusCode)
-                return false;
-            Assert.Equal("shipped", await late.Content.ReadAsStringAsync());
-            return true;
-        });
+        Assert.Equal((HttpStatusCode.OK, "shipped"), await cluster["n2"].Client.DecideAsync(outcome, "cancelled"));
 
         await cluster.StopAsync("n1");
         Directory.Delete(cluster.DataOf("n1"), recursive: true);
@@ -64,10 +56,8 @@ public sealed class LostDataTests(ProcessCluster shared)
         }
         foreach (var check in new[] { "live", "quorum" })
             await Eventually.IsAsync(check, async () => (await cluster["n1"].Client.GetAsync($"/health/{check}")).IsSuccessStatusCode);
-        using var goesOn = await cluster["n2"].Client.PutAsync(Answers.NewKey(), "y");
-        Assert.Equal(HttpStatusCode.Created, goesOn.StatusCode);
-        using var served = await cluster["n1"].Client.GetAsync($"/registers/{outcome}");
-        Assert.Equal("shipped", await served.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.Created, (await cluster["n2"].Client.DecideAsync(Answers.NewKey(), "y")).Status);
+        Assert.Equal("shipped", await cluster["n1"].Client.ReadKnownAsync($"/registers/{outcome}"));
         await cluster.ReplaceAsync("n1", through: "n2");
     }
 }

@@ -21,6 +21,7 @@ public sealed class NodeLifetimeTests(ProcessCluster shared)
         await Eventually.IsAsync("n3 decides", async () =>
         {
             using var answer = await cluster["n3"].Client.PutAsync(Answers.NewKey(), "x");
+            Assert.Contains((int)answer.StatusCode, (int[])[201, 503, 504]);
             return answer.StatusCode == HttpStatusCode.Created;
         });
 

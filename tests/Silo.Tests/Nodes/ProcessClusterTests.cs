@@ -39,8 +39,7 @@ public sealed class ProcessClusterTests(ProcessCluster shared)
     public async Task Two_of_three_gone_is_no_quorum_and_one_back_is_enough()
     {
         var cluster = await shared.WholeAsync();
-        using (var placed = await cluster["n1"].Client.PutAsync("before", "stands"))
-            Assert.Equal(HttpStatusCode.Created, placed.StatusCode);
+        Assert.Equal(HttpStatusCode.Created, (await cluster["n1"].Client.DecideAsync("before", "stands")).Status);
         await cluster.KillAsync("n1");
         await cluster.KillAsync("n2");
         using (var refused = await cluster["n3"].Client.PutAsync("during", "x"))
@@ -57,10 +56,8 @@ public sealed class ProcessClusterTests(ProcessCluster shared)
         Assert.True(await HealthyAsync("live"));
 
         await cluster.StartAsync("n1");
-        using var stands = await cluster["n1"].Client.GetAsync("/registers/before");
-        Assert.Equal("stands", await stands.Content.ReadAsStringAsync());
-        using var again = await cluster["n1"].Client.PutAsync("after", "y");
-        Assert.Equal(HttpStatusCode.Created, again.StatusCode);
+        Assert.Equal("stands", await cluster["n1"].Client.ReadKnownAsync("/registers/before"));
+        Assert.Equal(HttpStatusCode.Created, (await cluster["n1"].Client.DecideAsync("after", "y")).Status);
 
         async Task<bool> HealthyAsync(string check)
         {

@@ -13,7 +13,7 @@ public sealed class SwitchTests(SharedSilo shared)
         var silo = await shared.HealedAsync();
         Assert.Equal("Stopped", await SwitchAsync(silo, "n2", "stop", HttpStatusCode.OK));
         var id = Guid.NewGuid();
-        Assert.Equal(HttpStatusCode.Created, (await silo.Client.PutAsync("one-gone", "x")).StatusCode);
+        Assert.Equal(HttpStatusCode.Created, (await silo.Client.DecideAsync("one-gone", "x")).Status);
 
         Assert.Equal("Stopped", await SwitchAsync(silo, "n3", "stop", HttpStatusCode.OK));
         using (var refused = await silo.Client.PutAsync("two-gone", "x", id))
@@ -22,8 +22,7 @@ public sealed class SwitchTests(SharedSilo shared)
         await SwitchAsync(silo, "n2", "start", HttpStatusCode.Accepted);
         await UntilAsync(silo, "n2", node => node.GetProperty("state").GetString() == "Running");
         await DecidedAsync(silo, "two-gone", id);
-        using var value = await silo.Client.GetAsync("/registers/one-gone");
-        Assert.Equal("x", await value.Content.ReadAsStringAsync());
+        Assert.Equal("x", await silo.Client.ReadKnownAsync("/registers/one-gone"));
     }
 
     [Fact]
@@ -34,7 +33,7 @@ public sealed class SwitchTests(SharedSilo shared)
         await UntilAsync(silo, "n1", node => node.GetProperty("cutOff").GetBoolean());
         // Callers go through the others.
         for (var i = 0; i < 6; i++)
-            Assert.Equal(HttpStatusCode.Created, (await silo.Client.PutAsync($"one-cut-{i}", "x")).StatusCode);
+            Assert.Equal(HttpStatusCode.Created, (await silo.Client.DecideAsync($"one-cut-{i}", "x")).Status);
         await silo.Client.AcceptorsAsync("one-cut-0", gone: "n1");
 
         await SwitchAsync(silo, "n2", "cut", HttpStatusCode.OK);
@@ -127,6 +126,7 @@ public sealed class SwitchTests(SharedSilo shared)
     private static Task DecidedAsync(SiloProcess silo, string key, Guid id) => Eventually.IsAsync($"{key} is decided", async () =>
         {
             using var answer = await silo.Client.PutAsync(key, "x", id);
+            Assert.Contains((int)answer.StatusCode, (int[])[200, 201, 503, 504]);
             return answer.IsSuccessStatusCode;
         });
 }
