@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using Actors.ClusterClient.Relay;
 using Actors.Protocol.Node;
@@ -8,6 +9,8 @@ using Microsoft.Extensions.Time.Testing;
 namespace Actors.ClusterClient.Tests;
 
 /// <summary>A client as a proposer of its own, and how it finds its way when nodes are gone, or cannot be reached directly.</summary>
+/// <remarks>The tests run alone, because their clock waits for an idle thread pool.</remarks>
+[Collection(nameof(ClientRegistersTests)), CollectionDefinition(nameof(ClientRegistersTests), DisableParallelization = true)]
 public sealed class ClientRegistersTests
 {
     private static readonly RegisterKey Key = new("orders/1");
@@ -315,8 +318,7 @@ public sealed class ClientRegistersTests
         {
             await Registers.ReadAsync(Key, Cancel);
             // Two of three are enough for an answer.
-            while (BatchesWith<Read>().Count < 3 * reads)
-                await Task.Yield();
+            SpinWait.SpinUntil(() => BatchesWith<Read>().Count >= 3 * reads, Hang.OfWait);
             Assert.Equal(3 * reads, BatchesWith<Read>().Count);
         }
         await Registers.ProposeAsync(Key, Own, Cancel);
@@ -387,19 +389,32 @@ public sealed class ClientRegistersTests
         await AdvanceAsync(Registers.ReadAsync(new RegisterKey("first"), Cancel));
     }
 
-    /// <summary>The clock goes on, and what it wakes has its turn: it must not run ahead of the threads, or calls end before their answers
-    /// are looked at.</summary>
-    private async Task<T> AdvanceAsync<T>(Task<T> task)
+    /// <summary>Moves the clock from a thread of its own until a call ends. While the pool has work, the clock is no faster than a real
+    /// one: otherwise calls would expire before their answers are read.</summary>
+    private Task<T> AdvanceAsync<T>(Task<T> task, [CallerArgumentExpression(nameof(task))] string what = "")
     {
-        for (var step = 0; !task.IsCompleted; step++)
+        var step = TimeSpan.FromMilliseconds(5);
+        const TaskCreationOptions OwnThread = TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously;
+        return Task.Factory.StartNew(Advance, Cancel, OwnThread, TaskScheduler.Default).Unwrap();
+
+        Task<T> Advance()
         {
-            _time.Advance(TimeSpan.FromMilliseconds(5));
-            if (step % 8 == 0)
-                await Task.Delay(1, Cancel);
-            else
-                await Task.Yield();
-            Assert.True(step < 200_000, "It did not end.");
+            for (var steps = 0; steps < 200_000; steps++)
+            {
+                SpinWait.SpinUntil(IsPoolIdle, step);
+                if (task.IsCompleted)
+                    return task;
+                _time.Advance(step);
+            }
+            throw new TimeoutException($"{what} did not end.");
         }
-        return await task;
+    }
+
+    private static bool IsPoolIdle()
+    {
+        var pending = ThreadPool.PendingWorkItemCount;
+        ThreadPool.GetMaxThreads(out var all, out _);
+        ThreadPool.GetAvailableThreads(out var idle, out _);
+        return pending == 0 && idle == all;
     }
 }

@@ -33,24 +33,26 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
     {
         using var client = await Cluster.ConnectAsync(client => client.AddWriteOnceStreams(Provider));
         var stream = StreamOf(client.Services, "implicit", _id);
-        var heard = new List<int>();
+        var heard = new List<(int Number, StreamSequenceToken? Token)>();
         await stream.SubscribeAsync(
-            (number, _) =>
+            (number, token) =>
             {
                 lock (heard)
-                    heard.Add(number);
+                    heard.Add((number, token));
                 return Task.CompletedTask;
             }
         );
         for (var number = 0; number < 20; number++)
             await stream.OnNextAsync(number);
         await HeardAsync(_id, 20);
-        await Eventually.IsAsync("the client has all events", () => Task.FromResult(Enumerable.Range(0, 20).SequenceEqual(Copy())));
+        await Eventually.IsAsync("the client has all events", () => Task.FromResult(Copy().Count >= 20));
+        Assert.Equal(Enumerable.Range(0, 20), Copy());
 
+        // A queue that moves delivers events again, with the same tokens.
         List<int> Copy()
         {
             lock (heard)
-                return [.. heard];
+                return [.. heard.DistinctBy(each => each.Token).Select(each => each.Number)];
         }
     }
 
@@ -175,8 +177,9 @@ public sealed class StreamsTests(StreamsTests.Silos silos) : IClassFixture<Strea
     /// <summary>The numbers from 0 on, each once apart from repetitions, in order.</summary>
     private static async Task HeardAsync(string grain, int count)
     {
-        await Eventually.IsAsync($"{grain} has {count} events; it has {string.Join(' ', Listener.NumbersOf(grain))}", () =>
-            Task.FromResult(Listener.NumbersOf(grain).Count() >= count)
+        await Eventually.IsAsync(
+            () => $"{grain} has {count} events; it has {string.Join(' ', Listener.NumbersOf(grain))}",
+            () => Task.FromResult(Listener.NumbersOf(grain).Count() >= count)
         );
         Assert.Equal(Enumerable.Range(0, count), Listener.NumbersOf(grain));
     }

@@ -43,7 +43,6 @@ public sealed class GoldenTests
     public async Task What_the_second_rules_of_a_map_add_is_written_as_ever()
     {
         await using var map = new KeyValueMap(_registers, options: Maps.Options);
-        await map.SetAsync("a", [1], TimeSpan.FromSeconds(1), cancellationToken: Token);
         await map.TransactAsync(
             change =>
                 change
@@ -55,15 +54,17 @@ public sealed class GoldenTests
                     .Else(other => other.Set("d", [3])),
             cancellationToken: Token
         );
+        // Last, so that the expiry cannot overtake another command.
+        await map.SetAsync("a", [1], TimeSpan.FromSeconds(1), cancellationToken: Token);
         await Eventually.IsAsync("the item has expired", async () => await map.GetAsync("a", Token) is null);
         const string Single = "\"value\":null,\"contentType\":\"\",\"ifVersion\":null,\"ifAbsent\":false";
         Assert.Equal(
             [
-                $$"""{"key":"a","value":"AQ==","contentType":"","ifVersion":null,"ifAbsent":false,{{Quota}},"expiresAfter":"00:00:01"}""",
                 $$$"""{"key":"",{{{Single}}},{{{Quota}}},"choice":{"if":[{"key":"a","version":1},{"key":"b","version":0},"""
                     + """{"key":"a","version":null}],"then":[{"key":"b","value":"Ag==","contentType":"a/b","expiresAfter":"00:00:30"},"""
                     + """{"key":"c"}],"else":[{"key":"d","value":"Aw=="}]}}""",
-                $$$"""{"key":"",{{{Single}}},"quota":null,"expired":{"a":1}}""",
+                $$"""{"key":"a","value":"AQ==","contentType":"","ifVersion":null,"ifAbsent":false,{{Quota}},"expiresAfter":"00:00:01"}""",
+                $$$"""{"key":"",{{{Single}}},"quota":null,"expired":{"a":2}}""",
             ],
             Commands()
         );
