@@ -118,8 +118,7 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         {
             var before = Volatile.Read(ref done);
             await cluster.StopAsync(victim, abruptly: true);
-            while (Volatile.Read(ref done) < before + 20 && !appends.IsCompleted)
-                await Task.Delay(1, Token);
+            await Eventually.IsAsync(() => Volatile.Read(ref done) >= before + 20 || appends.IsCompleted);
             await cluster.StartAsync(victim);
         }
         await appends;

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Actors.Log.Tests;
 
 /// <summary>The tests with real silos run alone: the others compute for seconds on threads of the pool, which silos need to answer in
@@ -5,19 +7,33 @@ namespace Actors.Log.Tests;
 [CollectionDefinition(DisableParallelization = true)]
 public sealed class WithSilos
 {
-    /// <summary>Retries a call that ends with "no quorum" or "unknown outcome", loses its node, or meets a second activation.</summary>
-    internal static async Task<T> RepeatAsync<T>(Func<Task<T>> call)
+    /// <summary>Retries a call that ends with "no quorum" or "unknown outcome".</summary>
+    internal static Task<T> RepeatAsync<T>(Func<Task<T>> call, [CallerArgumentExpression(nameof(call))] string what = "") =>
+        RepeatAsync(call, what, failure => failure is NoQuorumException or UnknownOutcomeException);
+
+    /// <summary>A grain call may also lose its silo, or meet a second activation.</summary>
+    internal static Task<T> RepeatGrainCallAsync<T>(Func<Task<T>> call, [CallerArgumentExpression(nameof(call))] string what = "") =>
+        RepeatAsync(call, what, failure => failure is RegisterException or OrleansException or TimeoutException);
+
+    private static async Task<T> RepeatAsync<T>(Func<Task<T>> call, string what, Predicate<Exception> isTransient)
     {
-        while (true)
-        {
-            try
+        var (result, last) = (default(T)!, default(Exception));
+        await Eventually.IsAsync(
+            () => $"{what} succeeds: {last}",
+            async () =>
             {
-                return await call();
+                try
+                {
+                    result = await call();
+                    return true;
+                }
+                catch (Exception failure) when (isTransient(failure))
+                {
+                    last = failure;
+                    return false;
+                }
             }
-            catch (Exception exception) when (exception is RegisterException or OrleansException or TimeoutException)
-            {
-                await Task.Delay(20, TestContext.Current.CancellationToken);
-            }
-        }
+        );
+        return result;
     }
 }

@@ -100,7 +100,8 @@ public sealed class WhatBreaksTheRungsTests
             {
                 return await call();
             }
-            catch (Exception) when (DateTime.UtcNow < deadline)
+            catch (Exception failure)
+                when (failure is RegisterException or OrleansException or TimeoutException && DateTime.UtcNow < deadline)
             {
                 await Task.Yield();
             }

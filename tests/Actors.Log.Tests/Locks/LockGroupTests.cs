@@ -62,7 +62,7 @@ public sealed class LockGroupTests : IAsyncDisposable
 
         _silo.Format = FormatRange.Second;
 
-        await UntilAsync(() => Steps().Contains(VersionStepKind.Take));
+        await Eventually.IsAsync(() => Steps().Contains(VersionStepKind.Take));
         while (Renewals()[^1].Action != LockAction.RenewGroup)
             await RenewAsync(held);
         for (var round = 0; round < 4; round++)
@@ -93,7 +93,7 @@ public sealed class LockGroupTests : IAsyncDisposable
 
         await RenewAsync(held[1..]);
 
-        await UntilAsync(() => held[0].Lost.IsCancellationRequested);
+        await Eventually.IsAsync(() => held[0].Lost.IsCancellationRequested);
         await RenewAsync(held[1..]);
         Assert.Equal("other", (await _other.Leases.FindAsync("a", Token))!.Owner);
         blocked.Set();
@@ -160,7 +160,7 @@ public sealed class LockGroupTests : IAsyncDisposable
         await RenewAsync(brief);
         Assert.Equal((2 * Lease) - Round, lasting.Remaining);
         await RenewAsync(brief);
-        await UntilAsync(() => lasting.Remaining == 2 * Lease);
+        await Eventually.IsAsync(() => lasting.Remaining == 2 * Lease);
         Assert.Equal(2 * Lease, (await _other.Leases.FindAsync("lasting", Token))!.Lease);
         Assert.Equal(Lease, (await _other.Leases.FindAsync("brief", Token))!.Lease);
     }
@@ -186,7 +186,7 @@ public sealed class LockGroupTests : IAsyncDisposable
     private async Task BringGroupsAsync()
     {
         var held = await HoldAsync("one", "two");
-        await UntilAsync(() => Steps().Contains(VersionStepKind.Take));
+        await Eventually.IsAsync(() => Steps().Contains(VersionStepKind.Take));
         foreach (var each in held)
             await each.DisposeAsync();
     }
@@ -198,13 +198,7 @@ public sealed class LockGroupTests : IAsyncDisposable
     private async Task RenewAsync(HeldLock[] held)
     {
         _time.Advance(Round);
-        await UntilAsync(() => held.All(each => each.Remaining > Lease * 0.9));
-    }
-
-    private static async Task UntilAsync(Func<bool> condition)
-    {
-        while (!condition())
-            await Task.Delay(1, Token);
+        await Eventually.IsAsync(() => held.All(each => each.Remaining > Lease * 0.9));
     }
 
     private List<LockCommand> Renewals() => Commands().FindAll(each => each.Action is LockAction.Renew or LockAction.RenewGroup);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Actors.Log.Locks;
 using Actors.Log.Locks.Leases;
@@ -175,8 +176,9 @@ public sealed class LockStateTests
             await holder.Leases.AcquireAsync("dead", "a", Lease, Token);
             for (var i = 0; i < 40; i++)
                 await holder.Leases.AcquireAsync("other", "a", Lease, Token);
-            while (!registers.Decided.Values.Any(winner => winner.Value.ContentType == "application/vnd.actors.snapshot+json"))
-                await Task.Delay(1, Token);
+            await Eventually.IsAsync(() =>
+                registers.Decided.Values.Any(winner => winner.Value.ContentType == "application/vnd.actors.snapshot+json")
+            );
         }
         time.Advance(Term * 2);
         await using var starts = new LockService(registers, options: new LockOptions { Machine = options }, time: time);
@@ -467,11 +469,19 @@ public sealed class LockStateTests
     }
 
     /// <summary>Waits while the clock stands. The fake clock may overlook a timer that becomes due while another thread sets one.</summary>
-    private static async Task UntilAsync(FakeTimeProvider time, Func<bool> condition)
-    {
-        for (; !condition(); time.Advance(TimeSpan.Zero))
-            await Task.Delay(1, Token);
-    }
+    private static Task UntilAsync(
+        FakeTimeProvider time,
+        Func<bool> condition,
+        [CallerArgumentExpression(nameof(condition))] string what = ""
+    ) =>
+        Eventually.IsAsync(
+            () =>
+            {
+                time.Advance(TimeSpan.Zero);
+                return condition();
+            },
+            what
+        );
 
     /// <summary>Pauses the process once, just before a timer is set to a certain time.</summary>
     private sealed class PausingClock(TimeSpan setTo, TimeSpan pause) : FakeTimeProvider(Noon)

@@ -82,9 +82,5 @@ public sealed class LockWaitersTests
         return (stop, waiting);
     }
 
-    private async Task UntilSlotsAsync(int slots)
-    {
-        while (Slots < slots)
-            await Task.Delay(1, Token);
-    }
+    private Task UntilSlotsAsync(int slots) => Eventually.IsAsync(() => Slots >= slots);
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Actors.Log.KeyValues;
 using Actors.Log.Locks;
 using Actors.Log.Machines;
@@ -118,7 +119,8 @@ public sealed class OwnRulesTests
 
     private static Func<long, long, (long, long)> Adding(int format) => (sum, _) => (sum + format, sum + format);
 
-    private Task PassUntilAsync(Func<Task<bool>> condition) => Eventually.IsAsync("time has passed", () =>
+    private Task PassUntilAsync(Func<Task<bool>> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
+        Eventually.IsAsync(what, () =>
         {
             _time.Advance(TimeSpan.FromSeconds(5));
             return condition();

@@ -56,8 +56,7 @@ public sealed class StateMachineClusterTests
         {
             var before = Volatile.Read(ref done);
             await cluster.StopAsync(victim, abruptly: true);
-            while (Volatile.Read(ref done) < before + 40 && !increments.IsCompleted)
-                await Task.Delay(1, Token);
+            await Eventually.IsAsync(() => Volatile.Read(ref done) >= before + 40 || increments.IsCompleted);
             for (var i = 0; i < 10; i++)
             {
                 var id = await RepeatAsync(() => written.NewIdAsync(null, Token));

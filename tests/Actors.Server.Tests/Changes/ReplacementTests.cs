@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -320,15 +321,11 @@ public sealed class ReplacementTests
         await WaitAsync(nodes, () => nodes[lost].NotVotingReason is null);
     }
 
-    private static async Task WaitAsync(BareNodes nodes, Func<bool> condition)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        while (!condition())
-        {
-            Assert.False(late.IsCancellationRequested, $"Still not so. The nodes log:\n{string.Join('\n', nodes.Log.All.TakeLast(60))}");
-            await Task.Delay(20);
-        }
-    }
+    private static Task WaitAsync(BareNodes nodes, Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
+        Eventually.IsAsync(
+            () => $"{what}. The nodes log:\n{string.Join('\n', nodes.Log.All.TakeLast(60))}",
+            () => Task.FromResult(condition())
+        );
 
     /// <summary>What a register holds after calls until the outcome is known.</summary>
     private static async Task<string> DecideAsync(MembershipHost node, RegisterKey key, string value)

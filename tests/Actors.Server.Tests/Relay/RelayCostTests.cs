@@ -49,7 +49,7 @@ public sealed class RelayCostTests : IDisposable
         for (var beat = 1; beat <= 30; beat++)
         {
             _world.Time.Advance(RelayRequest.Hold);
-            await RelayWorld.UntilAsync(() => guest.Requests >= requests + beat);
+            await Eventually.IsAsync(() => guest.Requests >= requests + beat);
         }
 
         Assert.Equal((requests + 30, reads, 0, 0), (guest.Requests, guest.Reads, guest.Copies, guest.Looks));

@@ -58,7 +58,7 @@ public sealed class RelayFaultTests : IDisposable
         guest.CanLook = true;
         Array.ForEach(_world.Nodes, node => node.Votes = false);
         var (wait, later) = (guest.WaitAsync(Key, Token), guest.WaitAsync(next.Key, Token));
-        await RelayWorld.UntilAsync(() => guest.Looks == 2);
+        await Eventually.IsAsync(() => guest.Looks == 2);
         Assert.False(guest.IsRelayed(next));
         var winner = _world.Decide(Key, RelayWorld.Value());
         await _world.PassUntilAsync(() => wait.IsCompleted);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Actors.ClusterClient.Relay;
 using Actors.Infrastructure;
 using Actors.Protocol.Register;
@@ -36,20 +37,16 @@ internal sealed class RelayWorld : IDisposable
 
     public static Proposal Value(int bytes = 1) => new(ProposalId.New(), new RegisterValue(new byte[bytes], "application/octet-stream"));
 
-    /// <summary>Waits while the clock stands.</summary>
-    public static async Task UntilAsync(Func<bool> condition)
-    {
-        while (!condition())
-            await Task.Delay(1, TestContext.Current.CancellationToken);
-    }
-
     /// <summary>Waits while the clock runs. It may outrun the threads, so any timeout may strike meanwhile.</summary>
-    public Task PassUntilAsync(Func<bool> condition) =>
-        UntilAsync(() =>
-        {
-            Time.Advance(TimeSpan.FromMilliseconds(200));
-            return condition();
-        });
+    public Task PassUntilAsync(Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
+        Eventually.IsAsync(
+            () =>
+            {
+                Time.Advance(TimeSpan.FromMilliseconds(200));
+                return condition();
+            },
+            what
+        );
 
     public Client Connect()
     {
@@ -171,7 +168,7 @@ internal sealed class RelayWorld : IDisposable
         /// <summary>Waits until a node holds a request of a session with the register, while the clock stands.</summary>
         public async Task<Node> ListensAsync(RegisterKey key)
         {
-            await UntilAsync(() => _asked.ContainsKey(key.Value) && Requests > 1);
+            await Eventually.IsAsync(() => _asked.ContainsKey(key.Value) && Requests > 1);
             return _asked[key.Value];
         }
 

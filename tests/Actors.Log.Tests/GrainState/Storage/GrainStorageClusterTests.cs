@@ -25,7 +25,7 @@ public sealed class GrainStorageClusterTests
             for (var i = 0; i < 20; i++)
             {
                 // A call that fails may have added too.
-                var sum = await RepeatAsync(() =>
+                var sum = await RepeatGrainCallAsync(() =>
                 {
                     attempts[number]++;
                     return AddAsync(number, 1);
@@ -36,12 +36,11 @@ public sealed class GrainStorageClusterTests
         }
 
         var increments = Task.WhenAll(Enumerable.Range(0, 5).Select(IncrementAsync));
-        while (Volatile.Read(ref done) < 25 && !increments.IsFaulted)
-            await Task.Delay(1, Token);
+        await Eventually.IsAsync(() => Volatile.Read(ref done) >= 25 || increments.IsFaulted);
         await cluster.StopAsync("n2", abruptly: true);
         await increments;
         for (var number = 0; number < 5; number++)
-            Assert.InRange(await RepeatAsync(() => AddAsync(number, 0)), acknowledged[number], attempts[number]);
+            Assert.InRange(await RepeatGrainCallAsync(() => AddAsync(number, 0)), acknowledged[number], attempts[number]);
     }
 
     [Theory(Timeout = Hang.AfterMs)]

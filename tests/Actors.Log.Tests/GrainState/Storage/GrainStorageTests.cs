@@ -383,8 +383,7 @@ public sealed class GrainStorageTests
             return RegisterFaults.DelayUntil(answer.Task)(null!, next);
         };
         var reading = ReadAsync();
-        while (Volatile.Read(ref begun) < reads)
-            await Task.Delay(1, TestContext.Current.CancellationToken);
+        await Eventually.IsAsync(() => Volatile.Read(ref begun) >= reads);
         answer.SetResult();
         Assert.Equal((versions > 0, reads), ((await reading).RecordExists, begun));
     }
@@ -450,11 +449,7 @@ public sealed class GrainStorageTests
     }
 
     /// <summary>Completes when at most so many versions are left.</summary>
-    private async Task UntilKeptAsync(int most)
-    {
-        while (_registers.Decided.Count > most)
-            await Task.Delay(1, TestContext.Current.CancellationToken);
-    }
+    private Task UntilKeptAsync(int most) => Eventually.IsAsync(() => _registers.Decided.Count <= most);
 
     private static bool IsTrim(RegisterCall call) => call.Kind == RegisterCallKind.Trim;
 

@@ -54,11 +54,11 @@ public sealed class LargeStateTests
         var cart = await ReadAsync();
         for (var i = 0; i < 5; i++)
             await WriteAsync(cart, new string('x', MiB / 2));
-        await UntilAsync(() => _registers.Decided.Count <= 10);
+        await Eventually.IsAsync(() => _registers.Decided.Count <= 10);
         Assert.Equal(MiB / 2, (await ReadAsync()).State!.Note.Length);
         for (var i = 0; i < 16; i++)
             await WriteAsync(cart, "small");
-        await UntilAsync(() => _registers.Decided.Count <= 16);
+        await Eventually.IsAsync(() => _registers.Decided.Count <= 16);
     }
 
     [Fact]
@@ -89,7 +89,7 @@ public sealed class LargeStateTests
         await _storage.ClearStateAsync("cart", CartStorage.Grain, await ReadAsync());
 
         Assert.Contains(_registers.Decided.Values, record => record.Value == StateRecord.Cleared);
-        await UntilAsync(() => _registers.Decided.Count == 1);
+        await Eventually.IsAsync(() => _registers.Decided.Count == 1);
     }
 
     [Fact]
@@ -187,12 +187,6 @@ public sealed class LargeStateTests
     {
         cart.State = new Cart { Note = note };
         return _storage.WriteStateAsync("cart", CartStorage.Grain, cart);
-    }
-
-    private static async Task UntilAsync(Func<bool> condition)
-    {
-        while (!condition())
-            await Task.Delay(1, TestContext.Current.CancellationToken);
     }
 
     private sealed record Listed(List<string> Items)
