@@ -1,13 +1,13 @@
-# The sample Bank on $size nodes in the zones a, b and c, each on a machine of its own, and callers of its registers, its map and its locks; sourced by the
-# scripts beside this file. As root.
-machines=$((size + size / 3 + 1))
+# The sample Bank on $size nodes in the zones a, b and c, each on a machine of its own, and callers of its registers, its map and its locks; sourced by
+# tests/chaos/zones. As root.
+machines=$((size + size / 3))
 source tests/chaos/cluster.sh
 source tests/chaos/bank.sh
 build samples/Bank Client src/Actors.Tool
 bank=${BANK:-$PWD/samples/Bank/bin/Release/net10.0} client=$PWD/Client/bin/Release/net10.0 tool=$PWD/src/Actors.Tool/bin/Release/net10.0
-nodes=$(seq -f n%g "$size" | paste -sd' ') zones=(c a b) guest=g1 step=0 callers=()
+nodes=$(seq -f n%g "$size" | paste -sd' ') zones=(c a b) step=0
 # The machine of each silo, and its setting. n1 and n4 are in a.
-declare -A on=([$guest]=n$machines) zone=()
+declare -A on=() zone=()
 for node in $nodes; do on[$node]=$node zone[$node]=${zones[${node#n} % 3]}; done
 # So many processes share the cores: none compiles hot methods again for speed.
 export DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=1000000 DOTNET_EnableWriteXorExecute=0
@@ -27,7 +27,7 @@ any() { shuf -n 1 serving; }
 actors() {
   local code
   for _ in $(seq 10); do
-    in_hub timeout 300 dotnet "$tool/Actors.Tool.dll" "$@" --node "$(host "$(grep -vx $guest serving | shuf -n 1)"):7100" && code=0 || code=$?
+    in_hub timeout 300 dotnet "$tool/Actors.Tool.dll" "$@" --node "$(host "$(any)"):7100" && code=0 || code=$?
     [ $code = 3 ] || break
   done
   return $code
@@ -40,11 +40,7 @@ start() {
   local key=Orleans__Clustering__ other settings=("Urls=$(at "$1")" AnonymousApi=true Orleans__ClusterId=actors Orleans__ServiceId=actors)
   settings+=("${key}ProviderType=WriteOnce" "${key}Insecure=true" "${key}StartTimeout=00:03:00" "${key}Node=$1")
   for other in $nodes; do settings+=("${key}Nodes__$other=$(host "$other"):7100"); done
-  if [ "$1" = $guest ]; then
-    settings+=("${key}Votes=false" "Orleans__Endpoints__AdvertisedIPAddress=$(host "$1")")
-  else
-    settings+=("${key}DataDirectory=data/$1" "${key}Zone=${zone[$1]}")
-  fi
+  settings+=("${key}DataDirectory=data/$1" "${key}Zone=${zone[$1]}")
   settings+=(Logging__LogLevel__Microsoft=Warning Logging__Console__FormatterName=simple "Logging__Console__FormatterOptions__TimestampFormat=HH:mm:ss ")
   exec_node "${on[$1]}" env "${settings[@]}" "${@:2}" dotnet "$bank/Bank.dll" "$1" >> "$1.log" 2>&1 &
   pid[$1]=$!
@@ -65,34 +61,30 @@ await_zones() {
   await "the nodes vote in the zones $wanted" status_is ".settled and ([.nodes[] | select(.state == \"Voting\") | {(.name): .zone}] | add) == $wanted"
 }
 
-# Begins callers of registers at all nodes, one for each: over http, or as orleans clients.
+# Begins callers of registers over HTTP, one for each node.
 call() {
-  local way options cluster
+  local cluster addresses
   cluster=$(for node in $nodes; do echo "$node=$(host "$node"):7100"; done | paste -sd,)
-  for way; do
-    options=(--history "$((++step))-$way.jsonl")
-    [ "$way" != http ] || options+=(--http "$(for node in $nodes; do echo "$(at "$node")/api"; done | paste -sd,)")
-    exec_node hub dotnet "$client/Client.dll" torture --json --cluster "$cluster" "${options[@]}" --callers $((size + 1)) --keys 200 \
-      --pause "${PAUSE:-200ms}" --duration 1h --connect-timeout 60 > "$step-$way.json" 2> "$step-$way.errors" &
-    pid[$step-$way]=$! callers+=("$step-$way")
-    await "the callers begin" test -s "$step-$way.jsonl"
-  done
+  addresses=$(for node in $nodes; do echo "$(at "$node")/api"; done | paste -sd,)
+  calls=calls-$((++step))
+  exec_node hub dotnet "$client/Client.dll" torture --json --cluster "$cluster" --http "$addresses" --history "$calls.jsonl" --keys 200 \
+    --callers $((size + 1)) --pause "${PAUSE:-200ms}" --duration 1h --connect-timeout 60 > "$calls.json" 2> "$calls.errors" &
+  pid[callers]=$!
+  await "the callers begin" test -s "$calls.jsonl"
 }
-# Ends the callers. Demands linearizable histories, and that those at the given nodes have decided, without any error.
+# Ends the callers. Demands a linearizable history, and that the callers at the given nodes have decided, without any error.
 judge() {
-  local name spared
+  local spared
   spared=$(printf '%s\n' "$@" | jq -R . | jq -sc .)
-  end TERM "${callers[@]}"
-  for name in "${callers[@]}"; do
-    [ "$(jq .linearizable "$name.json")" = true ] || fail "the history $name.jsonl is not linearizable, or its callers have failed"
-    note "  $name: $(jq -r --argjson spared "$spared" '[.routes[] | select(.through | IN($spared[]))] as $routes
-      | "\(.all.calls) calls, linearizable, \([.all.errors[]] | add + 0) errors"
-      + if $routes == [] then "" else "; through \($spared | join(" ")): \([$routes[].errors[]] | add + 0), p99 \([$routes[].p99Ms] | max | round) ms" end' \
-      "$name.json")"
-    jq -e --argjson spared "$spared" '[.routes[] | select((.through | IN($spared[])) and .errors == {} and .decisions > 0)] | length' "$name.json" \
-      | grep -qx $# || fail "callers at $* saw errors, or decided nothing: see $name.json"
-  done
-  callers=()
+  end TERM callers
+  [ "$(jq .linearizable "$calls.json")" = true ] || fail "the history $calls.jsonl is not linearizable, or its callers have failed"
+  note "  $calls: $(jq -r --argjson spared "$spared" '[.routes[] | select(.through | IN($spared[]))] as $routes
+    | "\(.all.calls) calls, linearizable, \([.all.errors[]] | add + 0) errors"
+    + if $routes == [] then ""
+      else "; through \($spared | join(" ")): \([$routes[].errors[]] | add + 0), p99 \([$routes[].p99Ms] | max | round) ms" end' \
+    "$calls.json")"
+  jq -e --argjson spared "$spared" '[.routes[] | select((.through | IN($spared[])) and .errors == {} and .decisions > 0)] | length' \
+    "$calls.json" | grep -qx $# || fail "callers at $* saw errors, or decided nothing: see $calls.json"
 }
 
 # Writes registers and items of the map, and takes locks, at one silo. No call is repeated, so none may fail.

@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Actors.Silo.Tests;
 
-/// <summary>Real processes with wrong clocks: the worst of the cases of <c>tests/chaos/clocks</c>, in one.</summary>
+/// <summary>Real processes with wrong clocks.</summary>
 public sealed class WrongClockTests
 {
     [Fact(Explicit = true)]
