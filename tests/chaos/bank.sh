@@ -1,17 +1,9 @@
 # Customers of the sample Bank, and the check of its books; sourced by the scripts beside this file. They work in the folder $work, which is also that of
 # the nodes, and say where a node answers (at NODE) and which one to ask (any).
-export LC_ALL=C
-note() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
-fail() { note "FAILED: $*. Logs are in $work." >&2; exit 1; }
-# Waits until a command succeeds: three minutes, for slow machines.
-await() {
-  local what=$1 end=$((SECONDS + 180)); shift
-  until "$@"; do [ $SECONDS -lt $end ] || fail "$what"; sleep 0.5; done
-}
 ready() { curl -sf -m 5 -o /dev/null "$(at "$1")/health/ready"; }
 answers() { curl -sf -m 10 "${@:2}" "$(at "$(any)")/$1"; }
 # Asks any node until one answers.
-ask() { await "no node answers $1" answers "$@"; }
+ask() { await "a node answers $1" answers "$@"; }
 
 # Makes payments, each under one id until it is confirmed, and so many seconds apart. Each tenth is one for later. Prints receipts, which have no id: a
 # failed one is not repeated.
@@ -34,10 +26,8 @@ open_bank() {
   token=0
 }
 
-lines() { cat "$1" 2>/dev/null | wc -l; }
 rents() { ask accounts/dan | jq '[.payments | keys[] | select(startswith("rent"))] | length'; }
 audits() { cat ./*.log | grep -c 'Term [0-9]*: the customers have' || true; }
-more() { [ "$("${@:2}")" -ge "$1" ]; }
 is_led() { leader=$(ask auditor); [ "$leader" != null ]; }
 # Waits until everything has happened again.
 goes_on() {
@@ -64,6 +54,7 @@ are_booked() { booked | sort > booked; [ -z "$(comm -23 <(sort "$1") booked)" ];
 # Demands that the accounts have all payments of such a file.
 check_accounts() {
   await "all confirmed payments are in the accounts" are_booked "$1"
+  verdict_of_lines bookings "$1" booked
   [ "$(ask sum)" = 400 ] || fail "the sum is no longer 400"
 }
 # Ends the customers, and checks all that they were told.
@@ -73,7 +64,6 @@ close_bank() {
   check_accounts paid
   sort -c -n -k1,1 -s data/receipts.txt || fail "an older activation has printed after a newer one"
   sort -c -n -k2,2 -u data/receipts.txt || fail "receipts are out of order"
-  [ -z "$(comm -23 <(sort printed) <(cut -d' ' -f2- data/receipts.txt | sort))" ] || fail "a confirmed receipt is missing"
-  note "$(($(lines paid) / 2)) payments and $(lines printed) receipts were confirmed, and all are there;" \
-    "tokens of the printer: $(cut -d' ' -f1 data/receipts.txt | uniq | paste -sd' ')"
+  verdict_of_lines receipts printed <(cut -d' ' -f2- data/receipts.txt)
+  note "tokens of the printer: $(cut -d' ' -f1 data/receipts.txt | uniq | paste -sd' ')"
 }

@@ -1,11 +1,10 @@
 # Processes of LoadedNodeTests in a network of their own, and the check of their events; sourced by the scripts beside this file. As root.
 [ "${ACTORS_NETWORK:-}" ] || exec env ACTORS_NETWORK=own unshare -n "tests/chaos/${0##*/}" "$@"
 ip link set lo up
-export LC_ALL=C DOTNET_EnableWriteXorExecute=0
+export DOTNET_EnableWriteXorExecute=0
 work=$(mktemp -d) nodes="n1 n2 n3"
 declare -A process=()
 trap 'kill -9 $(jobs -p) 2>/dev/null || true; wait 2>/dev/null || true' EXIT
-trap 'exit 1' INT TERM
 
 # Builds a project, unless the folder of a build is given, and copies that to a folder. The test runner makes the folder of its program the current one.
 copy_build() {
@@ -14,8 +13,6 @@ copy_build() {
 }
 # To compile hot methods again for speed costs a process that lives for minutes more than all else that it does.
 compile_once() { export DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=1000000; }
-note() { printf '%5d s  %s\n' "$SECONDS" "$*"; }
-fail() { note "FAILED: $*. Logs are in $work."; exit 1; }
 # All append to one file, so its lines are in the order in which things happened.
 start() {
   rm -f "$1.ready"
@@ -53,19 +50,19 @@ $1 != "got" { next }
 function wrong(what) { if (!problem) problem = what }
 END {
   for (stream in total) { missing += total[stream] - came[stream] + total[stream] - came[stream "-explicit"] }
-  if (problem) print "WRONG: " problem
-  else if (missing || !confirmed) print "MISSING: " missing + 0 " of " 2 * confirmed
-  else print confirmed " events were confirmed, and all came to both subscriptions in order; " again + 0 " came again"
+  print 2 * confirmed, 2 * confirmed - missing, again + 0, problem
 }
 AWK
-check() { awk -f check.awk events events; }
-# Stops the senders, and waits until all their events have come. Sets result.
+# Stops the senders, and waits until all their events have come to both subscriptions. Sets result.
 drain() {
+  local due came again problem
   touch stop
   for _ in $(seq 60); do
     sleep 5
-    result=$(check)
-    [[ $result = MISSING* ]] || break
+    read -r due came again problem < <(awk -f check.awk events events)
+    [ -z "$problem" ] || fail "$problem"
+    [ "$came" != "$due" ] || break
   done
-  [[ $result = [0-9]* ]] || fail "$result"
+  verdict deliveries "$due" "$came"
+  result="$((due / 2)) events came to both subscriptions in order; $again came again"
 }

@@ -1,4 +1,5 @@
-# The sample Bank on $size nodes in the zones a, b and c, each on a machine of its own, and callers of its registers, its map and its locks; sourced by
+# The sample Bank on $size nodes in the zones a, b and c, each on a machine of its own, and callers of its registers, its map and its locks;
+# sourced by
 # tests/chaos/zones. As root.
 machines=$((size + size / 3))
 source tests/chaos/cluster.sh
@@ -17,7 +18,6 @@ network_up
 
 host() { echo "10.99.0.${on[$1]#n}"; }
 at() { http "${on[$1]}"; }
-curl() { in_hub curl "$@"; }
 of() { for node in $nodes; do [ "${zone[$node]}" != "$1" ] || echo "$node"; done; }
 outside() { for node in $nodes; do [ "${zone[$node]}" = "$1" ] || echo "$node"; done; }
 # The silos to which a load balancer would send calls.
@@ -45,8 +45,7 @@ start() {
   exec_node "${on[$1]}" env "${settings[@]}" "${@:2}" dotnet "$bank/Bank.dll" "$1" >> "$1.log" 2>&1 &
   pid[$1]=$!
 }
-runs() { kill -0 "${pid[$1]}" 2> /dev/null; }
-ended() { ! runs "$1"; }
+ended() { ! alive "$1"; }
 # Sends silos a signal, all at once, and waits until they have ended.
 end() {
   local node
@@ -77,7 +76,7 @@ judge() {
   local spared
   spared=$(printf '%s\n' "$@" | jq -R . | jq -sc .)
   end TERM callers
-  [ "$(jq .linearizable "$calls.json")" = true ] || fail "the history $calls.jsonl is not linearizable, or its callers have failed"
+  verdict_of_history "$calls" "$(at "$(any)")/api"
   note "  $calls: $(jq -r --argjson spared "$spared" '[.routes[] | select(.through | IN($spared[]))] as $routes
     | "\(.all.calls) calls, linearizable, \([.all.errors[]] | add + 0) errors"
     + if $routes == [] then ""
@@ -100,10 +99,9 @@ write() {
 # Demands that a silo reads all that a file of such writes has.
 check_written() {
   local api each; api=$(at "$1")/api
-  while read -r each; do
-    [ "$(curl -s -m 30 -w '\n' "$api/registers/kept/$each/[1-50]" "$api/kv/kept/$each/[1-20]" | grep -cx "$each")" = 70 ] \
-      || fail "$1 does not read all that step $each has written"
-  done < "$2"
+  verdict "registers and items at $1" $((70 * $(lines "$2"))) "$(while read -r each; do
+    curl -s -m 30 -w '\n' "$api/registers/kept/$each/[1-50]" "$api/kv/kept/$each/[1-20]" | grep -x "$each"
+  done < "$2" | wc -l)"
 }
 # Demands that everything works at the silos that serve, and that nothing is lost.
 works() {
