@@ -81,7 +81,9 @@ internal sealed class HeldActivations(ActivationQueue queue, IGrainLocator direc
         Task? answer = null;
         try
         {
-            var ready = WaitAsync(place).WaitAsync(timeout, time, call.Request.GetCancellationToken());
+            // No caller would learn of a one-way call's timeout. The timeouts of the earlier calls bound its wait.
+            var waitMax = IsOneWay(call) ? Timeout.InfiniteTimeSpan : timeout;
+            var ready = WaitAsync(place).WaitAsync(waitMax, time, call.Request.GetCancellationToken());
             // Orleans finds the calling grain by its scheduler.
             var cause = await ready.ConfigureAwait(call.SourceContext is not null);
             // As Orleans fails the calls of an activation that cannot read its state.

@@ -107,6 +107,19 @@ public sealed class HeldActivationsTests : IDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_one_way_call_is_sent_however_long_it_waits_for_an_earlier_call()
+    {
+        _ = CallAsync("ada.1");
+        var oneWay = CallAsync("ada.2", options: InvokeMethodOptions.OneWay);
+        _disk.SetResult();
+        await AdvanceUntilAsync("the first call is sent", () => !_sent.IsEmpty);
+        _time.Advance(TimeSpan.FromMinutes(1));
+        _active.Add("ada");
+        await AdvanceUntilAsync("the one-way call is sent or dropped", () => _sent.Count == 2 || oneWay.IsCompleted);
+        Assert.Equal(["ada.1", "ada.2"], _sent);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task The_response_timeout_includes_the_wait()
     {
         var call = CallAsync("ada");
