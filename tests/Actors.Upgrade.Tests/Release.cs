@@ -20,7 +20,7 @@ internal sealed record Release(string Name)
     /// <summary>The last release that cannot read the latest format.</summary>
     public static Release BeforeLatestFormat { get; } = new("0.6");
 
-    /// <summary>Our own assemblies, as a zip file.</summary>
+    /// <summary>Our own assemblies, as a zip file. Kept only while a test runs them.</summary>
     public string Assemblies => Path.Combine(s_all, Name, "actors.zip");
 
     /// <summary>The data directories of three nodes with something of each kind, as a zip file.</summary>
