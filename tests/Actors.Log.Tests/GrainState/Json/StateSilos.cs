@@ -191,7 +191,14 @@ internal sealed class StateSilos : IDisposable
         builder.Logging.AddProvider(Log);
         add(builder.Services.AddSingleton<IRegisters>(_registers));
         builder.UseOrleans(silo => silo.UseLocalhostClustering().AddWriteOnceGrainStorageAsDefault(configure ?? (_ => { })));
+        builder.Services.AddSingleton<IGrainContextAccessor, NoCaller>();
         _silos.Add(builder.Build());
         return _silos[^1].Services.GetRequiredKeyedService<IGrainStorage>("Default");
+    }
+
+    /// <summary>Orleans' accessor brings the whole runtime, whose catalog collects all garbage of the process.</summary>
+    private sealed class NoCaller : IGrainContextAccessor
+    {
+        public IGrainContext GrainContext => null!;
     }
 }
