@@ -1,4 +1,5 @@
 using Actors.Infrastructure;
+using Actors.Log.Locks;
 using Actors.Protocol.Scheduling;
 using Actors.Runtime;
 using Actors.Server.Background;
@@ -69,6 +70,7 @@ internal sealed partial class ScheduleService(
                 var changed = store.ChangedAsync();
                 var seen = await store.FindAsync(job.Name, stopping);
                 SeeThrough(seen, open, planned => attempts.SeeThroughAsync(planned, stopping));
+                var lookedAt = store.Time.GetTimestamp();
                 var (now, all, up) = await FindClocksAsync(SilosOf(job, value), node.IsInForce(seen), stopping);
                 if (node.Tell(seen, now, all, up) is { } news)
                 {
@@ -87,7 +89,7 @@ internal sealed partial class ScheduleService(
                 }
                 var patience =
                     node.NextAfter(seen, now) - now is { } left && left < ScheduleStore.LookAgain ? left : ScheduleStore.LookAgain;
-                await changed.WaitAsync(patience, store.Time, stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await store.Time.PauseUntilAsync(store.Time.After(lookedAt, patience), changed, stopping);
             }
             catch (RegisterException)
             {

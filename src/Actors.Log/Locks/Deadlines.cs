@@ -20,4 +20,14 @@ internal static class Deadlines
             timer.Change(now < timestamp ? time.GetElapsedTime(now, timestamp) : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
         } while (now < timestamp && time.GetElapsedTime(now) >= Resolution);
     }
+
+    /// <summary>Waits until a timestamp has come, or a task has ended.</summary>
+    public static async Task PauseUntilAsync(this TimeProvider time, long timestamp, Task interruption, CancellationToken stop = default)
+    {
+        var due = new TaskCompletionSource();
+        using var timer = time.CreateTimer(_ => due.TrySetResult(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        using var stopping = stop.Register(() => due.TrySetResult());
+        time.FireAt(timer, timestamp);
+        await Task.WhenAny(due.Task, interruption).ConfigureAwait(false);
+    }
 }

@@ -57,13 +57,8 @@ internal sealed class LockKeeper(LockMachine machine, Func<HeldLock, Task<LockAn
 
     /// <summary>Waits until a renewal is due, or a task has ended. Counts from the last request, so a slow answer does not put off the next
     /// one.</summary>
-    private async Task PauseAsync(long askedAt, TimeSpan lease, Task interruption)
-    {
-        var due = new TaskCompletionSource();
-        using var timer = time.CreateTimer(_ => due.TrySetResult(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        time.FireAt(timer, time.After(askedAt, lease / RenewalsPerLease));
-        await Task.WhenAny(due.Task, interruption).ConfigureAwait(false);
-    }
+    private Task PauseAsync(long askedAt, TimeSpan lease, Task interruption) =>
+        time.PauseUntilAsync(time.After(askedAt, lease / RenewalsPerLease), interruption);
 
     /// <returns>When it asked.</returns>
     private async Task<long> RenewAloneAsync(HeldLock held)
