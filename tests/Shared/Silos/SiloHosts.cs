@@ -9,6 +9,8 @@ namespace Actors.Testing;
 /// <summary>Silos on real sockets in this process, by name: for tests that need more than <see cref="TestClusters"/> offers.</summary>
 public abstract class SiloHosts : IAsyncDisposable
 {
+    private static readonly DateTime FirstGeneration = new(2022, 1, 1, 0, 0, 0, DateTimeKind.Utc);
+
     private readonly ConcurrentDictionary<string, IHost> _running = [];
     private readonly ConcurrentDictionary<string, int> _generations = [];
 
@@ -65,7 +67,7 @@ public abstract class SiloHosts : IAsyncDisposable
         foreach (var directory in directories)
             Directory.Delete(directory, recursive: true);
         return Eventually.IsAsync("the clock passes the last generation", () =>
-            Task.FromResult(SiloAddress.AllocateNewGeneration() > _generations[silo])
+            Task.FromResult(DateTime.UtcNow >= FirstGeneration.AddSeconds(_generations[silo] + 1))
         );
     }
 
