@@ -4,6 +4,15 @@ namespace Actors.Simulation.Tests;
 
 public sealed class RepairWorldTests
 {
+    /// <summary>The mistakes that few worlds catch, with a world that does. The search begins there.</summary>
+    private static readonly Dictionary<string, int> Rare = new()
+    {
+        ["sync-after-crash"] = 563,
+        ["forget-in-silence"] = 75,
+        ["undo-a-cleanup"] = 173,
+        ["cross-a-restore"] = 54,
+    };
+
     public static TheoryData<string> Sabotages => [.. RepairSabotage.All.Select(sabotage => sabotage.Name)];
 
     [Fact]
@@ -26,5 +35,7 @@ public sealed class RepairWorldTests
     [Theory(Explicit = true)]
     [MemberData(nameof(Sabotages))]
     public void A_mistake_is_caught(string name) =>
-        Assert.NotNull(RepairSabotage.All.Single(sabotage => sabotage.Name == name).Catch(worldsMax: 1000));
+        Assert.NotNull(
+            RepairSabotage.All.Single(sabotage => sabotage.Name == name).Catch(worldsMax: 1000, Rare.GetValueOrDefault(name, 1))
+        );
 }

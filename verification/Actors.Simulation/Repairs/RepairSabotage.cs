@@ -52,9 +52,9 @@ internal sealed record RepairSabotage(string Name, string Harm = "")
     public bool TrustsAnyJournal { get; init; }
 
     /// <summary>The first world in which the mistake does its harm; null if there is none.</summary>
-    public RepairWorld? Catch(int worldsMax) =>
+    public RepairWorld? Catch(int worldsMax, int firstSeed = 1) =>
         Enumerable
-            .Range(1, worldsMax)
+            .Range(firstSeed, worldsMax)
             .Select(seed => new RepairWorld(seed, this).Run())
             .FirstOrDefault(world => world.Violation?.Text.Contains(Harm, StringComparison.Ordinal) == true);
 
