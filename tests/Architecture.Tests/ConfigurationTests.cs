@@ -30,7 +30,9 @@ public sealed partial class ConfigurationTests
     ];
 
     private static readonly Dictionary<string, XElement> Comments = Packages
-        .SelectMany(package => XDocument.Load(Path.ChangeExtension(package.Location, "xml")).Descendants("member"))
+        .Select(package => Path.ChangeExtension(package.Location, "xml"))
+        .Where(File.Exists)
+        .SelectMany(file => XDocument.Load(file).Descendants("member"))
         // Several packages can have the same generated type.
         .DistinctBy(member => member.Attribute("name")!.Value)
         .ToDictionary(member => member.Attribute("name")!.Value);
@@ -187,6 +189,7 @@ public sealed partial class ConfigurationTests
     private static string[] Row(Type type, PropertyInfo option)
     {
         var id = $"P:{type.FullName}.{option.Name}";
+        Assert.SkipWhen(Comments.Count == 0, "Only a Release build has the XML documentation.");
         var inherited = Comments[id].Element("inheritdoc")?.Attribute("cref")?.Value;
         var text = Text(Comments[inherited ?? id].Element("summary")!, type);
         var stated = Default().Match(text) is { Success: true } found ? found.Groups[1].Value : null;
