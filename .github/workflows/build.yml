@@ -39,5 +39,5 @@ jobs:
           dotnet-version: 10.0.x
       # The lock file of Silo names a package whose version follows the SDK, and this takes the latest SDK.
       - run: dotnet build Actors.sln -c Release -p:RestoreLockedMode=false
-      # The filter selects the slow classes too.
+      # The filter selects the tests of both tiers.
       - run: dotnet test Actors.sln -c Release --no-build -m:2 --filter "FullyQualifiedName~."

@@ -38,6 +38,7 @@ public sealed class PaxosFixture : IAsyncLifetime
 }
 
 [Collection(nameof(PaxosCollection))]
+[Trait("Tier", "Product")]
 public sealed class PaxosTests(PaxosFixture fixture) : WriteOnceContract
 {
     protected override IWriteOnce<T> Variable<T>(string key) => new PaxosRegisters(fixture.Here).WriteOnce<T>(key);
@@ -45,6 +46,7 @@ public sealed class PaxosTests(PaxosFixture fixture) : WriteOnceContract
 
 /// <summary>The order desk, on grains that can be read in ten minutes.</summary>
 [Collection(nameof(PaxosCollection))]
+[Trait("Tier", "Product")]
 public sealed class OrderDeskOnPaxosTests(PaxosFixture fixture) : OrderDeskContract(new FreshRegisters(new PaxosRegisters(fixture.Here)))
 {
     /// <summary>Registers of one test: the silos outlive it, and keep its values.</summary>

@@ -6,6 +6,7 @@ namespace Actors.Rungs.Tests;
 
 /// <summary>What broke the first three rungs, and more, does not break the fourth.</summary>
 [Collection(nameof(PaxosCollection))]
+[Trait("Tier", "Product")]
 public sealed class PaxosFailureTests(PaxosFixture fixture) : IDisposable
 {
     private static readonly Proposal Ship = New("ship"),

@@ -26,6 +26,7 @@ public sealed class CoordinatorTests(SilosFixture fixture) : WriteOnceContract
 
 /// <summary>The product, by its grain.</summary>
 [Collection<Silos>]
+[Trait("Tier", "Product")]
 public sealed class WriteOnceGrainTests(SilosFixture fixture) : WriteOnceContract
 {
     protected override IWriteOnce<T> Variable<T>(string key) =>

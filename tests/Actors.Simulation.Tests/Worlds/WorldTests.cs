@@ -7,6 +7,7 @@ using Actors.Testing;
 
 namespace Actors.Simulation.Tests.Worlds;
 
+[Trait("Tier", "Product")]
 public class WorldTests
 {
     private const int Worlds = 1500;

@@ -20,8 +20,7 @@ internal sealed class SiloProcess : IAsyncDisposable
         Client = new HttpClient { BaseAddress = new Uri(url) };
     }
 
-    /// <summary>The copy of <c>Silo.dll</c> that was compiled in advance for this machine, unless <c>tests/platforms</c> names
-    /// another.</summary>
+    /// <summary>The built <c>Silo.dll</c>, unless <c>tests/slow</c> or <c>tests/platforms</c> names a copy.</summary>
     public static string Program { get; } =
         Environment.GetEnvironmentVariable("TESTED_SILO")
         ?? typeof(SiloProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Silo").Value!;

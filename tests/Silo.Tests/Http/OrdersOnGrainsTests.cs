@@ -2,9 +2,10 @@ using System.Net;
 
 namespace Actors.Silo.Tests;
 
+[Trait("Tier", "Product")]
 public sealed class OrdersOnGrainsTests(GrainOrdersSilo silo) : OrderContract, IClassFixture<GrainOrdersSilo>
 {
-    protected override HttpClient Client => silo.Process.Client;
+    protected override string Url => silo.Process.Url;
 
     [Fact]
     public async Task A_raced_order_is_in_no_register_of_its_name_and_stands_after_kill_9()

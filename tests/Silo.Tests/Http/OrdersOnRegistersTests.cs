@@ -1,9 +1,10 @@
 namespace Actors.Silo.Tests;
 
 [Collection(SharedSiloCollection.Name)]
+[Trait("Tier", "Product")]
 public sealed class OrdersOnRegistersTests(SharedSilo silo) : OrderContract
 {
-    protected override HttpClient Client => silo.Client;
+    protected override string Url => silo.Url;
 
     [Fact]
     public async Task An_order_is_nothing_but_registers()
