@@ -49,11 +49,13 @@ internal static class FreePorts
             try
             {
                 var claim = Path.Combine(Path.GetTempPath(), $"actors-tests-ports-{first}");
-                return (new FileStream(claim, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None), first);
+                // The file may be another user's, which can only be read.
+                var mode = File.Exists(claim) ? FileMode.Open : FileMode.OpenOrCreate;
+                return (new FileStream(claim, mode, FileAccess.Read, FileShare.None), first);
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
-                // Another process has it, or another user's had it.
+                // Another process has it.
             }
         }
     }
