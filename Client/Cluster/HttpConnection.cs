@@ -66,9 +66,9 @@ internal sealed class HttpConnection : IRegisterConnection
             using var answer = await http.GetAsync("health/ready", cancellationToken);
             return answer.IsSuccessStatusCode ? "" : (await HttpProblem.OfAsync(answer.Content, cancellationToken)).Detail ?? "";
         }
-        catch (HttpRequestException)
+        catch (HttpRequestException exception)
         {
-            return $"{http.BaseAddress} does not answer.";
+            return UnreachableException.At(http.BaseAddress, exception).Message;
         }
     }
 

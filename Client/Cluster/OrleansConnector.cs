@@ -1,5 +1,5 @@
 using System.Net;
-using System.Net.Sockets;
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
 using Actors.Operations;
@@ -27,13 +27,13 @@ internal sealed class OrleansConnector : IConnector
         CancellationToken cancellationToken
     )
     {
+        var gateways = await Task.WhenAll(nodes.Select(node => ResolveAsync(node, cancellationToken)));
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(patience.Connect);
         Exception? last = null;
         IHost? host = null;
         try
         {
-            var gateways = await Task.WhenAll(nodes.Select(node => ResolveAsync(node, limit.Token)));
             host = Build(gateways, patience, certificates, exception => last = exception);
             await host.StartAsync(limit.Token).WaitAsync(limit.Token);
             // From here on, Orleans asks a node for the types of grains at this interval, and looks it up each time.
@@ -76,8 +76,8 @@ internal sealed class OrleansConnector : IConnector
 
     private static async Task<IPEndPoint> ResolveAsync(NodeEndpoint node, CancellationToken cancellationToken)
     {
-        var addresses = await Dns.GetHostAddressesAsync(node.Host, cancellationToken);
-        var address = addresses.FirstOrDefault(address => address.AddressFamily == AddressFamily.InterNetwork) ?? addresses[0];
+        var lookup = await HostResolver.Shared.FindAsync(node.Host, cancellationToken);
+        var address = lookup.Preferred ?? throw new UnreachableException($"The name '{node.Host}' does not resolve: {lookup.Problem}.");
         return new IPEndPoint(address, node.GatewayPort);
     }
 

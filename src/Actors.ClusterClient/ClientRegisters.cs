@@ -193,7 +193,13 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     private DirectLink? LinkTo(Handshake node, IServiceProvider services) =>
         NodeAddress.TryParse(node.Direct, out var address)
-            ? new DirectLink(address, new Greeting(node.Node, node.Fingerprint), services.GetService<ClusterCertificates>(), _time)
+            ? new DirectLink(
+                address,
+                new Greeting(node.Node, node.Fingerprint),
+                services.GetService<ClusterCertificates>(),
+                _time,
+                services.GetService<HostResolver>()
+            )
             : null;
 
     /// <summary>Whether a node must read the register: to finish a decision, a reader must propose, and nodes accept no client's proposal

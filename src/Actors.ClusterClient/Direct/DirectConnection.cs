@@ -59,27 +59,24 @@ internal sealed class DirectConnection : IDisposable
         return true;
     }
 
-    /// <param name="address">Where the cluster transport of the node listens.</param>
+    /// <param name="socket">Connected to the cluster transport of the node. It is closed with the connection, or on failure.</param>
     /// <param name="greeting">The node and the cluster that are meant.</param>
     /// <param name="certificates">Those of this process; null without TLS.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">The deadline.</param>
     /// <exception cref="IOException">The node refuses.</exception>
-    /// <exception cref="SocketException">It cannot be reached.</exception>
     public static async Task<DirectConnection> OpenAsync(
-        NodeAddress address,
+        Socket socket,
         Greeting greeting,
         ClusterCertificates? certificates,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         Stream? stream = null;
         try
         {
             socket.KeepAlive();
-            await socket.ConnectAsync(address.Host, address.Port, cancellationToken).ConfigureAwait(false);
             stream = new NetworkStream(socket, ownsSocket: true);
             if (certificates?.ForHttp(byName: true) is { } tls)
             {
@@ -96,7 +93,7 @@ internal sealed class DirectConnection : IDisposable
             await stream.ReadExactlyAsync(answer, cancellationToken).ConfigureAwait(false);
             return Greeting.Mark.SequenceEqual(answer)
                 ? new DirectConnection(stream, certificates, time)
-                : throw new IOException($"{address} takes no direct connections.");
+                : throw new IOException($"Node '{greeting.Node}' takes no direct connections.");
         }
         catch (Exception)
         {

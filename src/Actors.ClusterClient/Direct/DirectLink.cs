@@ -9,12 +9,20 @@ namespace Actors.ClusterClient.Direct;
 /// <param name="greeting">The node and the cluster that are meant.</param>
 /// <param name="certificates">Those of this process; null without TLS.</param>
 /// <param name="time">The clock.</param>
-internal sealed class DirectLink(NodeAddress address, Greeting greeting, ClusterCertificates? certificates, TimeProvider time) : IDisposable
+/// <param name="resolver">Null for the shared one.</param>
+internal sealed class DirectLink(
+    NodeAddress address,
+    Greeting greeting,
+    ClusterCertificates? certificates,
+    TimeProvider time,
+    HostResolver? resolver
+) : IDisposable
 {
     private static readonly TimeSpan OpenMax = TimeSpan.FromSeconds(2),
         PauseMin = TimeSpan.FromMilliseconds(100),
         PauseMax = TimeSpan.FromSeconds(10);
 
+    private readonly HostResolver _resolver = resolver ?? HostResolver.Shared;
     private readonly Lock _lock = new();
     private DirectConnection? _connection;
     private bool _isOpening,
@@ -59,8 +67,9 @@ internal sealed class DirectLink(NodeAddress address, Greeting greeting, Cluster
         DirectConnection? opened = null;
         try
         {
+            var socket = await _resolver.ConnectAsync(address, certificates, OpenMax, CancellationToken.None).ConfigureAwait(false);
             using var deadline = new CancellationTokenSource(OpenMax, time);
-            opened = await DirectConnection.OpenAsync(address, greeting, certificates, time, deadline.Token).ConfigureAwait(false);
+            opened = await DirectConnection.OpenAsync(socket, greeting, certificates, time, deadline.Token).ConfigureAwait(false);
         }
         catch (Exception)
         {

@@ -62,9 +62,12 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
         {
             return await CallAsync(NodeOperations.Status, new(), limit.Token);
         }
-        catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw UnreachableException.At(http.BaseAddress, new TimeoutException("The node gave no reason", exception));
+            throw UnreachableException.At(
+                http.BaseAddress,
+                new TimeoutException($"Timeout: no status within {StatusMax.TotalSeconds:0} s")
+            );
         }
     }
 

@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.Runtime;
 using Orleans.Runtime.Messaging;
 
@@ -79,7 +80,7 @@ internal static class NodeCalls
     public static string ReasonOf(string node, Exception failure)
     {
         var message = failure.Message.Split('\n')[0].TrimEnd();
-        return IsSilence(failure) ? $"Node {node} does not answer{(failure is HttpRequestException ? $" ({message.TrimEnd('.')})" : "")}."
+        return IsSilence(failure) ? $"Node {node} does not answer ({Silence.ReasonOf(failure)})."
             : message.Contains($"'{node}'", StringComparison.Ordinal) ? message
             : $"{node}: {message}";
     }

@@ -14,17 +14,19 @@ namespace Actors.Server.Changes;
 /// <param name="nodes">How those are that answer.</param>
 /// <param name="othersMayBeDown">Whether to go on although another node does not vote.</param>
 /// <param name="statusCommand">The command that shows the cluster, for messages.</param>
+/// <param name="peers">Knows why a node does not answer.</param>
 internal sealed class NodeChange(
     Reconfiguration reconfiguration,
     RetryingRegisters registers,
     ClusterMembers members,
     IReadOnlyList<NodeDescription> nodes,
     bool othersMayBeDown,
-    string statusCommand
+    string statusCommand,
+    PeerClient peers
 )
 {
     private readonly ClusterConfiguration _present = reconfiguration.Present;
-    private readonly NodeChecks _checks = new(members, nodes, othersMayBeDown);
+    private readonly NodeChecks _checks = new(members, nodes, othersMayBeDown, peers);
 
     private bool IsSingleNode => members.Nodes.Count == 1;
 

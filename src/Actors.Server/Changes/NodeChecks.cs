@@ -8,7 +8,8 @@ namespace Actors.Server.Changes;
 /// <param name="members">The present nodes.</param>
 /// <param name="nodes">How those are that answer.</param>
 /// <param name="othersMayBeDown">Whether to go on although another node does not vote.</param>
-internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescription> nodes, bool othersMayBeDown)
+/// <param name="peers">Knows why a node does not answer.</param>
+internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescription> nodes, bool othersMayBeDown, PeerClient peers)
 {
     private readonly StoreKinds _kinds = new(
         nodes
@@ -22,7 +23,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
     {
         var found = nodes.FirstOrDefault(description => description.Node == node);
         if (found is null)
-            return $"{node} does not answer. Start it with an empty data directory first; then retry.";
+            return $"{peers.SilenceOf(node)}. Start it with an empty data directory first; then retry.";
         if (found.NotVotingReason is null)
             return $"{node} votes: its stores are not lost.";
         return found.IsFresh
@@ -35,7 +36,7 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
     public string? ProblemOfNewcomer(string node, NodeAddress address, NodeDescription? newcomer, int format)
     {
         if (newcomer is null)
-            return $"{node} does not answer at {address}. Start it with an empty data directory and --join first; then retry.";
+            return $"{peers.SilenceOf(node, $"{node} at {address}")}. Start it with an empty data directory and --join first; then retry.";
         if (newcomer.Cluster.ClusterId != nodes[0].Cluster.ClusterId)
             return $"{node} is configured for the cluster '{newcomer.Cluster.ClusterId}', and this is '{nodes[0].Cluster.ClusterId}'.";
         if (!newcomer.IsFresh)

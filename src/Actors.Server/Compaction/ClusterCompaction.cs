@@ -1,6 +1,7 @@
 using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Actors.ClusterClient.Direct;
 using Actors.Operations;
 using Actors.Server.Calls;
 using Actors.Server.Feeds;
@@ -116,7 +117,11 @@ internal sealed class ClusterCompaction(
         return reply.Failure switch
         {
             null => reply.Value!,
-            var failure when NodeCalls.IsSilence(failure) => new(node.Name, CompactionState.Down, "The node does not answer."),
+            var failure when NodeCalls.IsSilence(failure) => new(
+                node.Name,
+                CompactionState.Down,
+                $"The node does not answer ({Silence.ReasonOf(failure)})."
+            ),
             HttpRequestException { StatusCode: HttpStatusCode.ServiceUnavailable } => new(
                 node.Name,
                 CompactionState.Down,

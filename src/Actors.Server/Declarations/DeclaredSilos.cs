@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
+using Actors.ClusterClient.Direct;
 using Actors.Protocol.Declarations;
 using Actors.Server.Calls;
 using Orleans.Metadata;
@@ -18,6 +19,9 @@ internal sealed record RunningSilo(string Name, SiloAddress Address, GrainManife
     public SiloId Id => new(Name, Address.ToParsableString());
 
     public bool HasAnswered => Manifest is not null;
+
+    /// <summary>Why the silo has not answered; null if it has.</summary>
+    public string? SilentBecause { get; init; }
 
     /// <summary>Whether it has declared that it runs no application.</summary>
     public bool IsServer => Declaration?.IsServer() == true;
@@ -98,8 +102,9 @@ internal sealed class DeclaredSilos(
         if (_known.TryGetValue(address, out var known))
             return known;
         ForgetDead();
-        return (await NodeCalls.AskAsync(member.Name, AskAsync, patience, time, cancellationToken)).Value
-            ?? new(member.Name, address, Manifest: null, Declaration: null);
+        var reply = await NodeCalls.AskAsync(member.Name, AskAsync, patience, time, cancellationToken);
+        return reply.Value
+            ?? new(member.Name, address, Manifest: null, Declaration: null) { SilentBecause = Silence.ReasonOf(reply.Failure!) };
 
         async Task<RunningSilo> AskAsync(CancellationToken token)
         {

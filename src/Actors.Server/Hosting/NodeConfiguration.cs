@@ -39,6 +39,7 @@ internal sealed class NodeConfiguration(IOptions<WriteOnceNodeOptions> node)
         (options.Join, options.Restore) = (node.Value.Join, node.Value.Restore);
         options.PortOffset = WriteOnceNodeOptions.PortsPerNode - 1;
         (options.Tls, options.Insecure) = (node.Value.Tls, node.Value.Insecure);
+        options.ConnectTimeout = node.Value.ConnectTimeout ?? options.ConnectTimeout;
         (options.ConnectionsMax, options.StartTimeout) = (node.Value.ConnectionsMax, node.Value.StartTimeout);
     }
 

@@ -30,6 +30,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
         nameof(WriteOnceNodeOptions.Join),
         nameof(WriteOnceNodeOptions.Restore),
         nameof(WriteOnceNodeOptions.StartTimeout),
+        nameof(WriteOnceNodeOptions.ConnectTimeout),
         nameof(WriteOnceNodeOptions.CompactWithin),
         nameof(WriteOnceNodeOptions.ScrubWithin),
         nameof(WriteOnceNodeOptions.DeploymentTime),
@@ -71,6 +72,7 @@ internal sealed class WriteOnceClusteringProvider : IProviderBuilder<ISiloBuilde
                 options.Join = section.Flag(nameof(options.Join)) ?? options.Join;
                 options.Restore = section.Flag(nameof(options.Restore)) ?? options.Restore;
                 options.StartTimeout = section.Time(nameof(options.StartTimeout)) ?? options.StartTimeout;
+                options.ConnectTimeout = section.Time(nameof(options.ConnectTimeout));
                 options.CompactWithin = section.LongTime(nameof(options.CompactWithin)) ?? options.CompactWithin;
                 options.ScrubWithin = section.LongTime(nameof(options.ScrubWithin)) ?? options.ScrubWithin;
                 options.DeploymentTime = section.LongTime(nameof(options.DeploymentTime)) ?? options.DeploymentTime;

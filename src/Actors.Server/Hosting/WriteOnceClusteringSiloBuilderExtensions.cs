@@ -1,4 +1,5 @@
 using Actors;
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
@@ -66,12 +67,13 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         SteadyClock.Add(builder.Services, TimeProviderNames.Membership, isOwn: true);
         SteadyClock.Add(builder.Services, TimeProviderNames.SystemTimers, isOwn: true);
         builder.Services.AddSingleton<IValidateOptions<WriteOnceClusteringOptions>, WriteOnceClusteringOptionsValidator>();
+        HostResolver.Add(builder.Services);
         builder.Services.AddSingleton(services => new OwnAddress(
             services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value,
             services.GetRequiredService<ILogger<OwnAddress>>(),
             services.OwnClock(),
-            services.GetService<HostNames>(),
+            services.GetRequiredService<HostResolver>(),
             services.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None
         ));
         builder.Services.AddSingleton(SettingsOf);
@@ -103,6 +105,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value,
             services.GetRequiredService<ILogger<MembershipGuest>>(),
             services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership),
+            services.GetRequiredService<HostResolver>(),
             services.GetService<ClusterCertificates>()
         ));
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Tls);
@@ -163,6 +166,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         {
             // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
             BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
+            Resolver = services.GetRequiredService<HostResolver>(),
             FatalErrors = services.GetService<IFatalErrorHandler>(),
             Operators = context => services.GetRequiredService<OperatorPort>().HandleAsync(context),
             Applicant = () => services.GetService<Admission>()?.Applicant,

@@ -127,6 +127,9 @@ public sealed class WriteOnceNodeOptions
     /// <summary>Whether this is a cluster of one only because <c>UseWriteOnceLocalhost</c> has found no configuration.</summary>
     internal bool IsImplied { get; set; }
 
+    /// <summary>The setting for <see cref="Clustering.Hosting.WriteOnceClusteringOptions.ConnectTimeout"/>; null if unset.</summary>
+    internal TimeSpan? ConnectTimeout { get; set; }
+
     internal RocksDbStoreOptions ToStoreOptions()
     {
         var store = new RocksDbStoreOptions { VerifyOnOpen = false };

@@ -26,11 +26,12 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     private readonly TimeProvider _time;
     private readonly WaitLog _waits;
     private readonly string _greet;
+    private readonly HostResolver _resolver;
     private readonly NodeClient _client;
     private readonly ClusterProposers _proposers;
     private readonly RetryingRegisters _registers;
     private readonly HeartbeatExchange _exchange;
-    private readonly ConcurrentDictionary<string, bool> _silent = new();
+    private readonly ConcurrentDictionary<string, string> _silent = new();
     private readonly CancellationTokenSource _stopping = new();
     private readonly Lock _lock = new();
     private ImmutableSortedDictionary<string, NodeAddress> _addresses;
@@ -42,6 +43,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     /// <param name="clusterId">The cluster's id.</param>
     /// <param name="options">Valid options, with at least one node.</param>
     /// <param name="logger">Logs what the start waits for.</param>
+    /// <param name="resolver">Resolves the host names of the nodes.</param>
     /// <param name="certificates">Those of this process; null without TLS.</param>
     public MembershipGuest(
         string name,
@@ -49,19 +51,20 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         WriteOnceClusteringOptions options,
         ILogger<MembershipGuest> logger,
         TimeProvider time,
+        HostResolver resolver,
         ClusterCertificates? certificates = null
     )
     {
-        (Name, _options, _logger, _time) = (name, options, logger, time);
+        (Name, _options, _logger, _time, _resolver) = (name, options, logger, time, resolver);
         _waits = new WaitLog($"Guest {name}", logger, time);
         _greet = $"{Wire.Greet}?cluster={Uri.EscapeDataString(clusterId)}&silo={Uri.EscapeDataString(name)}";
         _addresses = options.Nodes.ToImmutableSortedDictionary(node => node.Key, node => NodeAddress.Parse(node.Value));
-        _client = new NodeClient(options.ConnectTimeout, certificates, byName: true);
+        _client = new NodeClient(options.ConnectTimeout, certificates, byName: true, resolver);
         _proposers = new ClusterProposers(RouteOf, time, logger);
         _registers = new RetryingRegisters(
             (key, own, token) => _proposers.CallAsync(key, own, options.OperationTimeout, token),
             _ => Task.CompletedTask,
-            () => _silent.Keys.Where(_addresses.ContainsKey).Order(),
+            () => _silent.Where(node => _addresses.ContainsKey(node.Key)).Select(node => $"{node.Key} ({node.Value})").Order(),
             options.OperationTimeout,
             time
         );
@@ -188,6 +191,10 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         {
             throw new ClusteringException($"Node '{node}' does not take silo '{Name}' as a guest. {exception.Message}", exception);
         }
+        catch (TimeoutException)
+        {
+            return $"{node}: {_resolver.TimeoutOf(NodeAddress.Parse(_options.Nodes[node]))}";
+        }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested && exception is not ClusteringException)
         {
             return $"{node}: {exception.Message}";
@@ -249,9 +256,9 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         {
             return default;
         }
-        catch (HttpRequestException)
+        catch (HttpRequestException exception)
         {
-            _silent[to] = true;
+            _silent[to] = Silence.ReasonOf(exception);
             throw;
         }
     }

@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Orleans10;
 using Actors.ClusterClient.Tls;
 using Actors.Server.Clustering.Hosting;
@@ -43,6 +44,7 @@ public static class WriteOnceClusteringClientBuilderExtensions
         // First, so that the application's own period counts wherever it is set.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<GatewayOptions>>(AskOften));
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<TypeManagementOptions>>(AskForClassesOften));
+        HostResolver.Add(builder.Services);
         LastKnownClasses.Add(builder.Services);
         builder.StayConnected();
         builder.Services.TryAddSingleton(TimeProvider.System);

@@ -63,7 +63,8 @@ public sealed class WriteOnceClusteringOptions
     /// <summary>How long a message to another node may take before it counts as lost, 10 ms to 10 s. Default: 1 s.</summary>
     public TimeSpan MessageTimeout { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The timeout for connecting to another node, 10 ms to 10 s. Default: 500 ms.</summary>
+    /// <summary>The timeout for connecting to another node, and then for the TLS handshake, 10 ms to 10 s. The lookup of a host name
+    /// does not count. Default: 500 ms.</summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The maximum number of connections to the cluster transport, 8 to 1,000,000. Default: 1,000.</summary>

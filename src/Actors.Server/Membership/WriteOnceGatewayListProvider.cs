@@ -16,6 +16,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
     private readonly NodeAddress[] _nodes;
     private readonly TimeSpan _timeout;
     private readonly string _path;
+    private readonly HostResolver _resolver;
     private readonly NodeClient _client;
     private int _next = Random.Shared.Next(1 << 20);
     private string[] _known = [];
@@ -24,13 +25,15 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
         IOptions<WriteOnceGatewayOptions> options,
         IOptions<GatewayOptions> gateways,
         IOptions<ClusterOptions> cluster,
-        ClusterCertificates? certificates
+        ClusterCertificates? certificates,
+        HostResolver resolver
     )
     {
         _nodes = [.. options.Value.Nodes.Select(NodeAddress.Parse)];
         _timeout = options.Value.Timeout;
         _path = $"{Wire.FindGateways}?cluster={Uri.EscapeDataString(cluster.Value.ClusterId)}&format={FormatRange.Present.Max}";
-        _client = new NodeClient(_timeout, certificates);
+        _resolver = resolver;
+        _client = new NodeClient(_timeout, certificates, byName: false, resolver);
         MaxStaleness = gateways.Value.GatewayListRefreshPeriod;
     }
 
@@ -52,6 +55,9 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
             var node = _nodes[_next % _nodes.Length];
             try
             {
+                // A start fails without gateways. A refresh is repeated, and should rather ask the next node.
+                if (_known.Length == 0)
+                    await _resolver.PrepareAsync(node, cancellationToken);
                 using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
                 deadline.CancelAfter(_timeout);
                 var gateways = await _client.GetAsync(node, null, _path, WireJson.Default.StringArray, deadline.Token);

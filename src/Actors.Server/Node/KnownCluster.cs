@@ -24,7 +24,8 @@ internal sealed class KnownCluster
             options.ConnectTimeout,
             options.MessageTimeout,
             time,
-            settings.Certificates
+            settings.Certificates,
+            settings.Resolver
         )
         {
             OnConfiguration = told => Reconfiguration!.OnConfiguration(told),

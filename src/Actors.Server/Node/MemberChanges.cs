@@ -107,6 +107,7 @@ internal sealed class MemberChanges(
                 .. elsewhere is null ? [] : new[] { elsewhere },
             ],
             othersMayBeDown,
-            cluster.CommandOf("status")
+            cluster.CommandOf("status"),
+            cluster.Peers
         );
 }

@@ -25,7 +25,7 @@ internal sealed class MembershipHost : ISiloMembership
     {
         var (node, options, time) = (settings.Node, settings.Options, settings.Time);
         Settings = settings;
-        Address = address ?? new OwnAddress(node, options, settings.Loggers.CreateLogger<OwnAddress>(), time);
+        Address = address ?? new OwnAddress(node, options, settings.Loggers.CreateLogger<OwnAddress>(), time, settings.Resolver);
         Cluster = new KnownCluster(settings);
         Store = new MembershipStore(settings, Cluster, [.. stores]);
         Voting = new VotingState(settings, Address);

@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
 using Actors.Operations;
@@ -38,6 +39,9 @@ internal sealed record MembershipSettings(
 
     /// <summary>The clock for backups. Unlike <see cref="Time"/>, it is right again as soon as the system's clock is.</summary>
     public TimeProvider WallClock => (Time as SteadyClock)?.Source ?? Time;
+
+    /// <summary>Resolves the host names of all nodes.</summary>
+    public HostResolver Resolver { get; init; } = HostResolver.Shared;
 
     /// <summary>Runs before the node opens or creates a store, and throws if the configuration is wrong.</summary>
     public Action BeforeOpening { get; init; } = () => { };

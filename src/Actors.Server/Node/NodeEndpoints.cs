@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
@@ -19,6 +20,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
     private readonly GuestEndpoint _guests = new(node);
     private readonly OldSilos _old = new(node);
+    private readonly string _identity = node.Store.Opened.StoreId.ToString();
 
     private BugLog Bugs => field ??= new(node.Settings.Loggers.CreateLogger<NodeEndpoints>(), node.Settings.Time);
 
@@ -28,6 +30,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
 
     public async Task HandleAsync(HttpContext context)
     {
+        context.Response.Headers[NodeIdentity.Header] = _identity;
         try
         {
             await RouteAsync(context);

@@ -78,14 +78,7 @@ internal sealed class NodeReporter(
     private MembershipNodeStatus StatusOf(string node, NodeDescription? answer)
     {
         var status = answer?.ToStatus(settings.Options.Join && paxos.Running is null ? null : cluster.Identity)
-            ?? new MembershipNodeStatus(
-                node,
-                Answers: false,
-                cluster.Peers.TimeProblemOf(node) ?? "The node does not answer.",
-                null,
-                null,
-                null
-            );
+            ?? new MembershipNodeStatus(node, Answers: false, $"{cluster.Peers.SilenceOf(node, "The node")}.", null, null, null);
         return status with { Address = cluster.AddressOf(node)?.ToString(), LastAlive = LastAliveOf(node) };
     }
 

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using Actors.ClusterClient.Direct;
 using Actors.Runtime;
 using Actors.Server.Clustering;
@@ -9,10 +8,6 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Node;
 
-/// <summary>Finds the addresses of a host.</summary>
-/// <exception cref="SocketException">The host has no address.</exception>
-internal delegate Task<IPAddress[]> HostNames(string host, CancellationToken cancellationToken);
-
 /// <summary>
 /// The address of this node's host in the node list. It is resolved once for each start, and all ports, checks and messages use it,
 /// because a name may have several addresses and their order may change. The names of other nodes are resolved for each connection,
@@ -21,14 +16,14 @@ internal delegate Task<IPAddress[]> HostNames(string host, CancellationToken can
 /// <param name="node">The node's name.</param>
 /// <param name="options">Valid options.</param>
 /// <param name="logger">Logs the wait for an address.</param>
-/// <param name="names">Resolves names; null for the system's resolver.</param>
+/// <param name="resolver">Looks up the host.</param>
 /// <param name="stopping">Cancelled when the process is to stop.</param>
 internal sealed class OwnAddress(
     string node,
     WriteOnceClusteringOptions options,
     ILogger logger,
     TimeProvider time,
-    HostNames? names = null,
+    HostResolver resolver,
     CancellationToken stopping = default
 ) : IDisposable
 {
@@ -80,20 +75,13 @@ internal sealed class OwnAddress(
         var token = _stopping.Token;
         while (true)
         {
-            var problem = "no address is known";
-            try
+            var lookup = await resolver.FindAsync(host, token);
+            if (lookup.Preferred is { } found)
             {
-                if ((await (names ?? Dns.GetHostAddressesAsync)(host, token)).OrderBy(IsIPv6).FirstOrDefault() is { } found)
-                {
-                    _waits.End();
-                    return found;
-                }
+                _waits.End();
+                return found;
             }
-            catch (SocketException exception)
-            {
-                problem = exception.Message;
-            }
-            var reason = $"waits until its own host '{host}' has an address ({problem}).";
+            var reason = $"waits until its own host '{host}' has an address ({lookup.Problem}).";
             if (options.StartTimeout > TimeSpan.Zero && time.GetElapsedTime(began) >= options.StartTimeout)
                 throw new ClusteringException(
                     $"Node {node} {reason} It has waited for {options.StartTimeout.TotalSeconds:0.#} s. Correct the host of '{node}' in "
@@ -103,6 +91,4 @@ internal sealed class OwnAddress(
             await Task.Delay(AskInterval, time, token);
         }
     }
-
-    private static bool IsIPv6(IPAddress address) => address.AddressFamily != AddressFamily.InterNetwork;
 }

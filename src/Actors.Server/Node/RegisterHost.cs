@@ -227,7 +227,15 @@ internal sealed class RegisterHost(
         if (membership is not { Cluster: var cluster, Settings: var settings })
             return calls;
         Greeting Greet(string node) => new(node, cluster.Identity.Fingerprint, settings.Node);
-        return _direct = new DirectTransport(calls, layout, Greet, cluster.Peers.AddressOf, settings.Certificates, settings.Time);
+        return _direct = new DirectTransport(
+            calls,
+            layout,
+            Greet,
+            cluster.Peers.AddressOf,
+            settings.Certificates,
+            settings.Time,
+            settings.Resolver
+        );
     }
 
     /// <summary>Only the acceptors of a register are told of its decision. So any other node waits at an acceptor, and also polls the

@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Operations;
 using Actors.Server.Clustering;
@@ -13,10 +14,11 @@ namespace Actors.Server.Operator;
 internal sealed class GuestTarget(
     MembershipGuest guest,
     IOptions<WriteOnceClusteringOptions> options,
+    HostResolver resolver,
     ClusterCertificates? certificates = null
 ) : OperationTarget, IDisposable
 {
-    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false);
+    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false, resolver);
 
     /// <summary>The node that has begun the latest backup or restore for a caller of the HTTP API. It alone can go on with it.</summary>
     private volatile OperatorClient? _keeper;

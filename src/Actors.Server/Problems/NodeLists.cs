@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
 using Actors.Operations;
@@ -14,10 +15,11 @@ internal sealed class NodeLists(
     IOptions<WriteOnceClusteringOptions> options,
     ProblemPatience patience,
     [OwnClock] TimeProvider time,
+    HostResolver resolver,
     ClusterCertificates? certificates = null
 ) : IDisposable
 {
-    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false);
+    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false, resolver);
 
     /// <summary>The list of the node that all silos ask; null if no node has one.</summary>
     /// <param name="before">Nodes that do not vote there come last: one that is paused would delay each answer.</param>

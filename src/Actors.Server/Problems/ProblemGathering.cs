@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.ClusterClient.Direct;
 using Actors.Infrastructure;
 using Actors.Server.Calls;
 using Actors.Server.Membership;
@@ -50,7 +51,8 @@ internal sealed class ProblemGathering(
         var unknown = new Finding(
             ProblemNames.ProblemsUnknown,
             name,
-            "This silo is a member of the cluster, but does not answer, so the list lacks its problems.",
+            $"This silo is a member of the cluster, but does not answer ({Silence.ReasonOf(reply.Failure!)}), so the list lacks "
+                + "its problems.",
             "Check whether the silo runs, is overloaded or is cut off, and read its log."
         );
         var since = _silentSince.GetValueOrDefault(silo, membership.Heartbeats.LastAliveOf(name) ?? time.GetUtcNow());

@@ -15,13 +15,15 @@ namespace Actors.Server.Transport;
 /// <param name="addressOf">Where the cluster transport of a node listens.</param>
 /// <param name="certificates">Those of this process; null without TLS.</param>
 /// <param name="time">The clock.</param>
+/// <param name="resolver">Null for the shared one.</param>
 internal sealed class DirectTransport(
     IAcceptorTransport otherwise,
     Func<ClusterLayout> layout,
     Func<string, Greeting> greet,
     Func<string, NodeAddress?> addressOf,
     ClusterCertificates? certificates,
-    TimeProvider time
+    TimeProvider time,
+    HostResolver? resolver = null
 ) : IAcceptorTransport, IDisposable
 {
     /// <summary>Smaller values are sent again with the decision: that saves the acceptor a look at what it holds.</summary>
@@ -61,7 +63,7 @@ internal sealed class DirectTransport(
             if (_links.TryGetValue(node, out var known) && known.Address == address)
                 return known;
             known?.Dispose();
-            return _links[node] = new DirectLink(address, greet(node), certificates, time);
+            return _links[node] = new DirectLink(address, greet(node), certificates, time, resolver);
         }
     }
 }

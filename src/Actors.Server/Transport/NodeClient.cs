@@ -9,15 +9,21 @@ namespace Actors.Server.Transport;
 
 /// <summary>Calls other nodes: one HTTP/2 connection to each, kept alive, made again when it is needed.</summary>
 /// <remarks>No call has a deadline of its own but the caller's token.</remarks>
-/// <param name="connectTimeout">How long connecting may take.</param>
+/// <param name="connectTimeout">How long connecting may take, and then the TLS handshake.</param>
 /// <param name="certificates">Those of this process; null without TLS.</param>
 /// <param name="byName">Whether the node that is meant must answer, and no other.</param>
-internal sealed class NodeClient(TimeSpan connectTimeout, ClusterCertificates? certificates = null, bool byName = false) : IDisposable
+/// <param name="resolver">Null for the shared one.</param>
+internal sealed class NodeClient(
+    TimeSpan connectTimeout,
+    ClusterCertificates? certificates = null,
+    bool byName = false,
+    HostResolver? resolver = null
+) : IDisposable
 {
     /// <summary>For how long a node may still be called whose certificate has been revoked.</summary>
     private static readonly TimeSpan TrustedFor = TimeSpan.FromMinutes(1);
 
-    private readonly HttpClient _client = new(NewHandler(connectTimeout, certificates, byName))
+    private readonly HttpClient _client = new(NewHandler(connectTimeout, certificates, byName, resolver))
     {
         Timeout = Timeout.InfiniteTimeSpan,
         MaxResponseContentBufferSize = Wire.BodyBytesMax,
@@ -69,9 +75,13 @@ internal sealed class NodeClient(TimeSpan connectTimeout, ClusterCertificates? c
     public void Dispose() => _client.Dispose();
 
     /// <summary>The connections of such a client, for another one.</summary>
-    /// <inheritdoc cref="NodeClient(TimeSpan, ClusterCertificates?, bool)" path="/param"/>
-    public static HttpMessageHandler NewHandler(TimeSpan connectTimeout, ClusterCertificates? certificates, bool byName) =>
-        new NodeHandler(certificates, () => Handler(connectTimeout, certificates, byName));
+    /// <inheritdoc cref="NodeClient(TimeSpan, ClusterCertificates?, bool, HostResolver?)" path="/param"/>
+    public static HttpMessageHandler NewHandler(
+        TimeSpan connectTimeout,
+        ClusterCertificates? certificates,
+        bool byName,
+        HostResolver? resolver = null
+    ) => new NodeHandler(certificates, () => Handler(connectTimeout, certificates, byName), resolver);
 
     private HttpRequestMessage Request(HttpMethod method, NodeAddress address, string? node, string path)
     {
@@ -118,7 +128,7 @@ internal sealed class NodeClient(TimeSpan connectTimeout, ClusterCertificates? c
         {
             return await _client.SendAsync(request, HttpCompletionOption.ResponseContentRead, cancellationToken);
         }
-        // That is how the handler reports that connecting took too long. To the caller, the node did not answer.
+        // That is how the client ends its calls when it is disposed of. To the caller, the node did not answer.
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
             throw new HttpRequestException($"{request.RequestUri}: {exception.InnerException?.Message ?? exception.Message}", exception);

@@ -17,6 +17,7 @@ namespace Actors.Server.Transport;
 /// <param name="messageTimeout">How long a small message may take.</param>
 /// <param name="time">The clock.</param>
 /// <param name="certificates">Those of this process; null without TLS.</param>
+/// <param name="resolver">Null for the shared one.</param>
 internal sealed class PeerClient(
     string self,
     ClusterIdentity identity,
@@ -24,16 +25,18 @@ internal sealed class PeerClient(
     TimeSpan connectTimeout,
     TimeSpan messageTimeout,
     TimeProvider time,
-    ClusterCertificates? certificates = null
+    ClusterCertificates? certificates = null,
+    HostResolver? resolver = null
 ) : IDisposable
 {
     /// <summary>The timeout of a request that takes longer than a small message.</summary>
     public static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(10);
 
-    private readonly NodeClient _client = new(connectTimeout, certificates, byName: true);
+    private readonly NodeClient _client = new(connectTimeout, certificates, byName: true, resolver);
+    private readonly HostResolver _resolver = resolver ?? HostResolver.Shared;
     private readonly string _self = self;
     private readonly IReadOnlyDictionary<string, NodeAddress> _configured = configured;
-    private readonly ConcurrentDictionary<string, HttpRequestException?> _failures = new();
+    private readonly ConcurrentDictionary<string, string> _silences = new();
     private volatile IReadOnlyDictionary<string, NodeAddress> _addresses = configured;
 
     /// <summary>Of the identity of this node, which it may have to find out first.</summary>
@@ -92,24 +95,18 @@ internal sealed class PeerClient(
         return [.. answers.OfType<NodeDescription>()];
     }
 
-    /// <summary>Why a node said nothing of itself when it was last asked, as in "n2 does not answer".</summary>
-    public string SilenceOf(string node) =>
-        _failures.GetValueOrDefault(node) switch
-        {
-            _ when TimeProblemOf(node) is { } problem => $"{node} cannot be reached ({problem.TrimEnd('.')})",
-            { HttpRequestError: HttpRequestError.InvalidResponse } when certificates is null =>
-                $"{node} cannot be reached without TLS (all nodes use it, or none)",
-            { HttpRequestError: HttpRequestError.SecureConnectionError } =>
-                $"{node} cannot be reached with TLS (all nodes use it, or none)",
-            _ => $"{node} does not answer",
-        };
-
-    /// <summary>Which certificate had expired when a node last did not answer; null if it had another reason.</summary>
-    public string? TimeProblemOf(string node) => (_failures.GetValueOrDefault(node)?.InnerException as InvalidCredentialException)?.Message;
+    /// <summary>Why a node said nothing of itself when it was last asked, as in "n2 does not answer (Connection refused)".</summary>
+    /// <param name="node">The name under which the node was asked.</param>
+    /// <param name="subject">What the sentence calls the node; null for its name.</param>
+    public string SilenceOf(string node, string? subject = null) =>
+        $"{subject ?? node} {_silences.GetValueOrDefault(node, "was not asked yet")}";
 
     /// <summary>What a node says of itself that need not be one of the cluster; null if it does not answer in time.</summary>
-    public Task<NodeDescription?> DescribeAsync(string node, NodeAddress address, CancellationToken cancellationToken) =>
-        DescribeAsync(node, address, null, cancellationToken);
+    public async Task<NodeDescription?> DescribeAsync(string node, NodeAddress address, CancellationToken cancellationToken)
+    {
+        await _resolver.PrepareAsync(address, cancellationToken);
+        return await DescribeAsync(node, address, null, cancellationToken);
+    }
 
     /// <summary>Tells all other nodes of a configuration. Never throws but when it is cancelled: each of them finds out by
     /// itself.</summary>
@@ -144,13 +141,32 @@ internal sealed class PeerClient(
             time,
             cancellationToken
         );
-        if (failure is not null)
-            _failures[node] = failure as HttpRequestException;
         // Another node at that address cannot speak for this one.
         if (answer?.Node != node || !answer.IsWhole)
+        {
+            _silences[node] = failure is null
+                ? "does not answer (Another node or program answers at its address)"
+                : Explain(failure, address);
             return null;
+        }
         if (answer.Configuration is { } configuration && answer.Cluster.Fingerprint == Fingerprint)
             OnConfiguration(configuration);
         return answer;
     }
+
+    private string Explain(Exception failure, NodeAddress address) =>
+        (failure, failure.GetBaseException()) switch
+        {
+            (TimeoutException, _) => $"does not answer ({_resolver.TimeoutOf(address)})",
+            (_, InvalidCredentialException or RefusedCertificateException) => $"cannot be reached ({Silence.ReasonOf(failure)})",
+            (HttpRequestException { HttpRequestError: HttpRequestError.InvalidResponse }, _) when certificates is null =>
+                "cannot be reached without TLS (all nodes use it, or none)",
+            (HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }, _) =>
+                "cannot be reached with TLS (all nodes use it, or none)",
+            // A node that refuses a certificate only closes the connection.
+            (HttpRequestException { HttpRequestError: HttpRequestError.InvalidResponse or HttpRequestError.Unknown, StatusCode: null }, _)
+                when certificates is not null =>
+                "does not answer (Connection closed: the node has stopped, or refuses the caller's certificate)",
+            _ => $"does not answer ({Silence.ReasonOf(failure)})",
+        };
 }

@@ -125,6 +125,7 @@ internal sealed class ClusterNodes(
 
     private async Task<NodeAddress> TryAsync(NodeAddress node, CancellationToken cancellationToken)
     {
+        await HostResolver.Shared.PrepareAsync(node, cancellationToken);
         using var late = new CancellationTokenSource(answerMax, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try

@@ -21,7 +21,7 @@ public sealed class NodeCallsTests
         var replies = await asking;
         Assert.Equal(new("n1", 7), Assert.Single(replies.Answers()));
         Assert.Equal(
-            [null, "n2: No route.", "Node n3 does not answer (Connection refused).", "Node n4 does not answer."],
+            [null, "n2: No route.", "Node n3 does not answer (Connection refused).", "Node n4 does not answer (Timeout)."],
             replies.Select(reply => reply.Problem)
         );
         Assert.True(ofSilent.IsCancellationRequested);

@@ -281,7 +281,7 @@ public sealed class ReplacementTests
         Assert.Contains("There is no node 'n4'", await RefusalAsync("n4"));
         Assert.Contains("n3 votes", await RefusalAsync("n3"));
         await nodes.StopAsync("n3");
-        Assert.Contains("n3 does not answer. Start it with an empty data directory", await RefusalAsync("n3"));
+        Assert.Matches(@"n3 does not answer \(.+\)\. Start it with an empty data directory", await RefusalAsync("n3"));
         Assert.Equal(1, nodes["n1"].Configuration.Epoch);
 
         Task<string?> RefusalAsync(string name) => nodes["n1"].Changes.ReplaceAsync(name, othersMayBeDown: false, CancellationToken.None);

@@ -65,7 +65,7 @@ public sealed class ErasureTests : IAsyncDisposable
             await ChangeAsync(key, null);
         await ChangeAsync("stays", Kept);
         var status = await CompactUntilAsync(CompactionState.Done, CompactionState.Done, CompactionState.Down);
-        Assert.Equal("The node does not answer.", status.Nodes[2].Detail);
+        Assert.Matches(@"^The node does not answer \(.+\)\.$", status.Nodes[2].Detail);
         Assert.Empty(FindOn("n1", values).Concat(FindOn("n2", values)));
         Assert.Equal(values, FindOn("n3", values));
         Assert.All(_nodes.Nodes.Keys, node => Assert.Equal(names, FindOn(node, names)));

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Actors.ClusterClient.Direct;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Microsoft.Extensions.DependencyInjection;
@@ -92,13 +93,11 @@ public sealed class OwnAddressTests : IDisposable
         NodeSet.Build(builder =>
             builder.UseOrleans(silo =>
             {
-                silo.Services.AddSingleton<HostNames>(
-                    (host, _) =>
-                    {
-                        Interlocked.Increment(ref _asked);
-                        return Task.FromResult(resolve(host));
-                    }
-                );
+                silo.Services.AddSingleton<HostNames>(host =>
+                {
+                    Interlocked.Increment(ref _asked);
+                    return Task.FromResult(resolve(host));
+                });
                 silo.UseWriteOnce(o =>
                 {
                     (o.Node, o.DataDirectory) = ("n1", Path.Combine(_data.Path, "n1"));

@@ -159,6 +159,16 @@ public sealed class SettingWarningsTests
         Assert.Contains(Path.GetFullPath("~/settings.json"), Assert.Single(Warnings));
     }
 
+    [Fact]
+    public void ConnectTimeout_is_a_setting_of_a_silo()
+    {
+        (string Key, string Value)[] guest = [("Votes", "false"), ("Nodes:n1", "127.0.0.1:7100"), ("ConnectTimeout", "00:00:03")];
+        var settings = guest.Select(setting => ($"Orleans:Clustering:{setting.Key}", setting.Value));
+        using var silo = Build(new([Providers[0], .. settings]), builder => builder.UseOrleans());
+        Assert.Equal(TimeSpan.FromSeconds(3), Read<WriteOnceClusteringOptions>(silo).ConnectTimeout);
+        Assert.Empty(Warnings);
+    }
+
     private static T Read<T>(IHost host)
         where T : class => host.Services.GetRequiredService<IOptions<T>>().Value;
 

@@ -70,11 +70,7 @@ public sealed class UseWriteOnceTests
             )
         );
         var failure = await Assert.ThrowsAnyAsync<Exception>(() => host.StartAsync(Token));
-        Assert.Contains(
-            "waits for 2 of 3 nodes: n1 is here, n2 does not answer, n3 does not answer",
-            failure.ToString(),
-            StringComparison.Ordinal
-        );
+        Assert.Matches(@"waits for 2 of 3 nodes: n1 is here, n2 does not answer \(.+\), n3 does not answer \(.+\)", failure.ToString());
         Assert.Contains("StartTimeout", failure.ToString(), StringComparison.Ordinal);
     }
 

@@ -35,7 +35,8 @@ public sealed class GatewaysTests
             Options.Create(new WriteOnceGatewayOptions { Nodes = { $"{nodes.AddressOf("n1")}" }, Timeout = TimeSpan.FromMinutes(1) }),
             Options.Create(new GatewayOptions()),
             Options.Create(new ClusterOptions { ClusterId = "test" }),
-            certificates: null
+            certificates: null,
+            HostResolver.Shared
         );
         Assert.Empty(await client.GetGateways());
         await MembershipTableTests.InsertAsync(nodes.Table("n1"), Member.New(SiloStatus.Active));

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Actors.ClusterClient;
+using Actors.ClusterClient.Direct;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
 using Actors.Server.Clustering;
@@ -76,7 +77,8 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
         await started;
         Assert.Null(guest.WaitsBecause);
 
-        MembershipGuest NewGuest() => new("guest", "test", options, NullLogger<MembershipGuest>.Instance, TimeProvider.System);
+        MembershipGuest NewGuest() =>
+            new("guest", "test", options, NullLogger<MembershipGuest>.Instance, TimeProvider.System, HostResolver.Shared);
     }
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]

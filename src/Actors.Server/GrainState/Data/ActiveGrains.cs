@@ -64,7 +64,7 @@ internal sealed partial class ActiveGrains(
         if (!wasActive && hosts.Find(silo => silo.HasAnswered && services.Of(silo) is null) is { Manifest: { } earlier })
             wasActive = await AskOrleansAsync(GrainTypes.ReadingsOf(grain).First(id => earlier.HasClass($"{id.Type}")));
         return hosts.Find(silo => !silo.HasAnswered) is { } silent
-            ? throw new TimeoutException($"Silo '{silent.Name}' does not answer.")
+            ? throw new TimeoutException($"Silo '{silent.Name}' does not answer ({silent.SilentBecause}).")
             : wasActive;
     }
 

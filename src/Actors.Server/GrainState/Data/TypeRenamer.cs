@@ -81,7 +81,9 @@ internal sealed class TypeRenamer(
                     + "Deploy the new class there, or stop these silos. Then run the command again."
             );
         return Array.Find(running, each => !each.HasAnswered) is { } silent
-            ? throw new NoQuorumException($"Silo '{silent.Name}' may have the old grain class, and does not answer.")
+            ? throw new NoQuorumException(
+                $"Silo '{silent.Name}' may have the old grain class, and does not answer ({silent.SilentBecause})."
+            )
             : running;
     }
 

@@ -270,7 +270,9 @@ public sealed class AmnesiaTests
     {
         await using var nodes = new BareNodes();
         var first = nodes.StartAsync("n1");
-        await nodes.Log.WaitAsync("Node n1 waits for 2 of 3 nodes: n1 is here, n2 does not answer, n3 does not answer.");
+        await nodes.Log.WaitAsync(
+            "Node n1 waits for 2 of 3 nodes: n1 is here, n2 does not answer (Connection refused), n3 does not answer (Connection refused)."
+        );
         Assert.False(first.IsCompleted);
         await nodes.StartAsync("n2");
         await first;

@@ -14,7 +14,7 @@ public sealed class MixedTests : IDisposable
     private readonly TestCertificates _files = new();
 
     [Theory]
-    [InlineData(false, false, "n2 does not answer")]
+    [InlineData(false, false, "n2 does not answer (Connection refused)")]
     [InlineData(false, true, "n2 cannot be reached without TLS (all nodes use it, or none)")]
     [InlineData(true, false, "n2 cannot be reached with TLS (all nodes use it, or none)")]
     public async Task A_node_that_alone_uses_TLS_or_does_not_is_told_apart_from_one_that_is_down(bool asks, bool answers, string state)
@@ -45,7 +45,7 @@ public sealed class MixedTests : IDisposable
             Assert.Empty(await peers.DescribeAsync(null, TestContext.Current.CancellationToken));
             return peers.SilenceOf("n2") == state;
         });
-        Assert.Equal("n3 does not answer", peers.SilenceOf("n3"));
+        Assert.Equal("n3 does not answer (Connection refused)", peers.SilenceOf("n3"));
     }
 
     public void Dispose() => _files.Dispose();
