@@ -77,7 +77,7 @@ internal sealed class AcceptorLoop : IDisposable
     /// <param name="goesOnBriefly">Whether the caller only passes the replies on, and never blocks. If the request is small and the thread
     /// has nothing else to do, the caller then goes on in this thread. A busy one leaves that to others: all requests would wait.</param>
     public Task<AcceptorResult> ProcessAsync(AcceptorRequest asked, bool goesOnBriefly = false) =>
-        EnqueueAsync(asked, does: null, goesOnBriefly && asked.Messages.Count <= BriefMessagesMax);
+        EnqueueAsync(asked, does: null, goesOnBriefly);
 
     /// <summary>Does something that the node wants for itself, between two batches. Completes when it is durable: all that is answered
     /// later is answered after it.</summary>
@@ -97,7 +97,8 @@ internal sealed class AcceptorLoop : IDisposable
 
     private Task<AcceptorResult> EnqueueAsync(AcceptorRequest asked, Action<AcceptorEngine>? does, bool isBrief)
     {
-        var request = new Request(asked, does, goesOnHere: isBrief && Volatile.Read(ref _isAsleep));
+        var goesOnHere = asked.Messages.Count <= BriefMessagesMax && Volatile.Read(ref _isAsleep);
+        var request = new Request(asked, does, isBrief, isPosted: isBrief && !goesOnHere);
         Enqueue(request);
         return request.Task;
     }
@@ -264,7 +265,7 @@ internal sealed class AcceptorLoop : IDisposable
             var replies = new ArraySegment<AcceptorReply>((AcceptorReply[])result.Replies, next, request.Messages.Count);
             if (_observer is { IsOn: true } observer)
                 observer.OnAnswered(request.From, request.Messages, replies);
-            request.TrySetResult(result with { Replies = replies });
+            request.Answer(result with { Replies = replies });
             next += request.Messages.Count;
         }
         if (_nextWrite is var (before, signal) && before != result.Mark)
@@ -286,9 +287,12 @@ internal sealed class AcceptorLoop : IDisposable
         _onVoting(reason);
     }
 
-    private sealed class Request(AcceptorRequest request, Action<AcceptorEngine>? does, bool goesOnHere)
-        : TaskCompletionSource<AcceptorResult>(goesOnHere ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously)
+    private sealed class Request(AcceptorRequest request, Action<AcceptorEngine>? does, bool isBrief, bool isPosted)
+        : TaskCompletionSource<AcceptorResult>(isBrief ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously),
+            IThreadPoolWorkItem
     {
+        private AcceptorResult _result = default!;
+
         public string From => request.From;
 
         public int Bytes { get; } = request.Bytes;
@@ -303,5 +307,16 @@ internal sealed class AcceptorLoop : IDisposable
         public Action<AcceptorEngine>? Does => does;
 
         public void RequireEpoch(AcceptorEngine engine) => engine.RequireEpoch(request);
+
+        public void Answer(AcceptorResult result)
+        {
+            _result = result;
+            if (isPosted)
+                PoolBypass.Post(this);
+            else
+                Execute();
+        }
+
+        public void Execute() => TrySetResult(_result);
     }
 }

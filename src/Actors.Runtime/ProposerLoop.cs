@@ -26,6 +26,7 @@ internal sealed class ProposerLoop : IDisposable
     private readonly CallMetrics? _metrics;
     private readonly long _started;
     private readonly ITimer _timer;
+    private readonly IDisposable? _bypass;
     private readonly CancellationTokenSource _stopping = new();
     private ProposerEngine _engine;
     private volatile CancellationTokenSource _engineEnds;
@@ -61,6 +62,7 @@ internal sealed class ProposerLoop : IDisposable
         (_onSuspicion, _onRestarted, _metrics) = (onSuspicion, onRestarted, metrics);
         _started = time.GetTimestamp();
         _timer = Detached.Timer(time, OnTimer, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _bypass = time == TimeProvider.System ? PoolBypass.Add(TickIfDue) : null;
     }
 
     /// <inheritdoc cref="ProposerEngine.Propose"/>
@@ -74,7 +76,7 @@ internal sealed class ProposerLoop : IDisposable
         SystemKey? slot = null
     )
     {
-        var caller = NewCaller(CallKind.Propose, timeout);
+        var caller = NewCaller(CallKind.Propose, key, timeout);
         Run((engine, now) => engine.Propose(caller, key, proposal, timeout, now, slot));
         return caller.Task.WaitAsync(cancellationToken);
     }
@@ -84,7 +86,7 @@ internal sealed class ProposerLoop : IDisposable
     /// <exception cref="InvariantException">The acceptors contradict each other, so the value of the register is unknown.</exception>
     public Task<Outcome> ReadAsync(RegisterKey key, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var caller = NewCaller(CallKind.Read, timeout);
+        var caller = NewCaller(CallKind.Read, key, timeout);
         Run((engine, now) => engine.Read(caller, key, timeout, now));
         return caller.Task.WaitAsync(cancellationToken);
     }
@@ -93,7 +95,7 @@ internal sealed class ProposerLoop : IDisposable
     /// <exception cref="NodeStoppedException">The loop is disposed.</exception>
     public Task<Outcome> ReadLastAsync(SlotKey log, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        var caller = NewCaller(CallKind.ReadLast);
+        var caller = NewCaller(CallKind.ReadLast, key: null);
         Run((engine, now) => engine.ReadLast(caller, log, timeout, now));
         return caller.Task.WaitAsync(cancellationToken);
     }
@@ -104,7 +106,7 @@ internal sealed class ProposerLoop : IDisposable
     {
         while (true)
         {
-            var caller = NewCaller(CallKind.Wait);
+            var caller = NewCaller(CallKind.Wait, key);
             Run((engine, now) => engine.Wait(caller, key, now));
             try
             {
@@ -156,15 +158,27 @@ internal sealed class ProposerLoop : IDisposable
     /// <summary>Tells all present and later callers to ask another node.</summary>
     public void Dispose()
     {
+        _bypass?.Dispose();
         _timer.Dispose();
         _stopping.Cancel();
     }
 
-    private TaskCaller NewCaller(CallKind kind, TimeSpan timeout = default)
+    private TaskCaller NewCaller(CallKind kind, RegisterKey? key, TimeSpan timeout = default)
     {
         // An overflow inside the engine would end the calls of all others.
         ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, TimeoutMax);
-        return new(_node, kind, _time.GetTimestamp(), _engineEnds.Token, _stopping.Token);
+        return new(_node, kind, _time.GetTimestamp(), _engineEnds.Token, _stopping.Token)
+        {
+            MayBeLease = key is { } named && KeySpace.MayHoldLease(named),
+        };
+    }
+
+    private void TickIfDue()
+    {
+        lock (_lock)
+            if (Now < _timerDue)
+                return;
+        OnTimer();
     }
 
     private void OnTimer()

@@ -5,7 +5,7 @@ namespace Actors.Runtime;
 
 /// <summary>A caller of a <see cref="ProposerLoop"/> that awaits its outcome. It ends with the loop's engine: a stopped or failed
 /// engine would never complete a caller.</summary>
-internal sealed class TaskCaller : MeasuredCaller
+internal sealed class TaskCaller : MeasuredCaller, IThreadPoolWorkItem
 {
     /// <summary>The failed engine may have sent the proposal.</summary>
     private static readonly Outcome Interrupted = new(OutcomeKind.Unknown, null, 0, 0) { WentOn = true };
@@ -14,6 +14,7 @@ internal sealed class TaskCaller : MeasuredCaller
     private readonly string _node;
     private readonly CancellationToken _stopping;
     private readonly CancellationTokenRegistration _stop;
+    private Outcome _outcome = null!;
 
     public TaskCaller(string node, CallKind kind, long started, CancellationToken engineEnds, CancellationToken stopping)
         : base(kind, started)
@@ -22,13 +23,24 @@ internal sealed class TaskCaller : MeasuredCaller
         _stop = engineEnds.UnsafeRegister(static caller => ((TaskCaller)caller!).Abandon(), this);
     }
 
+    /// <summary>Whether the call may renew a lease, and so takes the <see cref="PoolBypass"/>.</summary>
+    public bool MayBeLease { get; init; }
+
     public Task<Outcome> Task => _source.Task;
 
     public override void Complete(Outcome outcome)
     {
         Leave();
-        _source.TrySetResult(outcome);
+        _outcome = outcome;
+        if (MayBeLease && !Thread.CurrentThread.IsThreadPoolThread)
+            PoolBypass.Post(this);
+        else if (!MayBeLease && PoolBypass.IsCurrent)
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+        else
+            Execute();
     }
+
+    public void Execute() => _source.TrySetResult(_outcome);
 
     public override void Fail(InvariantException exception)
     {

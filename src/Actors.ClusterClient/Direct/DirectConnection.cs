@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using System.Text;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node;
+using Actors.Runtime;
 
 namespace Actors.ClusterClient.Direct;
 
@@ -32,11 +33,11 @@ internal sealed class DirectConnection : IDisposable
     private long _silentSince;
     private Exception? _end;
 
-    private DirectConnection(Stream stream, ClusterCertificates? certificates, TimeProvider time)
+    private DirectConnection(Socket socket, Stream stream, ClusterCertificates? certificates, TimeProvider time)
     {
         (_stream, _time) = (stream, time);
         _writer = new FrameWriter(stream, End);
-        _ = ReceiveAsync();
+        _ = ReceiveAsync(socket);
         if (certificates is null || stream is not SslStream { RemoteCertificate: var shown })
             return;
         _watch = certificates.Watch(Dispose, () => shown, [ClusterRole.Node], Port);
@@ -92,7 +93,7 @@ internal sealed class DirectConnection : IDisposable
             var answer = new byte[Greeting.Mark.Length];
             await stream.ReadExactlyAsync(answer, cancellationToken).ConfigureAwait(false);
             return Greeting.Mark.SequenceEqual(answer)
-                ? new DirectConnection(stream, certificates, time)
+                ? new DirectConnection(socket, stream, certificates, time)
                 : throw new IOException($"Node '{greeting.Node}' takes no direct connections.");
         }
         catch (Exception)
@@ -131,7 +132,7 @@ internal sealed class DirectConnection : IDisposable
         finally
         {
             // What follows may take long, and the thread that brings the answer or the failure also works for others.
-            await Task.Yield();
+            await PoolBypass.Yield();
         }
     }
 
@@ -157,11 +158,12 @@ internal sealed class DirectConnection : IDisposable
         return answer.Task;
     }
 
-    private async Task ReceiveAsync()
+    private async Task ReceiveAsync(Socket socket)
     {
         var input = PipeReader.Create(_stream, new StreamPipeReaderOptions(bufferSize: 32 * 1024));
         try
         {
+            using var bypass = socket.Bypass();
             while (await input.ReadAsync().ConfigureAwait(false) is { IsCompleted: false, Buffer: var buffer })
             {
                 lock (_lock)

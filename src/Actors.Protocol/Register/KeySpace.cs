@@ -86,6 +86,9 @@ public sealed class KeySpace
             _ => KeyKind.Free,
         };
 
+    /// <summary>Whether a lease may depend on the register: it is neither the application's own, nor a grain's state.</summary>
+    internal static bool MayHoldLease(RegisterKey key) => !SlotKey.IsOfGrain(key) && KindOfAny(key) != KeyKind.Free;
+
     /// <summary>Refuses a key that no application may write.</summary>
     /// <exception cref="ArgumentException">It is a system key.</exception>
     public static void RequireWritable(RegisterKey key)

@@ -83,7 +83,9 @@ internal sealed class DirectPort(DirectPort.Welcome welcome, int connectionsMax,
         DirectService? service = null;
         using var share = _incomplete.Open();
         var held = 0L;
-        connection.Features.Get<IConnectionSocketFeature>()?.Socket.KeepAlive();
+        var socket = connection.Features.Get<IConnectionSocketFeature>()?.Socket;
+        socket?.KeepAlive();
+        using var bypass = socket?.Bypass();
         while (await input.ReadAsync().ConfigureAwait(false) is { IsCompleted: false, IsCanceled: false, Buffer: var buffer })
         {
             while (Frame.TryRead(ref buffer, service is null ? Greeting.BytesMax : Frame.BodyBytesMax, out var frame, Bodies))

@@ -2,6 +2,7 @@ using System.Text;
 using Actors.ClusterClient;
 using Actors.ClusterClient.Direct;
 using Actors.Infrastructure;
+using Actors.Runtime;
 
 namespace Actors.Server.Transport;
 
@@ -39,7 +40,7 @@ internal sealed record DirectService(
         if (entries.Length == 0)
             return [Greeting.Version];
         // The log may be busy, and the thread that has received them also reads for others.
-        await Task.Yield();
+        await PoolBypass.Yield();
         return ForwardedEntries.Encode(await Append(ForwardedEntries.Decode(entries.Span)).ConfigureAwait(false));
     }
 }

@@ -93,9 +93,7 @@ internal sealed class Outbox(BatchLimits limits)
 
     /// <summary>A lock service may have any name, so each small write to a log counts, unless the log is a grain's.</summary>
     private static bool MayBeLease(Envelope envelope) =>
-        envelope is { Bytes: <= ExpressBytesMax, Message: { Message: Prepare or Accept, Key: var key } }
-        && !SlotKey.IsOfGrain(key)
-        && KeySpace.KindOfAny(key) != KeyKind.Free;
+        envelope is { Bytes: <= ExpressBytesMax, Message: { Message: Prepare or Accept, Key: var key } } && KeySpace.MayHoldLease(key);
 
     /// <summary>A node that answers, but more slowly than a quorum, falls behind without end. It misses its hints, as if it had been
     /// down.</summary>
