@@ -30,7 +30,7 @@ public sealed class FormatTests
             data = new();
         var (release, backup) = (Build.Unpack(Release.BeforeLatestFormat, program.Path), Path.Combine(data.Path, "backup"));
         Heard lost;
-        await using (var nodes = await UpgradeCluster.StartAsync(release))
+        await using (var nodes = await UpgradeCluster.StartAsync(release, hasLoad: true))
         {
             await nodes.StartAsync(Guest, release);
             await using var load = await Load.StartAsync(nodes);

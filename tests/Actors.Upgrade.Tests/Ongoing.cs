@@ -17,10 +17,11 @@ internal static class Ongoing
     public const string Sessions = "sessions/",
         Ticks = "ticks/";
 
-    public static void Add(IServiceCollection services) =>
+    /// <param name="hasLoad">Whether a <see cref="Load"/> checks the occurrences. Otherwise a few are enough.</param>
+    public static void Add(IServiceCollection services, bool hasLoad) =>
         services
             .AddSingleton(provider => new KeyValueMap(provider.GetRequiredService<IRegisters>(), "ongoing"))
-            .AddSchedule<Tick>("tick", "* * * * * *", options => options.Missed = Missed.RunAll);
+            .AddSchedule<Tick>("tick", hasLoad ? "* * * * * *" : "*/15 * * * * *", options => options.Missed = Missed.RunAll);
 
     public static void Map(IEndpointRouteBuilder app)
     {

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Globalization;
 
 namespace Actors.Upgrade.Tests;
 
@@ -22,6 +21,9 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     /// <summary>The release against which the application of all nodes is written: that of their first build.</summary>
     public Release Application { get; }
 
+    /// <summary>Whether the nodes get a <see cref="Load"/>.</summary>
+    public bool HasLoad { get; private init; }
+
     public static IReadOnlyList<string> Names { get; } = ["n1", "n2", "n3"];
 
     /// <summary>All nodes, each as NAME=HOST:PORT.</summary>
@@ -39,9 +41,9 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     /// <summary>The nodes that a load balancer would send calls to: those that serve and are not about to stop.</summary>
     public ConcurrentDictionary<string, bool> Serving { get; } = new();
 
-    public static async Task<UpgradeCluster> StartAsync(Build build)
+    public static async Task<UpgradeCluster> StartAsync(Build build, bool hasLoad = false)
     {
-        var nodes = new UpgradeCluster(build.Release);
+        var nodes = new UpgradeCluster(build.Release) { HasLoad = hasLoad };
         try
         {
             await Task.WhenAll(Names.Select(name => nodes.StartAsync(name, build)));
@@ -80,7 +82,7 @@ internal sealed class UpgradeCluster : IAsyncDisposable
         var (data, url) = (Path.Combine(Data, name), $"{Clients[name].BaseAddress}");
         string[] arguments = build.IsServer
             ? [build.Path, "--node", name, "--cluster", Addresses, "--data", data, "--urls", url, CompactSoon]
-            : [build.Path, "node", name, Addresses, data, url, build.Format.ToString(CultureInfo.InvariantCulture), Application.Name];
+            : [build.Path, "node", name, Addresses, data, url, $"{build.Format}", Application.Name, $"{HasLoad}"];
         var process = Signals.Start(new("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
         var (_, output) = _running[name] = (process, new());
         process.OutputDataReceived += (_, line) => output.Enqueue(line.Data);

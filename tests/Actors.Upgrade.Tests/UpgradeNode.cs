@@ -19,8 +19,8 @@ namespace Actors.Upgrade.Tests;
 /// <summary>An application with a node of the cluster. It serves HTTP as soon as its silo runs.</summary>
 internal static class UpgradeNode
 {
-    /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build), and
-    /// the release against which the application is written.</param>
+    /// <param name="args">Its name, all nodes, its directory, its URL, the latest format that it reads (0 for that of its build),
+    /// the release against which the application is written, and whether it gets a <see cref="Load"/>.</param>
     public static async Task RunAsync(string[] args)
     {
         var (name, nodes, data, url, format) = (args[0], args[1], args[2], args[3], int.Parse(args[4], CultureInfo.InvariantCulture));
@@ -31,7 +31,7 @@ internal static class UpgradeNode
         StoredApplication.Configure(builder, release, name, nodes, data);
         if (release.Has("0.4"))
         {
-            Ongoing.Add(builder.Services);
+            Ongoing.Add(builder.Services, hasLoad: bool.Parse(args[6]));
             HungJob.Add(builder.Services);
         }
         if (release.Has("0.6"))

@@ -19,7 +19,7 @@ public sealed class UpgradeTests
             backups = new();
         var (release, backup) = (Build.Unpack(Release.Last, program.Path), Path.Combine(backups.Path, "mixed"));
         long counted;
-        await using (var nodes = await UpgradeCluster.StartAsync(release))
+        await using (var nodes = await UpgradeCluster.StartAsync(release, hasLoad: true))
         {
             using var client = await ConnectAsync(nodes.Addresses);
             await using var load = await Load.StartAsync(nodes);
