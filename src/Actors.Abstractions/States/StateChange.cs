@@ -75,7 +75,7 @@ internal sealed record StateChangeResult(
 [GenerateSerializer, Alias("actors.state-change-outcome")]
 internal enum StateChangeOutcome
 {
-    /// <summary>The state has these bytes already, or is clear already, whatever its ETag. Nothing was written.</summary>
+    /// <summary>The state has these bytes already, or is clear already, whatever its ETag. The ETag stays.</summary>
     Unchanged,
     Created,
     Replaced,

@@ -53,7 +53,7 @@ internal static class Editing
         var check = result.CheckedAs is null ? " No silo knows its class, so it was not checked." : "";
         return result.Outcome switch
         {
-            StateChangeOutcome.Unchanged => new(Status200OK, "The state is already as you asked. Nothing was written."),
+            StateChangeOutcome.Unchanged => new(Status200OK, "The state is already as you asked. Nothing was changed."),
             StateChangeOutcome.Created or StateChangeOutcome.Replaced => new(Status200OK, $"The state is written.{check}{notes}"),
             StateChangeOutcome.Cleared => new(Status200OK, $"The state is cleared.{notes}"),
             StateChangeOutcome.Conflict => new(

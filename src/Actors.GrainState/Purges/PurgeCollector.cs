@@ -30,6 +30,10 @@ internal sealed class PurgeCollector(
     // One writer of a closed log ends a whole list. So lists shrink where cleared states are often written again.
     private int _size = PurgeList.LogsMax;
 
+    /// <summary>Is called before logs are closed, with those that may have had a state: see <see cref="PurgeFilter"/>. A log that was
+    /// closed before has passed such a call.</summary>
+    public Func<IReadOnlyCollection<string>, CancellationToken, Task>? OnErasing { get; init; }
+
     /// <summary>How many logs it has purged.</summary>
     public long Purged { get; private set; }
 
@@ -72,6 +76,9 @@ internal sealed class PurgeCollector(
     private async Task DecideListAsync(CancellationToken cancellationToken)
     {
         var next = await EachAsync(TakeFitting(), ReadAsync, cancellationToken).ConfigureAwait(false);
+        var erased = from log in next where StateSeal.OriginOf(log.Version!.Record) != StateSeal.NoOrigin select log.Name;
+        if (next.Count > 0 && OnErasing is not null)
+            await OnErasing([.. erased], cancellationToken).ConfigureAwait(false);
         if (_listedAt is { } at && PurgeList.Interval - time.GetElapsedTime(at) is var left && left > TimeSpan.Zero)
             await Task.Delay(left, time, cancellationToken).ConfigureAwait(false);
         // After the reads: no version of these logs was sent in a later generation than this one.

@@ -12,7 +12,7 @@ internal static class StateReplacement
     {
         if (change is { IsRevert: true, IsDryRun: false, ETag: not null } && await TryAsync(log, change).ConfigureAwait(false) is { } made)
             return made;
-        var (latest, isSame) = await CompareAsync(log, change, fromSlot: 0).ConfigureAwait(false);
+        var (latest, isSame) = await CompareFinallyAsync(log, change).ConfigureAwait(false);
         var etag = latest.ETag;
         if (etag != change.ETag && !change.IsDryRun && (!isSame || change.IsStrict))
             return Conflict(change, etag);
@@ -27,9 +27,9 @@ internal static class StateReplacement
             return new(outcome, etag)
             {
                 NeverExisted =
-                    !isSame && latest.Record is null && await new PurgeFilter(latest.Life).IsFirstAsync(latest.Life).ConfigureAwait(false),
+                    !isSame && !latest.HasBegun && await new PurgeFilter(latest.Life).IsFirstAsync(latest.Life).ConfigureAwait(false),
                 // An activation may begin an empty log with a tombstone.
-                WasCleared = outcome == StateChangeOutcome.Created && latest.Slot > 0,
+                WasCleared = outcome == StateChangeOutcome.Created && latest is { HasBegun: true, Slot: > 0 },
             };
         var position = log.PositionAt(latest, etag);
         try
@@ -42,6 +42,23 @@ internal static class StateReplacement
             // An attempt that has timed out may still run, and win the race against its own repetition.
             (latest, isSame) = await CompareAsync(log, change, Math.Max(0, latest.Slot)).ConfigureAwait(false);
             return isSame && !change.IsStrict ? new(StateChangeOutcome.Unchanged, latest.ETag) : Conflict(change, latest.ETag);
+        }
+    }
+
+    /// <summary>Seals a state that the change leaves as it is. Otherwise a failed write could undo the confirmed change.</summary>
+    private static async Task<(StateVersion Latest, bool IsSame)> CompareFinallyAsync(StateLog log, StateChange change)
+    {
+        while (true)
+        {
+            var (latest, isSame) = await CompareAsync(log, change, fromSlot: 0).ConfigureAwait(false);
+            // A seal would hide the tombstone that the undo of a revert needs.
+            if (!isSame || change.IsDryRun || change is { IsRevert: true, Bytes: null } || (change.IsStrict && latest.ETag != change.ETag))
+                return (latest, isSame);
+            // Only a new version trims the seals behind a state.
+            if (latest.End - latest.Slot > GrainLogTrims.Every && latest.ETag == change.ETag)
+                return (latest, false);
+            if (await log.TrySealAsync(latest).ConfigureAwait(false))
+                return (latest, true);
         }
     }
 

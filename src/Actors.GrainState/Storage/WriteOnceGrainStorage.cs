@@ -155,12 +155,8 @@ internal sealed class WriteOnceGrainStorage(
         async Task ClearAsync()
         {
             var position = await PositionOfAsync(log, grainState).ConfigureAwait(false);
-            // A subscription with unknown outcome must not come after its removal.
-            var isClear =
-                position is { ETag: null, Open.Count: 0 }
-                && stateName != SubscriptionLists.StateName
-                && (await log.FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false)).IsErased;
-            if (!isClear)
+            // A subscription that is still under way would pass a seal, and come after its removal.
+            if (stateName == SubscriptionLists.StateName || !await log.TryClearAbsentAsync(position).ConfigureAwait(false))
                 await log.ClearAsync(position).ConfigureAwait(false);
         }
     }
@@ -185,8 +181,7 @@ internal sealed class WriteOnceGrainStorage(
                 .Admission.LaneOf(grainId.Type)
                 .RunAsync(0, token => NewLog(stateName, grainId).FindAsync(0).WaitAsync(token))
                 .ConfigureAwait(false)
-        ).Record
-            is not null;
+        ).HasBegun;
 
     /// <summary>The latest version, for a caller that is not an activation: it takes no fence, and does not write.</summary>
     /// <returns>Null if there was never a version. A state that was cleared is no record.</returns>
@@ -195,7 +190,7 @@ internal sealed class WriteOnceGrainStorage(
         var log = NewLog(stateName, grainId);
         var latest = await log.FindAsync(0).ConfigureAwait(false);
         (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
-        return latest.Record is null ? null
+        return !latest.HasBegun ? null
             : state is { } bytes ? new(Decode<T>(new(grainId, stateName, name), log, latest, bytes)) { RecordExists = true }
             : Empty<T>();
     }
@@ -206,7 +201,7 @@ internal sealed class WriteOnceGrainStorage(
     {
         var (bytes, log) = (codec.Encode(stateName, grainId, state), NewLog(stateName, grainId));
         var latest = await log.FindAsync(0).ConfigureAwait(false);
-        if (latest.Record is not null)
+        if (latest.HasBegun)
             throw log.Stale(etag: null, latest.Slot, latest.Record);
         var hasOpenTransaction = HasOpenTransaction(stateName, grainId, state, caller: null);
         var position = log.PositionAt(latest, etag: null);

@@ -55,11 +55,11 @@ internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time
     /// <summary>Gets a slot decided, and returns the winner.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>
     /// <exception cref="OtherGenerationException">The nodes refuse this life.</exception>
-    public async Task<Proposal> DecideAsync(long slot, Proposal own)
-    {
-        var outcome = await ProposeAsync(KeyAt(slot), own).ConfigureAwait(false);
-        return outcome.IsRefused ? throw new OtherGenerationException(outcome.WentOn) : outcome.Proposal!;
-    }
+    public Task<Proposal> DecideAsync(long slot, Proposal own) => DecideAsync(KeyAt(slot), own);
+
+    /// <summary>The same, against a failed write: see <see cref="SystemKey.Displaces"/>.</summary>
+    public Task<Proposal> DisplaceAsync(long slot, Proposal own) =>
+        DecideAsync(new SystemKey(slots.SlotAt(slot)) { Displaces = true }, own);
 
     /// <summary>Whether this life may have ended with its last version. A log that is closed for a later generation ends there if that
     /// generation's list has it. Once the list is decided, a new life may have begun on other nodes, and only a new read tells.</summary>
@@ -106,6 +106,12 @@ internal sealed class LogLife(LogSlots slots, StepLimit limit, TimeProvider time
 
     /// <inheritdoc cref="LogSlots.TrimAsync"/>
     public Task<int> TrimAsync(long below, CancellationToken cancellationToken) => slots.TrimAsync(below, cancellationToken);
+
+    private async Task<Proposal> DecideAsync(SystemKey key, Proposal own)
+    {
+        var outcome = await ProposeAsync(key, own).ConfigureAwait(false);
+        return outcome.IsRefused ? throw new OtherGenerationException(outcome.WentOn) : outcome.Proposal!;
+    }
 
     private Func<CancellationToken, Task<Outcome>> Repetition(SystemKey key, Proposal own) =>
         async token => RequireKnown(key, await slots.ProposeAsync(key, own, token).ConfigureAwait(false));

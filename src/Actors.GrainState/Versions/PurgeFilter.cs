@@ -21,13 +21,13 @@ internal sealed class PurgeFilter(LogLife any)
     /// <summary>Its only slot has 1 if the filters have all purges of the cluster, and 0 if the cluster keeps no filters.</summary>
     private LogLife Coverage => any.Of(Prefix + "complete");
 
-    /// <summary>Adds logs of states. Call it before their purge.</summary>
+    /// <summary>Adds logs of states. Call it before each purge, also with no logs.</summary>
     /// <param name="logs">Their names.</param>
     /// <param name="canBegin">Whether the cluster has purged nothing yet, and no release without filters can purge in it any more. The
     /// cluster's first call decides permanently.</param>
     public async Task AddAsync(IReadOnlyCollection<string> logs, bool canBegin)
     {
-        if (logs.Count == 0 || await IsRestoredAsync().ConfigureAwait(false))
+        if (await IsRestoredAsync().ConfigureAwait(false))
             return;
         var coverage = new Proposal(ProposalId.New(), new(new[] { Convert.ToByte(canBegin) }, "application/octet-stream"));
         if (!IsComplete(await Coverage.DecideAsync(0, coverage).ConfigureAwait(false)))

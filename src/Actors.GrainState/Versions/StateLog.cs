@@ -139,6 +139,49 @@ internal sealed class StateLog(GrainStateId? id, LogLife first, bool keepsName)
         position.Life.Trims.Trim(position.Version);
     }
 
+    /// <summary>Clears a state that a writer knows as absent, without a conflict for any writer.</summary>
+    /// <returns>False if there may be something to remove, which takes <see cref="ClearAsync(StatePosition)"/>.</returns>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<bool> TryClearAbsentAsync(StatePosition position)
+    {
+        if (position is not { ETag: null, Open.Count: 0 })
+            return false;
+        while (await FindAsync(Math.Max(0, position.Version)).ConfigureAwait(false) is { IsErased: true } latest)
+            if (await TrySealAsync(latest, position).ConfigureAwait(false))
+                return true;
+        return false;
+    }
+
+    /// <summary>Makes a read final, for a change that finds nothing to do: no write that failed before the read can win afterwards. See
+    /// <see cref="StateSeal"/>.</summary>
+    /// <param name="latest">What was read.</param>
+    /// <param name="own">Moves behind the seal unless it is stale, which saves its next write a read.</param>
+    /// <returns>False if the state may have changed. Then read again.</returns>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<bool> TrySealAsync(StateVersion latest, StatePosition? own = null)
+    {
+        var (life, seal) = (latest.Life, StateSeal.Behind(latest));
+        try
+        {
+            if (StateRecord.IsState(latest.Record))
+                return StateRecord.IsPart(await life.DisplaceAsync(latest.End, seal).ConfigureAwait(false), out _);
+            if (await life.IsOverAsync(StateRecord.GenerationOf(latest.Record), writes: true).ConfigureAwait(false))
+                return false;
+            // The sweep and the feeds need the name of each tombstone.
+            await NameAsync(life).ConfigureAwait(false);
+            var winner = await life.DisplaceAsync(latest.End, seal).ConfigureAwait(false);
+            if (winner.Id == seal.Id)
+                life.Trims.OnVersion(latest.Slot, latest.End, seal.Value);
+            if (new StateVersion(life, latest.End, winner, latest.End + 1) is var next && own?.IsRepeatedBy(next) == true)
+                own.MoveTo(next);
+            return StateSeal.Is(winner.Id);
+        }
+        catch (OtherGenerationException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Writes the latest version once more. From then on, no activation that has read it before can write, and no write that is
     /// under way can win.</summary>
     /// <exception cref="RegisterException">The outcome is unknown.</exception>

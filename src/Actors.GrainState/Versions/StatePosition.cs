@@ -45,6 +45,9 @@ internal sealed class StatePosition
     /// <summary>The generation for which that version closes the log; null if it does not.</summary>
     public long? ClosedFor { get; private set; }
 
+    /// <summary>The <see cref="StateSeal.OriginOf"/> of that version; null if it has a state.</summary>
+    public int? Origin { get; private set; }
+
     /// <summary>When it came to that version.</summary>
     public long Since { get; private set; }
 
@@ -75,11 +78,19 @@ internal sealed class StatePosition
         OnVersion(read.Slot, read.Record);
     }
 
+    /// <summary>Whether a version is a seal, and only seals lie between this position and that version. A log can lose its origin only
+    /// when a generation begins.</summary>
+    public bool IsRepeatedBy(StateVersion version) =>
+        StateSeal.Is(version.Record?.Id)
+        && StateSeal.OriginOf(version.Record) == Origin
+        && (Origin != StateSeal.NoOrigin || version.Life.Generation == Life.Generation);
+
     /// <summary>The activation has read or written a version.</summary>
     public void OnVersion(long slot, Proposal? record)
     {
         (Version, VersionId, ClosedFor, Since) = (slot, record?.Id, StateRecord.GenerationOf(record), Life.Time.GetTimestamp());
         IsAbsent = !StateRecord.IsState(record);
+        Origin = IsAbsent ? StateSeal.OriginOf(record) : null;
         FirstSlot = record is null ? null : StateRecord.FirstSlotOf(record.Value, slot);
     }
 }
@@ -96,6 +107,9 @@ internal sealed record StateVersion(LogLife Life, long Slot, Proposal? Record, l
 
     /// <summary>Its ETag; null if it has no state.</summary>
     public string? ETag => StateRecord.IsState(Record) ? StateETag.Of(Slot, Record.Id) : null;
+
+    /// <summary>Whether the log has a version, apart from seals that repeat none.</summary>
+    public bool HasBegun => StateSeal.Is(Record?.Id) ? StateSeal.OriginOf(Record) != StateSeal.NoOrigin : Record is not null;
 
     /// <summary>Whether a clear has nothing to remove: no state, and no parts of an unfinished write.</summary>
     public bool IsClear => !StateRecord.IsState(Record) && End == Slot + 1;

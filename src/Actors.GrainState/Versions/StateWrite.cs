@@ -9,7 +9,8 @@ namespace Actors.GrainState.Versions;
 /// One write of a state or a tombstone. It proposes slot by slot from the writer's position, until it wins one or meets another writer's
 /// version. So it replaces only what was read, and the log has no gaps.
 /// </summary>
-/// <remarks>The methods named "Try" return false if the life of the log may be over. Then the writer reads again.</remarks>
+/// <remarks>The methods named "Try" return false if the life of the log may be over, or seals may have taken the slot. Then the writer
+/// reads again.</remarks>
 /// <param name="log">The log of the state.</param>
 /// <param name="position">Where the writer stands. The write moves it.</param>
 /// <param name="state">The bytes of the state; null for a tombstone.</param>
@@ -132,19 +133,26 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
             return false;
         }
         var winner = outcome.Proposal!;
+        if (winner == TrimmedSlot.Proposal && position.IsAbsent)
+        {
+            _wentOn |= outcome.WentOn;
+            if (!_wentOn)
+                position.Open.Clear();
+            return false;
+        }
         // A trimmed slot does not tell who won it. Another writer may have read this proposal, and written over it.
         if (winner == TrimmedSlot.Proposal && outcome.WentOn)
             throw Unknown(
                 $"has written later versions, and version {position.Next} is trimmed. It is unknown whether this write was that version."
             );
-        var isClosed = StateRecord.GenerationOf(winner) is not null;
+        var staysAbsent = StateRecord.GenerationOf(winner) is not null || (position.IsAbsent && StateSeal.Is(winner.Id));
         // An earlier write of this activation whose outcome was unknown is no conflict. Nor is a part: it changes no state.
         if (position.Open.Contains(winner.Id))
             Adopt(winner);
-        else if (winner.Id != proposed && !isClosed && !StateRecord.IsPart(winner, out _))
+        else if (winner.Id != proposed && !staysAbsent && !StateRecord.IsPart(winner, out _))
             throw log.Stale(position.ETag, position.Next, winner);
         position.Open.Clear();
-        if (isClosed)
+        if (staysAbsent)
             return false;
         position.Next++;
         if (winner.Id == proposed)
@@ -169,7 +177,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
         var write = new RefusedWrite(
             BaseOf(position),
             isOpen ? SentOf(winner) : SentVersion.NotOpen,
-            LatestOf(latest.Record),
+            LatestOf(latest),
             Generations: latest.Life.Generation - position.Life.Generation ?? 0,
             _wentOn,
             log.KeepsName
@@ -195,7 +203,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
     }
 
     private static BaseVersion BaseOf(StatePosition position) =>
-        position.VersionId is null ? BaseVersion.None
+        position.VersionId is null || (position.Origin == StateSeal.NoOrigin && position.ClosedFor is null) ? BaseVersion.None
         : position.IsAbsent ? BaseVersion.Tombstone
         : BaseVersion.State;
 
@@ -204,9 +212,10 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
         : winner == TrimmedSlot.Proposal ? SentVersion.Trimmed
         : SentVersion.NotFound;
 
-    private LatestVersion LatestOf(Proposal? record) =>
-        record is null ? LatestVersion.None
-        : record.Id == position.VersionId || position.Open.Contains(record.Id) ? LatestVersion.Own
+    private LatestVersion LatestOf(StateVersion latest) =>
+        latest.Record is not { } record ? LatestVersion.None
+        : record.Id == position.VersionId || position.Open.Contains(record.Id) || position.IsRepeatedBy(latest) ? LatestVersion.Own
+        : !latest.HasBegun ? LatestVersion.None
         : StateRecord.GenerationOf(record) is not null ? LatestVersion.Closed
         : LatestVersion.Other;
 

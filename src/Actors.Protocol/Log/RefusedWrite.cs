@@ -75,7 +75,7 @@ internal enum LatestVersion
     /// <summary>The log has no version.</summary>
     None,
 
-    /// <summary>The writer's base, or an earlier write of its own whose outcome was unknown.</summary>
+    /// <summary>The writer's base, a seal that repeats it, or an earlier write of its own whose outcome was unknown.</summary>
     Own,
 
     /// <summary>A collector has closed the log, and not purged it.</summary>

@@ -32,11 +32,15 @@ internal sealed class Proposer
         : this(other._quorums, other._id, other._own)
     {
         other._replies.CopyTo(_replies, 0);
+        Displaces = other.Displaces;
         (_highest, _candidate, Phase, Ballot) = (other._highest, other._candidate, other.Phase, other.Ballot);
     }
 
     /// <summary>What it remembers besides phase and ballot, so that a search over all ways recognises two that are alike.</summary>
     internal (Ballot Highest, Proposal? Candidate, IReadOnlyList<AcceptorReply?> Replies) Memory => (_highest, _candidate, _replies);
+
+    /// <summary>Whether the proposal takes the place of a lone fast vote, which a classic round would otherwise complete.</summary>
+    public bool Displaces { get; init; }
 
     /// <summary>What it is waiting for.</summary>
     public ProposerPhase Phase { get; private set; }
@@ -161,7 +165,7 @@ internal sealed class Proposer
         if (Count<Promise>() < _quorums.Classic)
             return ProposerStep.Wait;
         var promises = _replies.OfType<Promise>().Select(promise => promise.Accepted).ToList();
-        _candidate = Recovery.Pick(_quorums, promises, _own);
+        _candidate = Displaces && Recovery.HasLoneRival(promises, _own) ? _own : Recovery.Pick(_quorums, promises, _own);
         if (_candidate is null)
             return EndUndecided();
         // The ballot stays what was promised: an acceptor could accept one that no quorum has promised, although a higher

@@ -24,6 +24,13 @@ internal static class Recovery
         return leading.Ballot.IsFast ? leading.Proposal : PickClassic(promises, leading);
     }
 
+    /// <summary>Whether only one fast vote stands against a proposal, so that the proposer is free. Unless there is a single acceptor, a
+    /// value that the fast round has chosen has two votes in every classic quorum.</summary>
+    public static bool HasLoneRival(IReadOnlyCollection<AcceptedPair?> promises, Proposal? own) =>
+        promises.Count > 1
+        && promises.All(pair => pair is null or { Ballot.IsFast: true, Inherited: false })
+        && promises.Count(pair => pair is not null && pair.Proposal != own) == 1;
+
     /// <summary>The one pair that may have been chosen, without <see cref="AcceptedPair.Inherited"/>; null if nothing was
     /// accepted.</summary>
     /// <param name="quorums">The register's quorums.</param>

@@ -32,6 +32,9 @@ public sealed class SystemKey
     /// <summary>Whether the slot before is a decided version of a state, and no earlier slot is needed.</summary>
     internal bool FollowsVersion { get; init; }
 
+    /// <inheritdoc cref="Proposer.Displaces"/>
+    internal bool Displaces { get; init; }
+
     /// <summary>Whether the accepts under this key have trimmed the log below that version: see <see cref="Accept.Trims"/>.</summary>
     internal bool HasTrimmed { get; private set; }
 

@@ -68,6 +68,7 @@ internal sealed class FeedLog(GrainLogs logs, string name)
 
     private readonly StateLog _log = logs.StateOf(Prefix + name);
     private StatePosition _position = null!;
+    private StateVersion _read = null!;
 
     /// <summary>What was last read or written; <see cref="FeedRecord.Empty"/> if there is none.</summary>
     public FeedRecord Record { get; private set; } = FeedRecord.Empty;
@@ -76,8 +77,8 @@ internal sealed class FeedLog(GrainLogs logs, string name)
 
     public async Task<FeedRecord> ReadAsync()
     {
-        var (version, bytes) = await _log.LoadAsync(await _log.FindAsync(0));
-        _position = _log.PositionAt(version, version.ETag);
+        (_read, var bytes) = await _log.LoadAsync(await _log.FindAsync(0));
+        _position = _log.PositionAt(_read, _read.ETag);
         return Record = bytes is { } json ? JsonSerializer.Deserialize(json.Span, FeedJson.Default.FeedRecord)! : FeedRecord.Empty;
     }
 
@@ -107,13 +108,18 @@ internal sealed class FeedLog(GrainLogs logs, string name)
         }
     }
 
-    /// <summary>Reads and writes, again if another writer was first.</summary>
+    /// <summary>Reads and writes, again if another writer was first. An unchanged record is sealed, or a failed pause could follow a
+    /// confirmed resumption.</summary>
     public async Task ChangeAsync(Func<FeedRecord, FeedRecord?> change, CancellationToken cancellationToken)
     {
-        while (change(await ReadAsync().WaitAsync(cancellationToken)) is var changed && changed != Record)
+        while (true)
             try
             {
-                await WriteAsync(changed).WaitAsync(cancellationToken);
+                var changed = change(await ReadAsync().WaitAsync(cancellationToken));
+                if (changed != Record)
+                    await WriteAsync(changed).WaitAsync(cancellationToken);
+                else if (!await _log.TrySealAsync(_read).WaitAsync(cancellationToken))
+                    continue;
                 await _log.TrimRestAsync();
                 return;
             }

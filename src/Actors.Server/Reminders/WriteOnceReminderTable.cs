@@ -160,6 +160,11 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     public Task TestOnlyClearTable(CancellationToken cancellationToken) =>
         ChangeAsync(new ReminderCommand(null, 0, "", null), cancellationToken);
 
+    /// <summary>Decides the table's next slot with a removal that matches no version. A failed registration may have left a vote there,
+    /// which a read does not show.</summary>
+    public Task SettleAsync(GrainId grainId, string reminderName, CancellationToken cancellationToken) =>
+        ChangeAsync(CommandFor(grainId, reminderName) with { IfVersion = -1 }, cancellationToken);
+
     /// <summary>The ETag of a reminder that is about to tick for the first time; null if it has ticked.</summary>
     public string? TakeFirst(GrainId grainId, string reminderName) => _new.TryRemove((grainId, reminderName), out var eTag) ? eTag : null;
 

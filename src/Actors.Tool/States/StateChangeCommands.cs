@@ -81,7 +81,15 @@ internal static class StateChangeCommands
         return access.Live(command, async (parsed, data, cancellationToken) =>
         {
             var (query, search) = (selection.QueryOf(parsed), new StateSearch(data, cancellationToken));
-            return await FindOneAsync(search, query, withBytes: false) is { } present
+            var present = await FindOneAsync(search, query, withBytes: false);
+            if (present is null && parsed.GetValue(ifETag) is null)
+            {
+                // A failed first write shows in no list. This clear ends such a write, or completes it.
+                foreach (var id in await FindAbsentAsync(data, search, query, cancellationToken))
+                    await data.ChangeStateAsync(new(id, Bytes: null, ETag: null), cancellationToken);
+                present = await FindOneAsync(search, query, withBytes: false);
+            }
+            return present is not null
                 ? await ChangeAsync(data, search, new(present.Id, null, parsed.GetValue(ifETag) ?? present.ETag), cancellationToken)
                 : await search.MissingAsync(query);
         });
@@ -104,6 +112,25 @@ internal static class StateChangeCommands
             [var one] => one,
             var several => throw StateSearch.Several(query.Prefix, StateSearch.NamesOf(several)),
         };
+
+    /// <summary>The states that a grain could have: those of its type in the stores, or a named one that a class declares. The tombstone
+    /// of a mistyped grain type would keep purges waiting for that class.</summary>
+    private static async Task<List<GrainStateId>> FindAbsentAsync(
+        ILiveData data,
+        StateSearch search,
+        StateQuery query,
+        CancellationToken token
+    )
+    {
+        var (grain, names) = (GrainId.Parse(query.Prefix), await search.FindNamesAsync(GrainNames.TypeOf(query.Prefix)));
+        List<GrainStateId> ids = [.. names.Select(name => new GrainStateId(grain, name.State, name.Storage)).Where(query.Selects)];
+        if (ids.Count > 0 || query.State is not { } state)
+            return ids;
+        GrainStateId named = query.Storage is { } storage ? new(grain, state, storage) : new(grain, state);
+        return await data.ChangeStateAsync(new(named, Bytes: null, ETag: null, IsDryRun: true), token) is { CheckedAs: null }
+            ? []
+            : [named];
+    }
 
     /// <summary>The grain that a person probably means by an id without any state.</summary>
     private static async Task<string?> FindMeantAsync(StateSearch search, StateQuery query) =>

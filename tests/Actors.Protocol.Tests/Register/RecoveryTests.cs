@@ -12,6 +12,27 @@ public sealed class RecoveryTests
         );
 
     [Fact]
+    public void Only_a_fast_vote_that_cannot_be_chosen_is_displaced()
+    {
+        var rival = new AcceptedPair(Ballot.Fast, Pear);
+        AcceptedPair?[][] free =
+        [
+            [rival, null],
+            [rival, new(Ballot.Fast, Apple)],
+            [null, rival, null],
+        ];
+        AcceptedPair?[][] bound =
+        [
+            [rival],
+            [rival, rival, null],
+            [new(Ballot.Owner, Pear), null],
+            [rival with { Inherited = true }, null],
+        ];
+        Assert.All(free, promises => Assert.True(Recovery.HasLoneRival(promises, Apple)));
+        Assert.All(bound, promises => Assert.False(Recovery.HasLoneRival(promises, Apple)));
+    }
+
+    [Fact]
     public void Fast_quorums_so_small_that_two_proposals_may_be_chosen_are_a_broken_invariant() =>
         Assert.Throws<InvariantException>(() =>
             Recovery.Pick(

@@ -16,7 +16,15 @@ public class PurgeWorldTests
             happened.UnionWith(world.Counts.Where(count => count.Value > 0).Select(count => count.Key));
         }
         Assert.Superset(
-            new HashSet<string> { "purges", "purges that wait", "writes across a purge", "backups during a purge", "heirs during a purge" },
+            new HashSet<string>
+            {
+                "purges",
+                "purges that wait",
+                "writes across a purge",
+                "backups during a purge",
+                "heirs during a purge",
+                "clears of absent states",
+            },
             happened
         );
     }

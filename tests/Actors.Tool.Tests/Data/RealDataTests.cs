@@ -1,3 +1,4 @@
+using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -88,12 +89,29 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         var line = Tool.RawText;
         await File.WriteAllLinesAsync(PathOf("export"), Enumerable.Range(0xF00, 21).Select(key => line.Replace("/F00", $"/{key:X}")));
         await ExpectAsync(0, "state clear cart/F00");
+        await ExpectAsync(1, "state clear cart/F01", "has no state");
         await ExpectAsync(0, "compact");
 
         await ExpectAsync(0, $"state import {PathOf("export")} --keep-newer");
 
         Assert.Equal("imported: 20 created, 0 replaced, 1 uncertain left, 0 unchanged\n", Tool.Output);
         await ExpectAsync(1, "state get cart/F00");
+    }
+
+    [Theory, InlineData("cart", "", true), InlineData("crat", " --state items", false)]
+    public async Task The_clear_of_a_missing_state_decides_its_open_slot_unless_the_type_is_unknown(
+        string type,
+        string options,
+        bool decides
+    )
+    {
+        await Connect().GetGrain<ICartGrain>(0xD0).AddAsync("tea");
+
+        await ExpectAsync(1, $"state clear {type}/D1{options}", "has no state");
+
+        var slot = new SlotKey($"grains/Default/items/{type}%2FD1", 0).Key;
+        var read = await application.Services.GetRequiredService<IRegisters>().ReadAsync(slot, TestContext.Current.CancellationToken);
+        Assert.Equal(decides, read.Proposal is not null);
     }
 
     [Fact]

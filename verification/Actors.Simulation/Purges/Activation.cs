@@ -16,15 +16,18 @@ internal sealed class Activation
     private readonly PurgeWorkload _workload;
     private readonly SeededRandom _random;
     private readonly HostRegisters _registers;
+    private readonly ProposerHost _host;
     private readonly StateLog _log;
     private readonly TimeProvider _pauses;
+    private readonly bool _failsWrites;
     private StatePosition? _position;
     private List<byte[]?> _over = [];
 
     public Activation(World world, PurgeWorkload workload, ProposerHost host, GrainStateId id, SeededRandom random, bool isPatient)
     {
         (_world, _workload, _random, _pauses) = (world, workload, random, new MachineTime(host.Node, 1));
-        _registers = new HostRegisters(world, workload.Ledger, host, random);
+        (_host, _registers) = (host, new HostRegisters(world, workload.Ledger, host, random));
+        _failsWrites = workload.ClearsAbsent && !isPatient;
         // A slow clock does not notice that what was read is old.
         var time = new MachineTime(host.Node, random.Chance(0.5) ? 1 : workload.Haste);
         _log = new GrainLogs(() => _registers, isPatient ? TimeSpan.FromDays(1) : TimeSpan.Zero, time).StateOf(id);
@@ -42,7 +45,9 @@ internal sealed class Activation
                 if (_position is null || _random.Chance(0.15))
                     await ReadAsync();
                 else
-                    await ChangeAsync(clears: _position.ETag is not null && _random.Chance(0.75));
+                    await ChangeAsync(
+                        clears: _position.ETag is null ? _workload.ClearsAbsent && _random.Chance(0.5) : _random.Chance(0.75)
+                    );
             }
             catch (InconsistentStateException)
             {
@@ -52,6 +57,9 @@ internal sealed class Activation
             catch (RegisterException)
             {
                 _world.Count("unknown outcomes");
+                // The next activation knows nothing of the write.
+                if (_registers.Change?.ReachesOnly is not null)
+                    _position = null;
             }
             await PauseAsync();
         }
@@ -88,10 +96,26 @@ internal sealed class Activation
 
     public async Task ChangeAsync(bool clears)
     {
+        var failed = clears ? Ledger.FailedWrites(_log.Name) : [];
+        _registers.Change = null;
+        if (clears && await _world.Boundary.TryClearAbsentAsync(_log, _position!))
+        {
+            Tell("confirms the clear of an absent state");
+            _world.Count("clears of absent states");
+        }
+        else
+            await AppendAsync(clears);
+        Ledger.OnCleared(_log.Name, failed);
+    }
+
+    private async Task AppendAsync(bool clears)
+    {
         var (number, position) = (_workload.NextNumber(), _position!);
         byte[]? state = clears ? null : [.. _random.Chance(0.25) ? InParts : [], .. BitConverter.GetBytes(number)];
-        var change = _registers.Change = new Change(number, state, [.. _over]);
+        var change = _registers.Change = new Change(number, state, [.. _over], _log.Name, _host);
         var life = Ledger.PlaceOf(_log.Name, 0, position.Life.Generation!.Value).Life;
+        if (_failsWrites && !clears && position.IsAbsent && _random.Chance(0.5))
+            change.ReachesOnly = _random.Pick(_world.Nodes);
         _over.Add(state);
         Tell($"begins {change}");
         try
@@ -103,6 +127,10 @@ internal sealed class Activation
             Tell($"meets a conflict in {change}");
             Ledger.OnConflict(change);
             throw;
+        }
+        finally
+        {
+            change.HasEnded = true;
         }
         Tell($"confirms {change}");
         if (change.Place is not { } place)

@@ -22,7 +22,10 @@ internal sealed class HostRegisters(World world, Ledger ledger, ProposerHost hos
     /// <summary>The write or clear on whose behalf it proposes; null for none.</summary>
     public Change? Change { get; set; }
 
-    private TimeSpan Timeout => world.Healed ? TimeoutMax : _timeout;
+    private TimeSpan Timeout =>
+        world.Healed ? TimeoutMax
+        : Change is { ReachesOnly: not null, HasEnded: false } ? 4 * (world.Plan.Latency + world.Plan.SyncTime)
+        : _timeout;
 
     bool ILogRegisters.ReadsLast => true;
 

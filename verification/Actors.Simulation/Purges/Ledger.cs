@@ -21,8 +21,19 @@ internal readonly record struct Place(int Life, long Slot) : IComparable<Place>
 /// <param name="State">What it writes, which no other call does; null if it clears.</param>
 /// <param name="Over">The states that it may replace: the one that its activation has read, and those that it has written since with
 /// unknown outcome. Null stands for an absent state.</param>
-internal sealed record Change(int Number, byte[]? State, IReadOnlyList<byte[]?> Over)
+/// <param name="Log">The log of the state.</param>
+/// <param name="Host">Where it runs.</param>
+internal sealed record Change(int Number, byte[]? State, IReadOnlyList<byte[]?> Over, string Log, ProposerHost Host)
 {
+    /// <summary>Whether its caller has an answer, which may be an error.</summary>
+    public bool HasEnded { get; set; }
+
+    /// <summary>For a write that is made to fail: the only node that gets its accepts while it runs.</summary>
+    public SimulatedNode? ReachesOnly { get; set; }
+
+    /// <summary>For a failed write: the latest place when a later clear was confirmed. The write must not show there, or after.</summary>
+    public Place? ClearedAt { get; set; }
+
     /// <summary>Where it has won; null if no process has learned that it has.</summary>
     public Place? Place { get; set; }
 
@@ -32,6 +43,7 @@ internal sealed record Change(int Number, byte[]? State, IReadOnlyList<byte[]?> 
 /// <summary>
 /// What is proposed and decided in each life of each log. It checks that each place has one winner, that no call takes effect twice,
 /// in spite of a conflict or on another state than it has read, that no purge takes a state, and that no row of one life shows in another.
+/// After a confirmed clear, no earlier failed write may appear.
 /// </summary>
 internal sealed class Ledger(World world)
 {
@@ -43,7 +55,7 @@ internal sealed class Ledger(World world)
     private readonly Dictionary<string, SortedDictionary<Place, Proposal>> _winners = [];
     private readonly Dictionary<string, Place> _latest = [];
     private readonly Dictionary<long, IReadOnlyList<string>> _lists = [];
-    private readonly HashSet<Change> _conflicts = [];
+    private readonly HashSet<int> _conflicts = [];
 
     /// <summary>How many lives have ended.</summary>
     public int Purges => _lists.Values.Sum(list => list.Count);
@@ -62,6 +74,12 @@ internal sealed class Ledger(World world)
     /// <summary>The call that has proposed the winner of a place; null if none has.</summary>
     public Change? ChangeAt(string log, Place place) =>
         WinnersOf(log).TryGetValue(place, out var winner) ? _changes.GetValueOrDefault(winner.Id) : null;
+
+    /// <summary>Whether a message is lost: see <see cref="Change.ReachesOnly"/>.</summary>
+    public bool Misses(SimulatedNode node, AcceptorMessage message) =>
+        message is Accept accept
+        && _changes.GetValueOrDefault(accept.Proposal.Id) is { ReachesOnly: { } only, HasEnded: false, Host.Alive: true }
+        && only != node;
 
     /// <summary>The product is about to propose.</summary>
     /// <returns>The proposal under an id that follows from the seed: ids settle ties, and the product draws them at random.</returns>
@@ -118,14 +136,33 @@ internal sealed class Ledger(World world)
             return;
         if ((change.Place ??= place) != place)
             world.Report("Winner", $"{change} takes effect in {change.Place} and again in {place} of {slot.Log}");
-        if (_conflicts.Contains(change))
+        if (_conflicts.Contains(change.Number))
             OnConflict(change);
+        CheckCleared("a decision", place, winner);
+    }
+
+    /// <summary>The writes that have ended or crashed without a known effect, and that no clear has followed yet.</summary>
+    public List<Change> FailedWrites(string log) =>
+        [
+            .. _changes.Values.Where(change =>
+                change is { State: not null, Place: null, ClearedAt: null } && change.Log == log && (change.HasEnded || !change.Host.Alive)
+            ),
+        ];
+
+    /// <summary>A clear is confirmed that began after some writes had failed.</summary>
+    public void OnCleared(string log, List<Change> failed) => failed.ForEach(write => write.ClearedAt ??= Latest(log));
+
+    /// <summary>Checks that a version is no failed write that comes back after a clear.</summary>
+    public void CheckCleared(string source, Place place, Proposal version)
+    {
+        if (_changes.GetValueOrDefault(version.Id) is { ClearedAt: { } cleared } write && place.CompareTo(cleared) >= 0)
+            world.Report("Erasure", $"{source} has {write} in {place} of {write.Log}, which had failed before a confirmed clear");
     }
 
     /// <summary>A caller is told that its change was not made.</summary>
     public void OnConflict(Change change)
     {
-        _conflicts.Add(change);
+        _conflicts.Add(change.Number);
         if (change.Place is { } place)
             world.Report("Honesty", $"{change} is reported as a conflict, and has won {place}");
     }

@@ -28,6 +28,7 @@ internal sealed class PurgeWorkload
     {
         (_world, _workload, _random, Ledger) = (world, workload, world.Plan.Stream("purges"), new Ledger(world));
         Haste = PurgeList.Interval / _random.Spread(world.Plan.FaultsEnd / 200, world.Plan.FaultsEnd / 30);
+        ClearsAbsent = world.Plan.Stream("clears of absent states").Chance(0.4);
         // A long key has a hash for a name, and a second log for the key.
         string[] keys = ["a", "b", new('c', GrainLogNames.LengthMax)];
         _states = [.. keys.Take(_random.Next(1, 4)).Select(key => new GrainStateId(GrainId.Create("g", key), "s", "d"))];
@@ -48,11 +49,17 @@ internal sealed class PurgeWorkload
     /// <summary>The rate of the collectors' clocks, at which a world has many generations.</summary>
     public double Haste { get; }
 
+    /// <summary>Whether activations also clear states that they know as absent, and first writes often reach only one node.</summary>
+    public bool ClearsAbsent { get; }
+
     public int NextNumber() => ++_numbers;
 
-    /// <summary>Whether a batch for a node is lost because it has a list. So now and then a node that votes lags for long.</summary>
+    /// <summary>Whether a batch for a node is lost: with a write that is made to fail, or because it has a list. So now and then a
+    /// node that votes lags for long.</summary>
     public bool Loses(SimulatedNode node, IReadOnlyList<RegisterMessage> batch)
     {
+        if (!_world.Healed && batch.Any(message => Ledger.Misses(node, message.Message)))
+            return true;
         if (_world.Healed || !batch.Any(message => message.Message is Learn && PurgeList.GenerationOf(message.Key) is not null))
             return false;
         if (_lagsUntil.GetValueOrDefault(node) <= _world.Now && _random.Chance(0.02))

@@ -86,6 +86,8 @@ internal sealed class StoreAudit
             var (place, known) = (Ledger.PlaceOf(log, last ?? -1, generation), Ledger.Latest(log));
             if (place.CompareTo(known) < 0)
                 _world.Report("Backup", $"{source} ends {log} with {place}, and {known} was decided before");
+            if (last is { } end && page.Registers.Last(row => row.Key == new SlotKey(log, end).Key).Value.Chosen is { } version)
+                Ledger.CheckCleared(source, place, version);
         }
     }
 }

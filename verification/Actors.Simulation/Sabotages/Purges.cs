@@ -53,6 +53,13 @@ internal sealed class ForgetVotes : PurgeWorlds
     public override Outcome OnAnswer(RegisterKey key, Proposal? own, Outcome outcome) => outcome with { WentOn = false };
 }
 
+/// <summary>A clear decides nothing if a read shows no state.</summary>
+internal sealed class ClearByRead : PurgeWorlds
+{
+    public override async Task<bool> TryClearAbsentAsync(StateLog log, StatePosition position) =>
+        position is { ETag: null, Open.Count: 0 } && (await log.FindAsync(0)).IsErased;
+}
+
 /// <summary>A collector goes on without the nodes that lag or do not answer.</summary>
 internal sealed class PurgeWithoutAll : PurgeWorlds
 {

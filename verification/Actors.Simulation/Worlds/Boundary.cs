@@ -1,3 +1,4 @@
+using Actors.GrainState.Versions;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Backups;
@@ -184,6 +185,9 @@ internal class Boundary
 
     /// <summary>What a reader, writer or collector of states is told.</summary>
     public virtual Outcome OnAnswer(RegisterKey key, Proposal? own, Outcome outcome) => outcome;
+
+    /// <summary>How an activation clears a state that it knows as absent.</summary>
+    public virtual Task<bool> TryClearAbsentAsync(StateLog log, StatePosition position) => log.TryClearAbsentAsync(position);
 
     /// <summary>What a collector takes for the generations of the nodes.</summary>
     public virtual IReadOnlyDictionary<string, long?> OnGenerations(IReadOnlyDictionary<string, long?> generations) => generations;

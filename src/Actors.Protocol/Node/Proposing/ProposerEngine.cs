@@ -241,11 +241,20 @@ internal sealed class ProposerEngine
                 _timers.Set(operation, check);
             return;
         }
-        Open(key, own, new List<Waiter>(1) { waiter }, bound, owns ? slot : null, trims: slot?.TakeTrim(_peers.Layout.TrimsRide) == true);
+        var trims = slot?.TakeTrim(_peers.Layout.TrimsRide) == true;
+        Open(key, own, new List<Waiter>(1) { waiter }, bound, owns ? slot : null, trims: trims, displaces: slot?.Displaces == true);
     }
 
     private void Reopen(Operation ended) =>
-        Open(ended.Key, ended.Own, ended.Waiters, ended.Bound, wentOn: ended.MayHaveVotes, trims: ended.Trims);
+        Open(
+            ended.Key,
+            ended.Own,
+            ended.Waiters,
+            ended.Bound,
+            wentOn: ended.MayHaveVotes,
+            trims: ended.Trims,
+            displaces: ended.Proposer.Displaces
+        );
 
     private void Open(
         RegisterKey key,
@@ -254,10 +263,11 @@ internal sealed class ProposerEngine
         long? bound,
         SystemKey? owned = null,
         bool wentOn = false,
-        bool trims = false
+        bool trims = false,
+        bool displaces = false
     )
     {
-        var proposer = new Proposer(_peers.Layout.Quorums, _ids.Next(), own);
+        var proposer = new Proposer(_peers.Layout.Quorums, _ids.Next(), own) { Displaces = displaces };
         var operation = new Operation(key, own, proposer, _peers.Layout.AcceptorsOf(key), waiters)
         {
             Generation = bound ?? _generation.Of(key),

@@ -1,5 +1,6 @@
 using Actors.Server.Declarations;
 using Actors.Server.Grains;
+using Actors.Server.Reminders;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Concurrency;
 using Orleans.GrainDirectory;
@@ -40,6 +41,8 @@ internal sealed class DataGrain : Grain, IDataGrain
     /// it.</summary>
     public async Task<bool> RemoveReminderAsync(GrainId grain, string name)
     {
+        if (ServiceProvider.GetService<WriteOnceReminderTable>() is { } table)
+            await table.SettleAsync(grain, name, CancellationToken.None);
         var reminders = ServiceProvider.GetRequiredService<IReminderRegistry>();
         if (await reminders.GetReminder(grain, name) is not { } reminder)
             return false;

@@ -96,6 +96,7 @@ internal sealed class StoredReminders(
                 cancellationToken
             );
         var table = _tables.Look(serviceId);
+        await table.SettleAsync(grain, name, cancellationToken);
         while (await table.ReadRow(grain, name, cancellationToken) is { } row)
             if (await table.RemoveRow(grain, name, row.ETag!, cancellationToken))
                 return true;

@@ -34,7 +34,8 @@ internal sealed class Purger(
     /// <summary>Past any wrapper of the application.</summary>
     private GrainLogs Logs => field ??= new(() => host, options.Value.OperationTimeout, time);
 
-    private PurgeCollector Purges => field ??= new(Logs, token => host.Node.Inquiries.GenerationsAsync(token), time);
+    private PurgeCollector Purges =>
+        field ??= new(Logs, token => host.Node.Inquiries.GenerationsAsync(token), time) { OnErasing = RememberAsync };
 
     /// <summary>Another node runs the passes, and reports what they wait for.</summary>
     public void Forget() => Report([]);
@@ -59,9 +60,7 @@ internal sealed class Purger(
     {
         List<string> failed = [.. cleared.Where(log => StateRecord.IsState(log.Record)).Select(log => log.Log)];
         List<string> names = [.. failed, .. cleared.Where(log => StateRecord.MayBePurged(log.Record)).Select(log => log.Log)];
-        // Before the generations: a node of 0.6 may purge until the format changes.
-        var format = host.Format;
-        if (format < FormatRange.Second)
+        if (host.Format < FormatRange.Second)
             return names.Count == 0
                 ? null
                 : $"The ids of cleared states stay until format {FormatRange.Second} begins: see 'actors status'.";
@@ -70,7 +69,7 @@ internal sealed class Purger(
         try
         {
             // First, because a silo that has just died would keep the next question waiting.
-            var generations = await Purges.RequireNodesAsync(cancellationToken);
+            await Purges.RequireNodesAsync(cancellationToken);
             var (allowed, classless) = await consent.AskAsync(Logs, names, cancellationToken);
             foreach (var type in classless)
                 waits[type] = PurgeConsent.WaitForClass(type);
@@ -79,8 +78,6 @@ internal sealed class Purger(
             // Only with consent: a tombstone would hide a state that has yet to move in from another storage.
             foreach (var log in failed.Intersect(allowed))
                 hindrance = await OutvoteAsync(log).WaitAsync(cancellationToken) ?? hindrance;
-            var canBegin = format >= FormatRange.Fourth && generations.Values.All(generation => generation == 0);
-            await new PurgeFilter(Logs.Of(PurgeList.Log)).AddAsync(allowed, canBegin).WaitAsync(cancellationToken);
             await Purges.TakeAsync(allowed, isLast, cancellationToken);
             if (Purges.GivenUp > givenUp)
                 hindrance = "The ids of some cleared states stay, because others were written again meanwhile. Try again.";
@@ -100,6 +97,15 @@ internal sealed class Purger(
         return hindrance;
     }
 
+    private async Task RememberAsync(IReadOnlyCollection<string> erased, CancellationToken cancellationToken)
+    {
+        // The format first: a node of 0.6 may purge until the format changes.
+        var canBegin =
+            host.Format >= FormatRange.Fourth
+            && (await Purges.RequireNodesAsync(cancellationToken)).Values.All(generation => generation == 0);
+        await new PurgeFilter(Logs.Of(PurgeList.Log)).AddAsync(erased, canBegin).WaitAsync(cancellationToken);
+    }
+
     /// <summary>Whether a log has neither a state nor a tombstone that must stay.</summary>
     public static bool IsVacant(StateVersion latest) => latest.Record is null || StateRecord.MayBePurged(latest.Record);
 
@@ -107,13 +113,12 @@ internal sealed class Purger(
     /// <returns>Why the value stays; null if the tombstone has won.</returns>
     private async Task<string?> OutvoteAsync(string log)
     {
-        // The lower id wins a tie between fast votes.
-        var tombstone = new Proposal(new(new Guid([0, 0, 0, 0, .. Guid.NewGuid().ToByteArray().AsSpan(4)])), StateRecord.Cleared);
+        var tombstone = new Proposal(ProposalId.New(), StateRecord.Cleared);
         var latest = await Logs.StateOf(log).FindAsync(0);
         var (winner, slot) = (latest.Record, latest.End);
         // After a tombstone that ends the log, a purge may be under way.
         if (IsVacant(latest) && (latest.Record is null || latest.End > latest.Slot + 1))
-            do winner = await latest.Life.DecideAsync(slot++, tombstone);
+            do winner = await latest.Life.DisplaceAsync(slot++, tombstone);
             while (StateRecord.IsPart(winner, out _));
         return StateRecord.IsState(winner)
             ? $"A write with an unknown outcome has created the state in log '{log}'. To erase that state, clear it, and compact again."

@@ -10,9 +10,10 @@ using Orleans.Storage;
 namespace Actors.Log.Tests;
 
 /// <summary>The log of a cleared state goes, and its grain can be written again at any moment.</summary>
-public sealed class PurgeTests
+public sealed partial class PurgeTests
 {
     private readonly FakeTimeProvider _time = new();
+    private readonly List<string> _erased = [];
     private LockstepNodes _nodes = new();
     private GrainId _grain = CartStorage.Grain;
 
@@ -466,7 +467,14 @@ public sealed class PurgeTests
         var registers = onProposal is null
             ? _nodes.Start("n3")
             : (IRegisters)new WrappedRegisters(_nodes.Start("n3")) { OnKey = onProposal };
-        return new(new CartStorage(registers, _time).Logs, AskAsync, clock);
+        return new(new CartStorage(registers, _time).Logs, AskAsync, clock)
+        {
+            OnErasing = (logs, _) =>
+            {
+                _erased.AddRange(logs);
+                return Task.CompletedTask;
+            },
+        };
 
         async Task<IReadOnlyDictionary<string, long?>> AskAsync(CancellationToken _)
         {

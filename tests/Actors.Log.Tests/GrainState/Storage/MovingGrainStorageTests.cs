@@ -29,6 +29,14 @@ public sealed class MovingGrainStorageTests
     }
 
     [Fact]
+    public async Task The_clear_of_an_absent_state_hides_no_later_write_to_the_other_storage()
+    {
+        await _moving.ClearStateAsync("cart", Grain, await ReadAsync(_moving));
+        await WriteAsync(_other, 3);
+        Assert.Equal(3, await ItemsAsync(_moving));
+    }
+
+    [Fact]
     public async Task The_other_storage_gets_every_change_until_the_move_is_over()
     {
         await WriteAsync(_other, 3);
