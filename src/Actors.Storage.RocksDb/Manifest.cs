@@ -21,7 +21,7 @@ internal static class Manifest
         var whole = LogRecord.WholeLength(bytes);
         return IsTorn(bytes.AsSpan(whole))
             ? bytes.AsSpan(0, whole)
-            : throw new IOException($"{StoreAdvice.Corruption}'{manifest}' has a bad record at byte {whole}.");
+            : throw new CorruptFileException($"'{manifest}' has a bad record at byte {whole}.");
     }
 
     /// <summary>The number below which RocksDB ignores write-ahead logs; 0 if the manifest is lost or names none.</summary>

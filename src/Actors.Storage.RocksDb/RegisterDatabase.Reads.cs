@@ -245,9 +245,9 @@ internal sealed partial class RegisterDatabase
     private StoreException FailDamaged(ReadOnlySpan<byte> key, InvalidDataException damage)
     {
         var register = StateRow.IsKey(key) ? StateRow.LogOf(key).Key.Value : Encoding.UTF8.GetString(key);
-        var failure = new StoreException(
-            $"Register '{register}' is damaged in the store at '{_directory.Path}': {damage.Message} "
-                + $"Nothing may be answered for it. {StoreAdvice.Damaged}",
+        var failure = StoreAdvice.Failure(
+            $"Register '{register}' is damaged in the store at '{_directory.Path}': {damage.Message} Nothing may be answered for it.",
+            StoreAdvice.Damaged,
             damage
         );
         DamageMark.Write(_directory, register);

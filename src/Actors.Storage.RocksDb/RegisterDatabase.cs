@@ -105,8 +105,9 @@ internal sealed partial class RegisterDatabase : IDisposable
     /// <param name="file">The name of the file; null for the table that the cause names.</param>
     internal StoreException FailUnreadable(IOException cause, string? file = null)
     {
-        var failure = new StoreException(
-            $"The store at '{_directory.Path}' cannot be read: {cause.Message.TrimEnd('.')}. {StoreAdvice.For(cause)}",
+        var failure = StoreAdvice.Failure(
+            $"The store at '{_directory.Path}' cannot be read: {cause.Message.TrimEnd('.')}.",
+            StoreAdvice.For(cause),
             cause
         );
         if (StoreAdvice.IsLoss(cause))

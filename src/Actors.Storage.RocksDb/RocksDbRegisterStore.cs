@@ -47,11 +47,12 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     public long Sequence { get; private set; }
 
     /// <inheritdoc/>
-    public Exception? Failure =>
-        (_failure ?? Volatile.Read(ref _database)?.Failure) is { } failure ? StoreAdvice.WithCommand(failure, _meta.Node) ?? failure : null;
+    public Exception? Failure => Cause is { } failure ? StoreAdvice.WithCommand(failure, _meta.Node) ?? failure : null;
 
     /// <summary>The message of <see cref="Failure"/> if the store is damaged; otherwise null.</summary>
-    internal string? Damage => Failure?.Message is var message && StoreAdvice.ReportsDamage(message) ? message : null;
+    internal string? Damage => StoreAdvice.WithCommand(Cause, _meta.Node)?.Message;
+
+    private Exception? Cause => _failure ?? Volatile.Read(ref _database)?.Failure;
 
     /// <inheritdoc/>
     public long? SizeBytes => _directory.SizeOf(_ => true);
@@ -257,7 +258,7 @@ public sealed class RocksDbRegisterStore : IRegisterStore
         {
             ObjectDisposedException.ThrowIf(_disposed, this);
             // The store must not look healthy while it is being reopened.
-            _failure = Failure;
+            _failure = Cause;
             Close();
             var (database, meta) = StoreOpening.RunAgain(_directory, _meta, _options);
             Use(database, meta);

@@ -69,7 +69,7 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
             {
                 RequireLoss(error);
                 var table = database.DescribeTables().Find(table => table.Name == Table.NameIn(error))
-                    ?? throw new IOException(StoreAdvice.Corruption + error);
+                    ?? throw new CorruptFileException(error);
                 onLoss(table.Keys, $"{table.Name} is missing or cannot be opened");
                 Remove(table, manifest);
             }

@@ -5,9 +5,6 @@ namespace Actors.Storage.RocksDb;
 /// <summary>What the messages of refusals advise: one text for each cause.</summary>
 internal static class StoreAdvice
 {
-    /// <summary>How RocksDB begins a message about damage.</summary>
-    internal const string Corruption = "Corruption: ";
-
     internal const string Damaged =
         "A damaged store never votes, because it may have forgotten promises. Stop the node, and move its data directory aside. "
         + "If no majority of the nodes is left, as in a cluster of one, restore a backup, or salvage that directory with 'actors recover'. "
@@ -44,7 +41,7 @@ internal static class StoreAdvice
     [
         ("No such file or directory", Missing),
         ("does not exist", Missing),
-        (Corruption, Damaged),
+        ("Corruption: ", Damaged),
         ("No space left on device", Full),
         ("not enough space", Full),
         ("Disk quota exceeded", Full),
@@ -62,19 +59,27 @@ internal static class StoreAdvice
     /// <summary>Whether a failed read means that data is lost, rather than that the process lacks a right or a resource.</summary>
     internal static bool IsLoss(Exception failure) => For(failure) is Damaged or Missing or Failing;
 
-    /// <summary>Whether a message reports a damaged store.</summary>
+    /// <summary>A failure of the store, whose message ends with one of these texts.</summary>
+    internal static StoreException Failure(string finding, string advice, Exception? cause = null) =>
+        new($"{finding} {advice}", cause) { IsDamage = advice is Damaged or Missing };
+
+    /// <summary>Whether a node's status, which has only a text, reports a damaged store. It chooses a link, and decides nothing.</summary>
     internal static bool ReportsDamage(string? message) => message?.Contains(Damaged, StringComparison.Ordinal) == true;
 
-    /// <summary>Adds the command that rebuilds the node to a failure that ends with <see cref="Damaged"/>.</summary>
+    /// <summary>Adds the command that rebuilds the node to a finding of damage.</summary>
     /// <returns>Null for any other failure.</returns>
     internal static StoreException? WithCommand(Exception? failure, string node) =>
-        failure?.Message.EndsWith(Damaged, StringComparison.Ordinal) == true
+        failure is StoreException { IsDamage: true }
             ? new($"{failure.Message} The command for that is 'actors replace {node}'.", failure.InnerException)
             : null;
 
-    /// <summary>The advice for a failure of the operating system or of RocksDB. Only their messages tell the cause.</summary>
+    /// <summary>The advice for a failure. The operating system and RocksDB tell the cause only in their messages.</summary>
     internal static string For(Exception failure)
     {
+        if (failure is CorruptFileException or StoreException { IsDamage: true })
+            return Damaged;
+        if (failure is StoreException)
+            return failure.InnerException is { } cause ? For(cause) : Unknown;
         // Its message names files that were not found, but none of them is of the store.
         if (failure is DllNotFoundException or BadImageFormatException)
             return NoLibrary;
@@ -86,3 +91,6 @@ internal static class StoreAdvice
         return Unknown;
     }
 }
+
+/// <summary>Damage that this library has found in a file, in the words of RocksDB.</summary>
+internal sealed class CorruptFileException(string finding, Exception? inner = null) : IOException($"Corruption: {finding}", inner);

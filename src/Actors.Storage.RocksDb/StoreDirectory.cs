@@ -56,8 +56,9 @@ internal sealed class StoreDirectory : IDisposable
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new StoreException(
-                $"The store at '{full}' is not accessible: {exception.Message} {StoreAdvice.For(exception)}",
+            throw StoreAdvice.Failure(
+                $"The store at '{full}' is not accessible: {exception.Message}",
+                StoreAdvice.For(exception),
                 exception
             );
         }

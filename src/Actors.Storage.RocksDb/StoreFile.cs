@@ -78,7 +78,7 @@ internal sealed partial record StoreFile(string Location, long Length, uint? Che
             throw Corrupt($"has a bad record at byte {offset + whole}");
     }
 
-    private IOException Corrupt(string finding) => new($"{StoreAdvice.Corruption}'{Location}' {finding}.");
+    private CorruptFileException Corrupt(string finding) => new($"'{Location}' {finding}.");
 
     /// <summary>Opens a file that RocksDB may write or delete meanwhile.</summary>
     public static SafeFileHandle Open(string path) =>

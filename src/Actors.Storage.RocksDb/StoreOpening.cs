@@ -54,8 +54,9 @@ internal static class StoreOpening
             database?.Dispose();
             if (exception is StoreException)
                 throw;
-            throw new StoreException(
-                $"The store at '{directory.Path}' cannot be opened: {exception.Message.TrimEnd('.')}. {StoreAdvice.For(exception)}",
+            throw StoreAdvice.Failure(
+                $"The store at '{directory.Path}' cannot be opened: {exception.Message.TrimEnd('.')}.",
+                StoreAdvice.For(exception),
                 exception
             );
         }
@@ -64,9 +65,9 @@ internal static class StoreOpening
     private static StoreMeta Create(StoreDirectory directory, RegisterDatabase database, string node)
     {
         if (!directory.IsCreating)
-            throw new StoreException(
-                $"The database at '{directory.Path}' has no identity record: it is not a register store, or is damaged. "
-                    + StoreAdvice.Damaged
+            throw StoreAdvice.Failure(
+                $"The database at '{directory.Path}' has no identity record: it is not a register store, or is damaged.",
+                StoreAdvice.Damaged
             );
         var meta = new StoreMeta(Guid.NewGuid(), node, 0);
         database.WriteMeta(meta);

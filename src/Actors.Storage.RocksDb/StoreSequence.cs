@@ -26,8 +26,9 @@ internal static class StoreSequence
         }
         catch (InvalidDataException exception)
         {
-            throw new StoreException(
-                $"The record that counts the writes of the store at '{directory}' is damaged: {exception.Message} {StoreAdvice.Damaged}",
+            throw StoreAdvice.Failure(
+                $"The record that counts the writes of the store at '{directory}' is damaged: {exception.Message}",
+                StoreAdvice.Damaged,
                 exception
             );
         }

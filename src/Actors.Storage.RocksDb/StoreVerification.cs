@@ -204,7 +204,7 @@ internal sealed class StoreVerification : IDisposable
         }
         catch (Exception badKey) when (badKey is ArgumentException or InvalidDataException)
         {
-            throw _database.FailUnreadable(new IOException(StoreAdvice.Corruption + badKey.Message, badKey));
+            throw _database.FailUnreadable(new CorruptFileException(badKey.Message, badKey));
         }
     }
 }

@@ -31,8 +31,9 @@ internal static class SweepMark
         }
         catch (Exception exception) when (exception is InvalidDataException or ArgumentException)
         {
-            throw new StoreException(
-                $"A record of what is to be deleted from the store at '{directory}' is damaged: {exception.Message} {StoreAdvice.Damaged}",
+            throw StoreAdvice.Failure(
+                $"A record of what is to be deleted from the store at '{directory}' is damaged: {exception.Message}",
+                StoreAdvice.Damaged,
                 exception
             );
         }

@@ -35,16 +35,18 @@ internal static partial class WriteAheadLog
     {
         DamageMark.RequireMendedLog(store);
         if (logs.Length == 0 && !store.IsCreating)
-            throw new StoreException(
-                $"The store at '{store.Path}' has no write-ahead log: files are missing from '{store.Database}'. {StoreAdvice.Missing}"
+            throw StoreAdvice.Failure(
+                $"The store at '{store.Path}' has no write-ahead log: files are missing from '{store.Database}'.",
+                StoreAdvice.Missing
             );
         RequireNoLongerCopy(store, logs);
         if (FindHole(logs) is not { } hole)
             return null;
         if (hole.IsDamage)
-            throw new StoreException(
+            throw StoreAdvice.Failure(
                 $"The store at '{store.Path}' is damaged: '{logs[hole.Log]}' is unreadable at byte {hole.Start}, before its end. "
-                    + $"What was written there is lost. {StoreAdvice.Damaged}"
+                    + "What was written there is lost.",
+                StoreAdvice.Damaged
             );
         return hole;
     }
@@ -70,9 +72,10 @@ internal static partial class WriteAheadLog
         var lengths = logs.Select(log => new FileInfo(log)).ToDictionary(log => NumberOf(log)!.Value, log => log.Length);
         foreach (var copy in FilesLikeLogs(store.Database).Where(file => !IsLog(file)))
             if (NumberOf(copy) is { } number && lengths.Keys.Any(log => log <= number) && copy.Length > lengths.GetValueOrDefault(number))
-                throw new StoreException(
+                throw StoreAdvice.Failure(
                     $"'{copy.FullName}' looks like a copy of a write-ahead log, and has more than the log: the store may have lost writes. "
-                        + $"If it is no such copy, move it out of the directory. If it is, the store is damaged. {StoreAdvice.Damaged}"
+                        + "If it is no such copy, move it out of the directory. If it is, the store is damaged.",
+                    StoreAdvice.Damaged
                 );
     }
 

@@ -34,6 +34,14 @@ public sealed class AdviceTests
     [InlineData("Something else.", StoreAdvice.Unknown)]
     public void Each_cause_has_its_own(string message, string advice) => Assert.Equal(advice, StoreAdvice.For(new IOException(message)));
 
+    [Fact]
+    public void The_words_of_our_own_messages_decide_nothing()
+    {
+        var quote = new StoreException($"The store at '/does not exist' is in use. {StoreAdvice.Damaged}");
+        Assert.Equal((false, null), (StoreAdvice.IsLoss(quote), StoreAdvice.WithCommand(quote, "n1")));
+        Assert.True(StoreAdvice.IsLoss(StoreAdvice.Failure("A record is bad.", StoreAdvice.Damaged)));
+    }
+
     /// <summary>.NET then names each file that it has not found, as if the store lacked it.</summary>
     [Fact]
     public void Where_RocksDB_does_not_load_no_store_is_called_damaged() =>
