@@ -10,6 +10,7 @@ namespace Actors.Storage.RocksDb;
 internal static class LogRecord
 {
     internal const int BlockBytes = 32 * 1024,
+        SectorBytes = 512,
         HeaderBytes = 7;
 
     private const byte Full = 1,

@@ -3,8 +3,6 @@ namespace Actors.Storage.RocksDb;
 /// <summary>Finds the first hole in the logs of a database. Read them in the order in which they were written.</summary>
 internal sealed class LogSearch
 {
-    private const int SectorBytes = 512;
-
     /// <summary>The last sequence number before the hole; null before the first batch.</summary>
     private ulong? _last;
 
@@ -59,7 +57,7 @@ internal sealed class LogSearch
 
     private static bool HasUnwrittenSector(ReadOnlySpan<byte> bytes, long start)
     {
-        for (var last = SectorBytes - 1 - start % SectorBytes; last < bytes.Length; last += SectorBytes)
+        for (var last = LogRecord.SectorBytes - 1 - start % LogRecord.SectorBytes; last < bytes.Length; last += LogRecord.SectorBytes)
             if (bytes[(int)last] == 0)
                 return true;
         return false;

@@ -31,7 +31,7 @@ internal sealed partial class RegisterDatabase : IDisposable
         try
         {
             SalvageCopy.Delete(directory);
-            Manifest.RequireIntact(directory);
+            Manifest.EndAtTear(directory);
             WriteAheadLog.EndAtHole(directory);
             database = new Database(
                 DatabaseSettings.Of(options, create: directory.IsCreating),

@@ -22,7 +22,8 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
         CopyLogs();
         try
         {
-            return OpenWithoutBadTables(CopyManifest());
+            var manifest = CopyManifest(out var isDoubtful);
+            return isDoubtful ? OpenWithoutLastRecord(manifest) : OpenWithoutBadTables(manifest);
         }
         catch (IOException damage) when (StoreAdvice.IsLoss(damage))
         {
@@ -57,6 +58,23 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
 
     private Database OpenReadOnly() =>
         new(DatabaseSettings.Lenient(), _path, (DatabaseSettings.Plain(), DatabaseSettings.Plain()), isReadOnly: true);
+
+    private Database OpenWithoutLastRecord(string manifest)
+    {
+        Database? database = null;
+        try
+        {
+            database = OpenReadOnly();
+            if (Manifest.NeedsNoLastRecord(database, manifest))
+                return database;
+        }
+        catch (IOException refusal) when (database is null)
+        {
+            RequireLoss(refusal.Message);
+        }
+        database?.Dispose();
+        throw new CorruptFileException($"The store needs the last record of '{manifest}'.");
+    }
 
     private Database OpenWithoutBadTables(string manifest)
     {
@@ -95,10 +113,10 @@ internal sealed class SalvageCopy(StoreDirectory store, Action<KeyRange, string>
         LogRecord.Append(file, entry.ToArray());
     }
 
-    private string CopyManifest()
+    private string CopyManifest(out bool isDoubtful)
     {
         var manifest = StoreFile.FindManifest(store.Database) ?? throw new FileNotFoundException();
-        File.WriteAllBytes(CopyOf(manifest), Manifest.ReadWholePart(store, manifest));
+        File.WriteAllBytes(CopyOf(manifest), Manifest.ReadWholePart(store, manifest, out isDoubtful));
         File.WriteAllText(CopyOf(StoreFile.Current), $"{Path.GetFileName(manifest)}\n");
         return CopyOf(manifest);
     }

@@ -84,7 +84,7 @@ internal static partial class WriteAheadLog
 
     private static bool IsLog(FileInfo file) => NumberOf(file) is { } number && file.Name == $"{number:D6}.log";
 
-    private static long? NumberOf(FileInfo file) =>
+    internal static long? NumberOf(FileInfo file) =>
         long.TryParse(Number().Match(file.Name).ValueSpan, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     [GeneratedRegex("[0-9]{6,}")]
@@ -101,7 +101,7 @@ internal static partial class WriteAheadLog
         return search.Hole;
     }
 
-    private static void Cut(string log, long length)
+    internal static void Cut(string log, long length)
     {
         using var file = new FileStream(log, FileMode.Open, FileAccess.Write);
         if (file.Length == length)
