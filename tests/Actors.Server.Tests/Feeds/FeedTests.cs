@@ -32,6 +32,35 @@ public sealed class FeedTests(FeedTests.Silos silos) : IClassFixture<FeedTests.S
         await mirror.HasAsync(Silo, "a=20");
     }
 
+    [Theory(Timeout = Hang.AfterMs), InlineData(false), InlineData(true)]
+    public async Task A_change_outlives_a_leader_that_stops_at_any_await_of_its_start(bool targetIsRestored)
+    {
+        var (mirror, term) = (new Mirror($"stopped{targetIsRestored}") { Version = 0 }, 0);
+        var feed = new FeedDefinition(mirror.Name, $"cart/{mirror.Name}-", _ => mirror);
+        await using var services = new ServiceCollection().AddSingleton(feed).BuildServiceProvider();
+        for (var (number, wasReached) = (1, true); wasReached; number++)
+        {
+            await mirror.SetAsync(Silo, "a", number);
+            if (targetIsRestored && number > 1)
+            {
+                mirror.Version = 1;
+                mirror.Plant("erased");
+            }
+
+            wasReached = await LeadAsync(stopsAt: number, until: () => mirror.Rows.StartsWith($"a={number}", StringComparison.Ordinal));
+
+            Assert.False(await LeadAsync(stopsAt: int.MaxValue, until: () => mirror.Rows == $"a={number}"));
+
+            Task<bool> LeadAsync(int stopsAt, Func<bool> until)
+            {
+                var leader = ActivatorUtilities.CreateInstance<FeedLeader>(Silo, services);
+                var leadership = new Leadership(FeedDefinition.Prefix + mirror.Name, ++term);
+                return StopAtAwait.RunAsync(stopsAt, lost => leader.ExecuteAsync(leadership, lost), until);
+            }
+        }
+        await Feeds.RemoveAsync(mirror.Name, End);
+    }
+
     [Fact]
     public async Task Other_writes_and_its_own_place_make_a_feed_write_nothing()
     {

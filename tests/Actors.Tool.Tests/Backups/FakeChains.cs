@@ -39,16 +39,20 @@ internal sealed class FakeChains(TimeSpan step) : IBackupNode
             if (seen.Count(each => each.Kind == until) == count)
                 end.Cancel();
         });
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => NewFollower(directory, events, keep).RunAsync(end.Token));
+        Assert.True(events.Count(each => each.Kind == until) >= count, string.Join('\n', events.TakeLast(10)));
+        return [.. events];
+    }
+
+    public BackupFollower NewFollower(string directory, IProgress<BackupEvent>? events = null, TimeSpan? keep = null)
+    {
         var options = new ContinuousBackupOptions
         {
             Every = TimeSpan.FromMilliseconds(10),
             Keep = keep,
             BytesPerSecond = null,
         };
-        var follower = new BackupFollower(directory, options, _ => Task.FromResult<IBackupNode>(this), events, TimeProvider.System);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => follower.RunAsync(end.Token));
-        Assert.True(events.Count(each => each.Kind == until) >= count, string.Join('\n', events.TakeLast(10)));
-        return [.. events];
+        return new(directory, options, _ => Task.FromResult<IBackupNode>(this), events, TimeProvider.System);
     }
 
     /// <summary>Writes a chain without a follower, so that its times are known.</summary>

@@ -25,6 +25,37 @@ public sealed class FollowerTests : IDisposable
         Assert.Equal(5, (await pages.ReadAsync(TestContext.Current.CancellationToken)).Registers.Count);
     }
 
+    [Theory(Timeout = Hang.AfterMs), InlineData("none"), InlineData("unfinished"), InlineData("whole")]
+    public async Task A_chain_outlives_a_follower_that_stops_at_any_await_of_its_start(string chain)
+    {
+        for (var (number, wasReached) = (1, true); wasReached; number++)
+        {
+            using var directory = new TempDirectory();
+            var node = new FakeChains(TimeSpan.FromSeconds(1))
+            {
+                Slow = chain is "unfinished" ? new TaskCompletionSource().Task : Task.CompletedTask,
+            };
+            if (chain is "whole")
+                await node.WriteAsync(directory.Path, 1);
+            else if (chain is "unfinished")
+                await node.FollowAsync(directory.Path, Increment, 1);
+            var (cuts, id) = (node.Kept.Count, node.Kept.Values.FirstOrDefault()?.Chain);
+            node.Slow = Task.CompletedTask;
+
+            wasReached = await StopAtAwait.RunAsync(number, node.NewFollower(directory.Path).RunAsync, () => node.Kept.Count > cuts + 1);
+
+            if (await CatalogAsync() is not { Chains: [{ IsUnfinished: false }] })
+                await node.FollowAsync(directory.Path, Full, 1);
+            Assert.DoesNotContain(await node.FollowAsync(directory.Path, Increment, 1), each => each.Kind is Failed);
+            var last = Assert.Single((await CatalogAsync()).Chains).Moments[^1];
+            Assert.Equal(id ?? last.Link!.Chain, last.Link!.Chain);
+            using var pages = await last.OpenAsync(TestContext.Current.CancellationToken);
+            Assert.Equal(2 + last.Number, (await pages.ReadAsync(TestContext.Current.CancellationToken)).Registers.Count);
+
+            Task<BackupCatalog> CatalogAsync() => BackupCatalog.ReadAsync(directory.Path, TestContext.Current.CancellationToken);
+        }
+    }
+
     [Fact]
     public async Task A_base_that_the_cluster_has_dropped_is_deleted_and_begun_again()
     {
