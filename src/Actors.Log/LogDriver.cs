@@ -133,8 +133,8 @@ internal sealed class LogDriver : IAsyncDisposable
         );
     }
 
-    /// <summary>Completes when the turn of the entry has come. If a caller stops waiting, its entry is withdrawn, unless it is under way or
-    /// another caller waits for it.</summary>
+    /// <summary>Completes when the turn of the entry has come. If a caller stops waiting, its entry is withdrawn, unless another
+    /// caller waits for it.</summary>
     /// <exception cref="LogFullException">Too many entries wait.</exception>
     public Task<AppliedEntry> AppendAsync(EntryId id, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
@@ -448,6 +448,9 @@ internal sealed class LogDriver : IAsyncDisposable
     private void Fail(SlotProposal proposal, int answered)
     {
         lock (_lock)
+        {
+            foreach (var entry in proposal.Batch.Entries)
+                _replica.Withdraw(entry.Id.Value);
             _appends.Fail(
                 proposal.Batch,
                 new NoQuorumException(
@@ -455,6 +458,7 @@ internal sealed class LogDriver : IAsyncDisposable
                     "The entry may still be appended: retry under the same id when more nodes are up."
                 )
             );
+        }
     }
 
     private UnknownOutcomeException Unknown(EntryId id, Exception cause) =>

@@ -192,6 +192,21 @@ public sealed class ReplicatedLogTests : IAsyncDisposable
     }
 
     [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_failed_entry_does_not_follow_one_that_another_process_has_appended_since()
+    {
+        var cut = _registers.Connect();
+        await using var isolated = cut.Log<string>("orders");
+        cut.Fault = RegisterFaults.NoQuorum.OfProposals();
+        await Assert.ThrowsAsync<NoQuorumException>(() => isolated.AppendAsync("set", Token));
+        await _log.AppendAsync("remove", Token);
+
+        cut.Fault = null;
+        await isolated.AppendAsync("later", Token);
+
+        Assert.Equal(["remove", "later"], await ReadAsync(_log));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
     public async Task What_is_repeated_while_it_is_under_way_is_proposed_once()
     {
         var id = await _log.NewIdAsync(null, Token);

@@ -22,6 +22,9 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     // The entries that wait, with their places in the queue, and those under way, with null. No entry is proposed twice at a time.
     private readonly Dictionary<Guid, LinkedListNode<LogEntry>?> _wanted = [];
 
+    // The entries under way that get no other slot.
+    private readonly HashSet<Guid> _withdrawn = [];
+
     private int _forwarded;
 
     /// <summary>The first slot whose turn has not come. All below it are decided.</summary>
@@ -52,16 +55,22 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// slots between them.</summary>
     public void Append(LogEntry entry)
     {
+        _withdrawn.Remove(entry.Id.Value);
         if (!_wanted.TryAdd(entry.Id.Value, null))
             return;
         _wanted[entry.Id.Value] = _waiting.AddLast(entry);
         WaitingSize += SlotBatch.SizeOf(entry);
     }
 
-    /// <summary>Withdraws an entry, unless it is under way.</summary>
+    /// <summary>Withdraws an entry. One that is under way may still win its slot, but gets no other: there it would undo the calls that were
+    /// confirmed after its own had failed.</summary>
     public void Withdraw(Guid id)
     {
-        if (_wanted.TryGetValue(id, out var node) && node is not null)
+        if (!_wanted.TryGetValue(id, out var node))
+            return;
+        if (node is null)
+            _withdrawn.Add(id);
+        else
             Drop(id);
     }
 
@@ -142,11 +151,13 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
         return new SlotBatch(entries);
     }
 
-    /// <summary>Puts back the entries that are neither decided nor waiting again.</summary>
+    /// <summary>Puts back the entries that are not decided, withdrawn or waiting again.</summary>
     private void PutBack(SlotBatch own)
     {
         foreach (var entry in own.Entries.Reverse())
         {
+            if (_withdrawn.Contains(entry.Id.Value))
+                Drop(entry.Id.Value);
             if (!_wanted.TryGetValue(entry.Id.Value, out var node) || node is not null)
                 continue;
             _wanted[entry.Id.Value] = _waiting.AddFirst(entry);
@@ -156,6 +167,7 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
 
     private void Drop(Guid id)
     {
+        _withdrawn.Remove(id);
         if (!_wanted.Remove(id, out var node) || node is null)
             return;
         _waiting.Remove(node);

@@ -181,16 +181,18 @@ public sealed class LogReplicaTests
     }
 
     [Fact]
-    public void What_is_withdrawn_is_not_proposed_unless_it_is_under_way()
+    public void What_is_withdrawn_gets_no_other_slot_unless_it_is_appended_again()
     {
         foreach (var name in new[] { "a", "b", "c" })
             _replica.Append(Entry(name));
         Withdraw(Id("b"));
         Assert.Equal(["a", "c"], Names(_replica.TakeProposal()!.Batch));
         Withdraw(Id("a"));
+        Withdraw(Id("c"));
+        _replica.Append(Entry("c"));
         _replica.OnDecided(0, Batch("other"));
         _replica.Applied();
-        Assert.Equal(["a", "c"], Names(_replica.TakeProposal()!.Batch));
+        Assert.Equal(["c"], Names(_replica.TakeProposal()!.Batch));
     }
 
     [Fact]
