@@ -60,6 +60,7 @@ internal static class ProblemNames
         MachineStopped = "machine-stopped",
         MachineWithoutSnapshots = "machine-without-snapshots",
         NodeNotVoting = "node-not-voting",
+        NodeUnreachable = "node-unreachable",
         LayoutFragile = "layout-fragile",
         ZoneDiffers = "zone-differs",
         ZoneTooLarge = "zone-too-large",

@@ -86,7 +86,7 @@ public enum NodeState
     /// <summary>It answers, and votes.</summary>
     Voting,
 
-    /// <summary>It answers, but does not vote.</summary>
+    /// <summary>It answers, but does not vote, or fails the probes between the nodes.</summary>
     Refusing,
 
     /// <summary>It does not answer.</summary>

@@ -38,7 +38,8 @@ internal sealed class AcceptorLoop : IDisposable
     private readonly NodeMetrics? _metrics;
     private readonly Thread _thread;
     private readonly StoreReaders _readers;
-    private long _coldBytes;
+    private long _coldBytes,
+        _busySince;
     private string? _refusesBecause;
     private (StoreMark Before, TaskCompletionSource Signal)? _nextWrite;
 
@@ -68,6 +69,9 @@ internal sealed class AcceptorLoop : IDisposable
 
     /// <summary>Why the node does not vote, null if it does.</summary>
     public string? NotVotingReason => Volatile.Read(ref _refusesBecause);
+
+    /// <summary>How long the present write has taken so far, with its reads; zero between writes.</summary>
+    public TimeSpan BusyFor => Volatile.Read(ref _busySince) is not 0 and var since ? Stopwatch.GetElapsedTime(since) : TimeSpan.Zero;
 
     /// <summary>How far the store has come. Only once it is stopped: it is read by the one thread otherwise.</summary>
     public StoreMark Mark => _engine.Mark;
@@ -151,6 +155,7 @@ internal sealed class AcceptorLoop : IDisposable
         while (Take(waiting))
         {
             var (started, seen) = (Stopwatch.GetTimestamp(), default(StoreMark));
+            Volatile.Write(ref _busySince, started);
             waiting.RemoveAll(leaves);
             foreach (var request in waiting)
             {
@@ -159,6 +164,7 @@ internal sealed class AcceptorLoop : IDisposable
             }
             if (waiting.Count > 0)
                 Process(waiting, messages, seen);
+            Volatile.Write(ref _busySince, 0);
             waiting.Clear();
             messages.Clear();
             lock (_lock)

@@ -25,6 +25,9 @@ internal sealed partial class PaxosNode
     /// <exception cref="StoreException">It may have noted it or not.</exception>
     public Task NoteAsync(RegisterKey key, Proposal value) => DoAsync(acceptors => acceptors.Note(key, value));
 
+    /// <inheritdoc cref="AcceptorEngine.Sync"/>
+    public Task SyncAsync() => DoAsync(static acceptors => acceptors.Sync());
+
     /// <summary>Has this node's acceptor alone forget the slots of a log below one, all of which must be decided: see <see cref="Trim"/>.
     /// Not a vote.</summary>
     /// <exception cref="StoreException">It may have forgotten them or not.</exception>

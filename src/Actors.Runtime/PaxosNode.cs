@@ -116,9 +116,18 @@ internal sealed partial class PaxosNode : IDisposable
     /// <summary>Why it would not vote if its start were verified; null if it would.</summary>
     public string? ProblemBesideStart => _rules.ProblemBesideStart(StoreProblem);
 
-    /// <summary>Why its store takes no votes, such as damage, lost writes or a full disk; null if the store works.</summary>
+    /// <summary>Why its store takes no votes, such as damage, lost writes, or a full or hung disk; null if the store works.</summary>
     public string? StoreProblem =>
-        _acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.OtherDamage?.Invoke() ?? _settings.WhyFull?.Invoke();
+        _acceptors.NotVotingReason ?? _store.Failure?.Message ?? _settings.OtherDamage?.Invoke() ?? _settings.WhyFull?.Invoke() ?? Hang;
+
+    /// <summary>How long one write may take before the disk counts as hung.</summary>
+    public TimeSpan WriteTimeMax { get; set; } = TimeSpan.FromSeconds(30);
+
+    private string? Hang =>
+        _acceptors.BusyFor > WriteTimeMax
+            ? $"The node's disk hangs: one write has been pending for over {WriteTimeMax.TotalSeconds:0} s. "
+                + "Check the disk; the node resumes when the write ends."
+            : null;
 
     /// <summary>
     /// Completes when the nodes have told what they have seen of this node's store (see <see cref="Protocol.Node.Accepting.RollCall"/>),

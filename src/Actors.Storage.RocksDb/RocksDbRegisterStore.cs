@@ -169,6 +169,13 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     /// <inheritdoc/>
     public void Note(RegisterKey key, AcceptorState state) => Commit([new(key, state)], durable: true, counts: false);
 
+    void IRegisterStore.Sync() =>
+        Change(database =>
+        {
+            database.WriteMeta(_meta);
+            return _meta;
+        });
+
     void IRegisterStore.WriteAndTrim(
         IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch,
         bool durable,

@@ -59,6 +59,8 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public void Note(RegisterKey key, AcceptorState state) => store.Note(key, state);
 
+    void IRegisterStore.Sync() => store.Sync();
+
     public void Trim(SlotKey below) => store.Trim(below);
 
     void IRegisterStore.UseRows() => store.UseRows();

@@ -75,9 +75,11 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
                 + "another one is lost too, what only the lost stores held is lost permanently."
         : _kinds.ProblemOfOthers(except);
 
-    /// <summary>The nodes that do not vote.</summary>
-    private List<string> Silent(string[] except) =>
-        [.. members.Nodes.Keys.Except(except).Except(from node in nodes where node.NotVotingReason is null select node.Node)];
+    /// <summary>The nodes that do not vote, or that other nodes cannot reach.</summary>
+    private List<string> Silent(string[] except) => [.. members.Nodes.Keys.Except(except).Except(ProbeVerdict.SoundAmong(Others(except)))];
+
+    private IEnumerable<NodeDescription> Others(string[] except) =>
+        nodes.Where(node => members.Nodes.ContainsKey(node.Node)).ExceptBy(except, node => node.Node);
 
     private static string DoNotVote(List<string> silent) => $"{string.Join(", ", silent)} {(silent.Count == 1 ? "does" : "do")} not vote.";
 }

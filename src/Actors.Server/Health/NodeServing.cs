@@ -4,7 +4,7 @@ using Actors.Server.Transport;
 namespace Actors.Server.Health;
 
 /// <summary>A silo that is a node serves while it votes. To see whether the other nodes vote, it asks them the way decisions do.</summary>
-internal sealed class NodeServing(RegisterHost node, LiveNodes nodes) : IServing
+internal sealed class NodeServing(RegisterHost node, LiveNodes nodes, MembershipHost? membership = null) : IServing
 {
     public string Who => $"Node {node.Name}";
 
@@ -36,7 +36,7 @@ internal sealed class NodeServing(RegisterHost node, LiveNodes nodes) : IServing
 
     private string? Problem() =>
         !node.IsRunning ? NotRunning
-        : node.Node.NotVotingReason is { } refusal ? $"{Who} does not vote: {refusal}"
+        : (node.Node.NotVotingReason ?? membership?.Paxos.Running?.StoreProblem) is { } refusal ? $"{Who} does not vote: {refusal}"
         : nodes.Find(node.Name) is null ? $"{Who} is not an active member of the cluster."
         : null;
 

@@ -12,6 +12,7 @@ using Actors.Server.Compaction;
 using Actors.Server.Declarations;
 using Actors.Server.GrainDirectory;
 using Actors.Server.Grains;
+using Actors.Server.Health;
 using Actors.Server.Hosting;
 using Actors.Server.Maps;
 using Actors.Server.Membership;
@@ -83,6 +84,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetRequiredService<OwnAddress>()
         ));
         Scrubber.Add(builder.Services);
+        Prober.Add(builder.Services);
         builder.Services.AddSingleton<SyncHealth>();
         builder.Services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<SyncHealth>());
         RecentLines.Add(builder.Services);

@@ -20,9 +20,9 @@ internal static class ClusterSetup
             return known;
         var own = new Proposal(ProposalId.New(), new RegisterValue(default, "text/plain"));
         var setup = (await propose(NodeKeys.Setup, own).ConfigureAwait(false)).Proposal;
-        // A quorum has the decision. If this node's disk fails, the node only has to ask again after its next start.
+        // A quorum has the decision. If this node's disk fails or hangs, the node only has to ask again after its next start.
         if (votes && setup is not null)
-            await node.LearnAsync(NodeKeys.Setup, setup).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            node.LearnAsync(NodeKeys.Setup, setup).Ignore();
         return setup;
     }
 

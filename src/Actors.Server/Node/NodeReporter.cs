@@ -26,6 +26,9 @@ internal sealed class NodeReporter(
     /// <summary>Tells of this node's scrubs.</summary>
     public Func<ScrubReport?> FindScrub { get; set; } = () => null;
 
+    /// <summary>Tells of this node's probes.</summary>
+    public Func<ProbeReport?> FindProbes { get; set; } = () => null;
+
     /// <summary>The membership's store keeps voting beside a damaged, stale or full store of registers. A change of nodes must not count on
     /// such a node, because no heir can read its data.</summary>
     private string? NotVotingReason => paxos.NotVotingReason ?? cluster.Reconfiguration.Stores.Find(StoreIds.Registers)?.StoreProblem;
@@ -104,6 +107,7 @@ internal sealed class NodeReporter(
         )
         {
             Scrub = FindScrub(),
+            Probes = FindProbes(),
         };
     }
 

@@ -1,6 +1,8 @@
 using System.Net;
+using System.Net.Sockets;
 using Actors.ClusterClient.Direct;
 using Actors.Runtime;
+using Actors.Server.Calls;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Membership;
@@ -18,7 +20,7 @@ namespace Actors.Server.Node;
 /// <param name="logger">Logs the wait for an address.</param>
 /// <param name="resolver">Looks up the host.</param>
 /// <param name="stopping">Cancelled when the process is to stop.</param>
-internal sealed class OwnAddress(
+internal sealed partial class OwnAddress(
     string node,
     WriteOnceClusteringOptions options,
     ILogger logger,
@@ -27,7 +29,12 @@ internal sealed class OwnAddress(
     CancellationToken stopping = default
 ) : IDisposable
 {
-    private static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(1);
+    public const string LoopbackRemedy =
+        "Give the node an address that the other nodes reach, and restart it: remove its host name from the loopback lines of /etc/hosts, "
+        + "or list the node by its IP address.";
+
+    private static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(1),
+        PeerLookupMax = TimeSpan.FromSeconds(2);
 
     private readonly CancellationTokenSource _stopping = CancellationTokenSource.CreateLinkedTokenSource(stopping);
     private readonly WaitLog _waits = new($"Node {node}", logger, time);
@@ -36,6 +43,9 @@ internal sealed class OwnAddress(
 
     /// <summary>What the resolution waits for; null if it does not wait.</summary>
     public string? WaitsBecause => _waits.Because;
+
+    /// <summary>The finding of <see cref="CheckLoopbackAsync"/>; null if there is none.</summary>
+    public string? LoopbackProblem { get; private set; }
 
     /// <summary>The address by which the other silos know this one. Blocks until the host has an address, because Orleans asks
     /// for the address while it constructs the silo.</summary>
@@ -59,16 +69,63 @@ internal sealed class OwnAddress(
         return _found.WaitAsync(cancellationToken);
     }
 
+    /// <summary>Finds out whether the node listens on loopback while another node is on another machine. A node that has voted still
+    /// starts, because it serves its own callers. With <c>ListenAddress</c>, a proxy may forward to the node, so probes decide.</summary>
+    /// <exception cref="ClusteringException">The node does so at its first start.</exception>
+    public async Task CheckLoopbackAsync(bool isFirstStart, CancellationToken cancellationToken)
+    {
+        var own = await ListenAsync(cancellationToken);
+        if (options.ListenAddress is not null || !IPAddress.IsLoopback(own))
+            return;
+        var lookups = await NodeCalls.AskAllAsync(
+            options.Nodes.Keys.Where(peer => HostOf(peer) != HostOf(node)),
+            (peer, token) => resolver.FindAsync(HostOf(peer), token),
+            PeerLookupMax,
+            time,
+            cancellationToken
+        );
+        if (lookups.FirstOrDefault(peer => peer.Value?.Addresses is [_, ..] all && all.All(IsRemote)).Node is not { } remote)
+            return;
+        LoopbackProblem =
+            $"Node {node} listens only on loopback, because its host '{HostOf(node)}' has the address {own} on its own machine. "
+            + $"{remote} is on another machine, and cannot reach it.";
+        if (isFirstStart)
+            throw new ClusteringException($"{LoopbackProblem} {LoopbackRemedy} If a proxy forwards to the node, set ListenAddress.");
+        LogLoopback(LoopbackProblem, LoopbackRemedy);
+    }
+
     public void Dispose()
     {
         _stopping.Cancel();
         _stopping.Dispose();
     }
 
+    /// <summary>Whether the system knows that an address is not its own. Sends nothing.</summary>
+    private static bool IsRemote(IPAddress address)
+    {
+        if (IPAddress.IsLoopback(address))
+            return false;
+        try
+        {
+            using var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            socket.Bind(new IPEndPoint(address, 0));
+            return false;
+        }
+        catch (SocketException exception)
+        {
+            return exception.SocketErrorCode == SocketError.AddressNotAvailable;
+        }
+    }
+
+    private string HostOf(string name) => NodeAddress.Parse(options.Nodes[name]).Host;
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Problem} {Remedy}")]
+    private partial void LogLoopback(string problem, string remedy);
+
     private async Task<IPAddress> ResolveAsync()
     {
         await Detached.FromCaller();
-        var host = NodeAddress.Parse(options.Nodes[node]).Host;
+        var host = HostOf(node);
         if (IPAddress.TryParse(host, out var address))
             return address;
         var began = time.GetTimestamp();

@@ -45,13 +45,26 @@ internal static class StatusView
             .OrderBy(view => view.Node, StringComparer.Ordinal)
             .Select(view => Placed(Of(view, shown.GetValueOrDefault(view.Node), configured?.GetValueOrDefault(view.Node)), survey))
             .ToList();
+        var probes = new ProbeVerdict(
+            nodes.Where(node => node.Votes).ToDictionary(node => node.Name, node => shown.GetValueOrDefault(node.Name)?.Details)
+        );
+        nodes = nodes.ConvertAll(node =>
+            probes.Faulty.TryGetValue(node.Name, out var fault)
+                ? node with
+                {
+                    State = NodeState.Refusing,
+                    Problem = fault.Detail,
+                    VotesSince = null,
+                }
+                : node
+        );
         string[] down = [.. survey.Layout.Nodes.Except(from node in nodes where node.Votes select node.Name)];
-        var survival = survey.SurvivalWithout(down);
+        var survival = survey.SurvivalWithout([.. down.Union(probes.Unknown)]);
         string[] earlier = [.. shown.Values.SelectMany(node => node.Details?.Earlier ?? []).Distinct().Order(StringComparer.Ordinal)];
         string[] earlierGuests = [.. earlier.Except(layout.Nodes)];
         return new()
         {
-            Problems = NodeProblems.Of(nodes, down, survey),
+            Problems = NodeProblems.Of(nodes, down, survey, probes),
             ClusterId = clusterId,
             Acceptors = quorums.Acceptors,
             ClassicQuorum = quorums.Classic,

@@ -25,7 +25,10 @@ internal sealed class NodeLists(
     /// <param name="before">Nodes that do not vote there come last: one that is paused would delay each answer.</param>
     public Task<ProblemList?> FindAsync(ProblemList? before)
     {
-        var silent = before?.Problems.Where(problem => problem.Name == ProblemNames.NodeNotVoting).Select(problem => problem.Subject) ?? [];
+        var silent =
+            from problem in before?.Problems ?? []
+            where problem.Name is ProblemNames.NodeNotVoting or ProblemNames.NodeUnreachable
+            select problem.Subject;
         return FindAsync(
             membership.Addresses.Keys.OrderBy(silent.Contains).ThenBy(node => node, StringComparer.Ordinal),
             CancellationToken.None

@@ -12,7 +12,13 @@ internal static class NodeProblems
     /// <param name="nodes">All nodes, also one that was removed and still runs.</param>
     /// <param name="down">The nodes of the layout that do not vote.</param>
     /// <param name="survey">The layouts.</param>
-    public static IReadOnlyList<ClusterProblem> Of(IEnumerable<NodeStatus> nodes, IReadOnlyCollection<string> down, ClusterSurvey survey)
+    /// <param name="probes">Why nodes that claim to vote are down.</param>
+    public static IReadOnlyList<ClusterProblem> Of(
+        IEnumerable<NodeStatus> nodes,
+        IReadOnlyCollection<string> down,
+        ClusterSurvey survey,
+        ProbeVerdict probes
+    )
     {
         var now = DateTimeOffset.UtcNow;
         Finding?[] ofCluster = [.. new ZoneProblems(survey, down).Find(), Fragile(survey), .. BackupProblems.Find(survey, now)];
@@ -20,10 +26,22 @@ internal static class NodeProblems
         [
             .. from node in nodes
             where !node.Votes
-            select ProblemReport.ProblemOf(NotVoting(node, survey.Statuses.GetValueOrDefault(node.Name)), now, node.Name),
+            let finding = probes.Faulty.TryGetValue(node.Name, out var fault)
+                ? Faulty(node, fault)
+                : NotVoting(node, survey.Statuses.GetValueOrDefault(node.Name))
+            select ProblemReport.ProblemOf(finding, now, node.Name),
             .. from finding in ofCluster.OfType<Finding>() select ProblemReport.ProblemOf(finding, now),
         ];
     }
+
+    private static Finding Faulty(NodeStatus node, ProbeFault fault) =>
+        new(
+            fault.Part == ProbeFault.Disk ? ProblemNames.NodeNotVoting : ProblemNames.NodeUnreachable,
+            node.Name,
+            fault.Detail,
+            fault.Remedy,
+            fault.Since
+        );
 
     private static Finding NotVoting(NodeStatus node, MembershipNodeStatus? status) =>
         new(

@@ -3,6 +3,7 @@ using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Node;
+using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -111,12 +112,13 @@ internal sealed partial class Scrubber(
         var views = _registers is null
             ? null
             : await services.GetRequiredService<SiloRegisters>().Inspector.GetNodesAsync(cancellationToken);
+        var sound = ProbeVerdict.SoundAmong(described ?? []).ToList();
         return
         [
             .. from name in _registers?.Nodes ?? _membership!.Cluster.Nodes
             where name != silo.Value.SiloName
             let peer = described?.FirstOrDefault(answer => answer.Node == name)
-            let isMember = described is null || peer is { NotVotingReason: null, HasInherited: true, IsLeaving: false }
+            let isMember = described is null || (sound.Contains(name) && peer is { HasInherited: true, IsLeaving: false })
             let votes = views?.Any(view => view is { Answers: true, Problem: null } && view.Node == name) != false
             select new ScrubPeer(name, isMember && votes, peer?.Details?.Scrub?.ClaimsTurn == true),
         ];

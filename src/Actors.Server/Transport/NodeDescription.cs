@@ -71,6 +71,7 @@ internal sealed record NodeDescription(
         Cluster is { ClusterId: not null, Nodes: { } nodes }
         && nodes.All(node => node is not null)
         && (Details?.Clients is not { } clients || clients.Earlier?.All(client => client?.Name is not null) == true)
+        && Details?.Probes?.IsWhole != false
         && Stop?.Values.Contains(null!) != true
         && Configuration is null or { Epoch: 0 } or { IsWhole: true };
 
@@ -149,6 +150,10 @@ internal sealed record NodeDetails(
     /// <summary>Null until the node's host has started, and from 0.6 and earlier releases.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ScrubReport? Scrub { get; init; }
+
+    /// <summary>Null until the node's host has started, and from 0.7 and earlier releases.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ProbeReport? Probes { get; init; }
 
     /// <summary>The version of this process.</summary>
     public static string? ThisVersion { get; } =

@@ -89,6 +89,26 @@ public sealed class OwnAddressTests : IDisposable
         Assert.Empty(Directory.EnumerateFileSystemEntries(_data.Path));
     }
 
+    [Theory]
+    [InlineData("127.0.1.1", "203.0.113.72", false, true)]
+    [InlineData("127.0.1.1", "203.0.113.72", true, false)]
+    [InlineData("127.0.1.1", "127.0.0.1", false, false)]
+    [InlineData("127.0.1.1", null, false, false)]
+    [InlineData("203.0.113.71", "203.0.113.72", false, false)]
+    public async Task Loopback_beside_a_remote_peer_refuses_only_a_first_start(string own, string? peer, bool hasListen, bool isProblem)
+    {
+        using var host = Build(
+            name => [IPAddress.Parse(name == "n1.test" ? own : peer ?? throw new SocketException(11001))],
+            silo => silo.UseWriteOnce(o => (o.Nodes["n2"], o.ListenAddress) = ("n2.test:1", hasListen ? IPAddress.Loopback : null))
+        );
+        var address = host.Services.GetRequiredService<OwnAddress>();
+
+        await address.CheckLoopbackAsync(isFirstStart: false, Token);
+        Assert.Equal(isProblem, address.LoopbackProblem is not null);
+        var refusal = await Record.ExceptionAsync(() => address.CheckLoopbackAsync(isFirstStart: true, Token));
+        Assert.Matches(isProblem ? "'n1.test' has the address 127.0.1.1.* n2 is .*/etc/hosts" : "^$", refusal?.Message ?? "");
+    }
+
     private IHost Build(Func<string, IPAddress[]> resolve, Action<ISiloBuilder>? configure = null) =>
         NodeSet.Build(builder =>
             builder.UseOrleans(silo =>

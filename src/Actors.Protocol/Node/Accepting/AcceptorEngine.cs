@@ -198,6 +198,14 @@ internal sealed class AcceptorEngine
         _memory.Keep(store => store.Note(key, AcceptorState.Initial with { Chosen = value }));
     }
 
+    /// <summary>Proves that the disk takes a synced write.</summary>
+    /// <exception cref="StoreException">The disk has failed, or the store is behind.</exception>
+    public void Sync()
+    {
+        Process([], default);
+        _memory.Keep(static store => store.Sync());
+    }
+
     private AcceptorResult Answer(IReadOnlyList<RegisterMessage> messages)
     {
         ApplyLists(messages);

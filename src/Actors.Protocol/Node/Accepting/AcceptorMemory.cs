@@ -185,11 +185,11 @@ internal sealed class AcceptorMemory(IRegisterStore store)
             _floors[log] = floor.Slot;
     }
 
-    /// <inheritdoc cref="VoteJournal.Sync"/>
+    /// <inheritdoc cref="IRegisterStore.Sync"/>
     public void Sync()
     {
         if (_isUnsynced)
-            Keep(VoteJournal.Sync);
+            Keep(static store => store.Sync());
         _isUnsynced = false;
     }
 

@@ -101,7 +101,7 @@ internal sealed class VoteJournal
             [.. rows, Row(NodeKeys.OwnJournal, JsonSerializer.SerializeToUtf8Bytes(saved, JournalJson.Default.SavedJournal))],
             false
         );
-        Sync(store);
+        store.Sync();
     }
 
     /// <summary>Resumes a saved session, and deletes it durably: after a crash, it would lack the later votes.</summary>
@@ -117,12 +117,8 @@ internal sealed class VoteJournal
             (Head, _bytes, _entries) = (head, _chunks.Sum(chunk => chunk.Length), head.Entries);
         }
         store.Delete(keys, new(NodeKeys.OwnJournal, AcceptorState.Initial));
-        Sync(store);
+        store.Sync();
     }
-
-    /// <summary>Makes all writes durable without raising the store's sequence, so a stale store stays behind its marks.</summary>
-    /// <exception cref="StoreException">The writes may be lost.</exception>
-    public static void Sync(IRegisterStore store) => store.Note(new($"{NodeKeys.OwnJournal}-sync"), AcceptorState.Initial);
 
     private static RegisterKey KeyOf(int chunk) => new($"{NodeKeys.OwnJournal}-{chunk}");
 

@@ -71,6 +71,11 @@ public interface IRegisterStore : IDisposable
     /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
     void Note(RegisterKey key, AcceptorState state);
 
+    /// <summary>Makes all writes durable by one more synced write. It does not raise <see cref="Sequence"/>, so a stale store stays behind
+    /// its marks. By default, it overwrites one empty local record.</summary>
+    /// <exception cref="StoreException">The writes may be lost. Call <see cref="Reopen"/> before the next call.</exception>
+    internal void Sync() => Note(new($"{KeySpace.Node}/journal-sync"), AcceptorState.Initial);
+
     /// <summary>
     /// Records under its <see cref="SlotKey.FloorKey"/> that a log is forgotten below a slot, and deletes the registers below it,
     /// together with that record or later. They must never be deleted before it, because a missing slot without a floor looks as if no

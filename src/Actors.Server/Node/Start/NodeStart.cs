@@ -31,6 +31,7 @@ internal sealed class NodeStart(MembershipHost node, IServiceProvider silo, Func
             node.Store.Open();
 
             // 3. Transport. Listen for the other nodes. Direct connections are refused until step 8.
+            await node.Address.CheckLoopbackAsync(isFirstStart: node.Store.StoreGeneration is null, token);
             _server = ClusterPort.Create(node, address, acceptors);
             await _server.StartAsync(token);
 
