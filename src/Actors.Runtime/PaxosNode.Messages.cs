@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
@@ -7,6 +8,11 @@ namespace Actors.Runtime;
 // The batches that it sends and answers, and the marks of stores that they carry.
 internal sealed partial class PaxosNode
 {
+    private readonly ConcurrentDictionary<string, Exception> _failures = new();
+
+    /// <summary>Why the last batch or inquiry to a node has failed; null if that node has answered since.</summary>
+    public Exception? FailureOf(string node) => _failures.GetValueOrDefault(node);
+
     /// <summary>Answers messages to this node's acceptors once all that the replies rest on is durable.</summary>
     /// <inheritdoc cref="AcceptorLoop.ProcessAsync" path="/param"/>
     /// <exception cref="NotVotingException">The node does not vote, or not on one of them.</exception>
@@ -81,6 +87,13 @@ internal sealed partial class PaxosNode
             ? observer.SendAsync(node, request, DeliverAsync, cancellationToken)
             : DeliverAsync(node, request, cancellationToken);
 
+    private void ForgetFailure(string node)
+    {
+        // Unlike the removal, the lookup takes no lock.
+        if (_failures.ContainsKey(node))
+            _failures.TryRemove(node, out _);
+    }
+
     private Task<AcceptorAnswer> DeliverAsync(string node, AcceptorRequest request, CancellationToken cancellationToken)
     {
         if (node == Name)
@@ -95,9 +108,16 @@ internal sealed partial class PaxosNode
     {
         try
         {
-            return await SendAsync(node, request, cancellationToken)
+            var answer = await SendAsync(node, request, cancellationToken)
                 .WaitForAnswerAsync(_settings.MessageTimeout, _settings.Time, cancellationToken)
                 .ConfigureAwait(false);
+            ForgetFailure(node);
+            return answer;
+        }
+        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+        {
+            _failures[node] = failure;
+            throw;
         }
         finally
         {
@@ -109,7 +129,17 @@ internal sealed partial class PaxosNode
     private async Task<AcceptorAnswer> AskVotesAsync(int index, AcceptorRequest request, CancellationToken cancellationToken)
     {
         var node = Layout.Nodes[index];
-        var answer = await SendAsync(node, request, cancellationToken).ConfigureAwait(false);
+        AcceptorAnswer answer;
+        try
+        {
+            answer = await SendAsync(node, request, cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            _failures[node] = failure;
+            throw;
+        }
+        ForgetFailure(node);
         if (_rules.OnAnswer(node, request, answer))
             await CompareAsync().ConfigureAwait(false);
         _proposers.OnAnswer(node);

@@ -1,3 +1,4 @@
+using System.Net;
 using Actors.ClusterClient.Direct;
 using Actors.Runtime;
 using Orleans.Runtime.Messaging;
@@ -72,7 +73,7 @@ internal static class NodeCalls
     public static bool IsSilence(Exception? failure) =>
         failure
             is TimeoutException
-                or HttpRequestException { StatusCode: null }
+                or HttpRequestException { StatusCode: null or HttpStatusCode.MisdirectedRequest }
                 or ConnectionFailedException
                 or (OrleansMessageRejectionException and not SiloUnavailableException);
 

@@ -12,7 +12,7 @@ namespace Actors.Server.Feeds;
 /// <param name="Yields">Whether another silo should run the feed: it selects more, or has the selection that the target has.</param>
 /// <param name="IsDisputed">Whether another silo selects states that this one does not.</param>
 /// <param name="Silent">A silo whose selection is unknown; null if all have answered.</param>
-internal sealed record SelectionView(StateQuery Query, bool Yields, bool IsDisputed, string? Silent);
+internal sealed record SelectionView(StateQuery Query, bool Yields, bool IsDisputed, RunningSilo? Silent);
 
 /// <summary>A selection that matches no class and no state.</summary>
 /// <param name="IsTypo">Whether the selection is another spelling of one that matches.</param>
@@ -42,7 +42,7 @@ internal sealed class FeedSelections(DeclaredSilos silos, IClusterManifestProvid
             own,
             others.Exists(other => Includes(other, own) || FeedDefinition.SelectionOf(other) == stored),
             others is not [],
-            Array.Find(running, silo => !silo.HasAnswered)?.Name
+            Array.Find(running, silo => !silo.HasAnswered)
         );
     }
 

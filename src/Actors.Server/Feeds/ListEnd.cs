@@ -23,7 +23,7 @@ internal sealed class ListEnd(FeedTarget target, FeedDelivery delivery, Func<Tas
     {
         var view = await compare();
         if (view.Silent is { } silo)
-            return Wait($"Silo '{silo}' may select other states, and does not answer.");
+            return Wait($"Silo '{silo.Name}' may select other states, and does not answer ({silo.SilentBecause}).");
         if (_removal?.Version != since)
             _removal = new(since, Aside.Existing());
         // A broken handler has renewed no row, so the removal would empty its target.

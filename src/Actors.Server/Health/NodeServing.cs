@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 
@@ -29,7 +30,7 @@ internal sealed class NodeServing(RegisterHost node, LiveNodes nodes, Membership
         return layout.Covers(layout.Nodes.Except(missing))
             ? null
             : $"Too few nodes vote: {quorums.Classic} of the {quorums.Acceptors} acceptors of a "
-                + $"register decide, and {string.Join(", ", missing)} did not answer node {node.Name}.";
+                + $"register decide, and {string.Join(", ", missing.Select(node.Node.WithReason))} did not answer node {node.Name}.";
     }
 
     private string NotRunning => $"{Who} {node.WaitsBecause ?? "has not started yet, or is stopping."}";

@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using Actors.Runtime;
@@ -8,7 +9,7 @@ namespace Actors.Server.Membership;
 /// <summary>Registers whose calls end with an answer or, at the deadline, with an exception that names what was missing.</summary>
 /// <param name="call">Proposes, or reads if there is no proposal.</param>
 /// <param name="forget">Makes this node's acceptor forget the slots of a log below one.</param>
-/// <param name="silent">The nodes that do not answer.</param>
+/// <param name="silent">The nodes that do not answer, each with the reason.</param>
 /// <param name="timeout">The deadline of a call.</param>
 internal sealed class RetryingRegisters(
     Func<RegisterKey, Proposal?, CancellationToken, Task<Outcome>> call,
@@ -25,7 +26,7 @@ internal sealed class RetryingRegisters(
         : this(
             (key, own, token) => node.CallAsync(proposer, key, own, token),
             node.ForgetAsync,
-            () => node.Layout.Nodes.Where(proposer.Suspects),
+            () => node.Layout.Nodes.Where(proposer.Suspects).Select(node.WithReason),
             timeout,
             time
         ) { }

@@ -63,7 +63,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     {
         var request = context.Request;
         if (request.Headers[Wire.NodeHeader] is [{ } meant] && meant != node.Name)
-            return RefuseAsync(
+            return RefuseAndCloseAsync(
                 context,
                 StatusCodes.Status421MisdirectedRequest,
                 $"This is node '{node.Name}', not '{meant}'. Check the addresses of the nodes."
@@ -109,7 +109,11 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private Task IfOfOneClusterAsync(HttpContext context, RequestDelegate handler) =>
         context.Request.Headers[Wire.IdentityHeader] == node.Identity.Fingerprint
             ? handler(context)
-            : RefuseAsync(context, StatusCodes.Status409Conflict, "The caller's cluster id, nodes or acceptors differ from this node's.");
+            : RefuseAndCloseAsync(
+                context,
+                StatusCodes.Status409Conflict,
+                "The caller's cluster id, nodes or acceptors differ from this node's."
+            );
 
     /// <summary>The fingerprint in a guest's greeting has an '@'; the fingerprint of a cluster's identity has none.</summary>
     private async Task IfOfOneClusterOrGuestAsync(HttpContext context, RequestDelegate handler) =>
@@ -122,7 +126,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private Task IfClusterIsMeantAsync(HttpContext context, RequestDelegate handler) =>
         context.Request.Query["cluster"] == node.Identity.ClusterId
             ? handler(context)
-            : RefuseAsync(
+            : RefuseAndCloseAsync(
                 context,
                 StatusCodes.Status409Conflict,
                 $"This node belongs to cluster '{node.Identity.ClusterId}'. Check ClusterOptions.ClusterId (Orleans:ClusterId)."
@@ -246,6 +250,13 @@ internal sealed class NodeEndpoints(MembershipHost node)
     {
         (context.Response.ContentType, context.Response.ContentLength) = (contentType, bytes.Length);
         return context.Response.Body.WriteAsync(bytes).AsTask();
+    }
+
+    /// <summary>For a caller that means another node. Its DNS answer may be stale, and only a new connection looks the name up.</summary>
+    private static Task RefuseAndCloseAsync(HttpContext context, int status, string reason)
+    {
+        context.Connection.RequestClose();
+        return RefuseAsync(context, status, reason);
     }
 
     private static Task RefuseAsync(HttpContext context, int status, string reason)

@@ -49,8 +49,12 @@ internal sealed record Bottleneck(string Cause, string Remedy)
                     + "of its cores.",
                 "Move other processes off that machine, or give the machine more cores."
             );
-        return string.Join(", ", after.Where(node => node.Figures is null).Select(node => node.Node)) is [_, ..] silent
-            ? new($"These nodes do not answer in time: {silent}.", "Check the logs, processors and network of these nodes.")
+        return after.Where(node => node.Figures is null).ToList() is [_, ..] silent
+            ? new(
+                $"These nodes do not answer in time: {string.Join(", ", silent.Select(node => node.Node))}. "
+                    + string.Join(' ', silent.Select(node => node.Problem)),
+                "Check the logs, processors and network of these nodes."
+            )
             : new(
                 $"The bottleneck is unknown: the disks keep up with the writes, and no silo uses more than {Percent(share)} of its cores.",
                 "Check the network, the read latency of the disks, and other processes on the machines. Look for code that blocks threads."

@@ -68,6 +68,9 @@ internal sealed class NodeClient(
     )
     {
         using var request = Request(HttpMethod.Get, address, node, path);
+        // Any node may greet a guest, but a node describes only itself.
+        if (node is not null && path.StartsWith(Wire.Describe, StringComparison.Ordinal))
+            request.Headers.Add(Wire.NodeHeader, node);
         return JsonSerializer.Deserialize(await SendAsync(request, cancellationToken), type)
             ?? throw new JsonException($"{request.RequestUri} answered null.");
     }

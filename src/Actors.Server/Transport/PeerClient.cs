@@ -144,9 +144,7 @@ internal sealed class PeerClient(
         // Another node at that address cannot speak for this one.
         if (answer?.Node != node || !answer.IsWhole)
         {
-            _silences[node] = failure is null
-                ? "does not answer (Another node or program answers at its address)"
-                : Explain(failure, address);
+            _silences[node] = failure is null ? $"does not answer ({Silence.Stranger})" : Explain(failure, address);
             return null;
         }
         if (answer.Configuration is { } configuration && answer.Cluster.Fingerprint == Fingerprint)

@@ -27,7 +27,7 @@ public sealed class HealthTests(ClusterFixture fixture)
         await EventuallyAsync(cluster, HealthStatus.Healthy, HealthStatus.Healthy);
         await cluster.StopAsync("n3", abruptly: true);
         await EventuallyAsync(cluster, HealthStatus.Healthy, HealthStatus.Degraded);
-        Assert.Contains("n2, n3 did not answer node n1", (await CheckAsync(cluster, "quorum")).Description, StringComparison.Ordinal);
+        Assert.Matches(@"n2 \(.+\), n3 \(.+\) did not answer node n1", (await CheckAsync(cluster, "quorum")).Description);
         await cluster.StartAsync("n2");
         await EventuallyAsync(cluster, HealthStatus.Healthy, HealthStatus.Healthy);
     }

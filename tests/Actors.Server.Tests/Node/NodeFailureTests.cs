@@ -35,7 +35,7 @@ public sealed class NodeFailureTests
             Assert.ThrowsAsync<ClusteringException>(() => nodes.Table("n1").ReadAll()),
             Assert.ThrowsAsync<ClusteringException>(() => nodes.Table("n1").InsertRow(Member.New(), version.Next()))
         );
-        Assert.All(failures, failure => Assert.Contains("no answer from n2, n3", failure.Message));
+        Assert.All(failures, failure => Assert.Matches(@"no answer from n2 \(.+\), n3 \(.+\)\)", failure.Message));
 
         await nodes.StartAsync("n3");
         await MembershipTableTests.InsertAsync(nodes.Table("n1"), Member.New());

@@ -140,6 +140,31 @@ public sealed class HostResolverTests : IDisposable
         await Eventually.IsAsync(() => reason, async () => (reason = await SilenceAsync(caller)).Contains("the caller's certificate"));
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_caller_that_a_stale_address_leads_to_a_stranger_looks_the_name_up_again()
+    {
+        await using var nodes = await BareNodes.StartAsync();
+        _address = _address with { Port = nodes.AddressOf("n3").Port };
+        using var client = new NodeClient(Hang.OfWait, resolver: _resolver);
+
+        Assert.True(NodeCalls.IsSilence(await RefusedAsync(() => client.PostAsync(_address, "n2", "", Wire.Alive, [], Token))));
+        await RefusedAsync(() => client.GetAsync(_address, "n2", Wire.Describe, WireJson.Default.NodeDescription, Token));
+        await RefusedAsync(() => client.PostAsync(_address, "n3", "of another cluster", Wire.Alive, [], Token));
+        await RefusedAsync(() => client.GetAsync(_address, null, $"{Wire.FindGateways}?cluster=x", WireJson.Default.StringArray, Token));
+        Assert.Equal($"n2 does not answer ({Silence.Stranger})", await SilenceAsync());
+
+        async Task<Exception> RefusedAsync(Func<Task> call)
+        {
+            var before = _lookups;
+            await Eventually.IsAsync("the name is looked up again", async () =>
+            {
+                Assert.NotNull((await Assert.ThrowsAsync<HttpRequestException>(call)).StatusCode);
+                return _lookups > before + 1;
+            });
+            return await Assert.ThrowsAsync<HttpRequestException>(call);
+        }
+    }
+
     private void FailLookups() => _lookup = Task.FromException<IPAddress[]>(new SocketException((int)SocketError.TryAgain, "Try again"));
 
     private (TaskCompletionSource<IPAddress[]> Answer, Task Lookup) BeginLateLookup()

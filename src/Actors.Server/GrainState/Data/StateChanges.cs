@@ -101,7 +101,9 @@ internal sealed class StateChanges(
             return host;
         // Only a silo with the class knows whether the storage has MoveFrom.
         if (hosts.Find(silo => !silo.HasAnswered) is { } silent)
-            throw new NoQuorumException($"The {id} was not changed. Silo '{silent.Name}' may have its class, and does not answer.");
+            throw new NoQuorumException(
+                $"The {id} was not changed. Silo '{silent.Name}' may have its class, and does not answer ({silent.SilentBecause})."
+            );
         return HasOwn(id.Storage) ? null : Array.Find(await silos.AllAsync(Patience, cancellationToken), HasStorage);
 
         bool HasStorage(RunningSilo silo) => !silo.IsServer && silo.Declaration?.FindStorage(id.Storage) is not null;
