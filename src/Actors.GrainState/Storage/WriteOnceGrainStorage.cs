@@ -195,7 +195,7 @@ internal sealed class WriteOnceGrainStorage(
             : Empty<T>();
     }
 
-    /// <summary>Writes the first version of a state.</summary>
+    /// <summary>Writes the first version of a state that comes from another storage.</summary>
     /// <exception cref="InconsistentStateException">There was a version before, even if the state was cleared since.</exception>
     public async Task BeginAsync<T>(string stateName, GrainId grainId, T state)
     {
@@ -206,8 +206,8 @@ internal sealed class WriteOnceGrainStorage(
         var hasOpenTransaction = HasOpenTransaction(stateName, grainId, state, caller: null);
         var position = log.PositionAt(latest, etag: null);
         position.Form = codec.Form;
-        await AdmitAsync(grainId, log, bytes.Length, CallPriority.Started, () => log.WriteAsync(position, bytes, hasOpenTransaction))
-            .ConfigureAwait(false);
+        var write = new StateWrite(log, position, bytes, hasOpenTransaction) { MovesIn = true };
+        await AdmitAsync(grainId, log, bytes.Length, CallPriority.Started, write.RunAsync).ConfigureAwait(false);
     }
 
     /// <summary>The state of a grain that has none.</summary>

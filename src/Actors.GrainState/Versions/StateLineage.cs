@@ -10,12 +10,17 @@ namespace Actors.GrainState.Versions;
 /// <remarks>Before <see cref="Protocol.Node.Identity.FormatRange.Third"/>, some writers draw them for each version.</remarks>
 internal static class StateLineage
 {
+    /// <summary>The lineage of each state that has come from another storage: "move" in ASCII. A state moves in only once, so one value
+    /// serves all.</summary>
+    public const uint Migrated = 0x6D6F7665;
+
     private const int IdBytes = 16;
 
     /// <summary>The id for a new version.</summary>
     /// <param name="before">The id of the version that it replaces; null if there is no state.</param>
     /// <param name="hasOpenTransaction">See <see cref="OpenTransactions"/>.</param>
-    public static ProposalId NewId(ProposalId? before, bool hasOpenTransaction)
+    /// <param name="movesIn">Whether the version comes from another storage.</param>
+    public static ProposalId NewId(ProposalId? before, bool hasOpenTransaction, bool movesIn = false)
     {
         Span<byte> id = stackalloc byte[IdBytes];
         Guid.NewGuid().TryWriteBytes(id);
@@ -23,6 +28,8 @@ internal static class StateLineage
             OpenTransactions.Mark.CopyTo(id[^OpenTransactions.Mark.Length..]);
         else if (before is { } last)
             BinaryPrimitives.WriteUInt32BigEndian(id[^sizeof(uint)..], EndOf(last));
+        else if (movesIn)
+            BinaryPrimitives.WriteUInt32BigEndian(id[^sizeof(uint)..], Migrated);
         return new(new Guid(id));
     }
 

@@ -33,6 +33,9 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
     /// <summary>Whether the tombstone gets an <see cref="UndoMark"/>.</summary>
     public bool IsRevert { get; init; }
 
+    /// <summary>Whether the state gets the lineage <see cref="StateLineage.Migrated"/>.</summary>
+    public bool MovesIn { get; init; }
+
     private bool HasWon => position.VersionId == _id;
 
     /// <exception cref="InconsistentStateException">Another activation has written a version.</exception>
@@ -56,7 +59,7 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
 
     private void DrawId()
     {
-        _id = FormMark.Add(StateLineage.NewId(position.StateId, hasOpenTransaction), state is null ? null : position.Form);
+        _id = FormMark.Add(StateLineage.NewId(position.StateId, hasOpenTransaction, MovesIn), state is null ? null : position.Form);
         if (IsRevert)
             _id = UndoMark.Add(_id, position.Life.Time.GetUtcNow());
     }

@@ -60,6 +60,8 @@ internal sealed class RevertComparison(ILiveData data, RevertHeader header, Reve
                 old is { Bytes: null } ? "The state is damaged in the backup. Choose an earlier moment."
                 : old is null && then.Nameless > 0 && GrainLogNames.NameLogOf(key.AsSpan(..^1)) is not null
                     ? "The backup may have the state without its long name. Name its grain, state and storage exactly."
+                : old is null && present!.Lineage == StateLineage.Migrated
+                    ? "The state was migrated from another storage after the backup, which lacks its value. Choose a later moment."
                 : null;
             RevertOutcome? left =
                 refusal is null && step.Finds(step.After) ? RevertOutcome.Unchanged
