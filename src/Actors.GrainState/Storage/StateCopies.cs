@@ -12,6 +12,17 @@ internal enum Leveled
     Failed,
 }
 
+/// <summary>Watches the changes of one copy, and throws to refuse one.</summary>
+internal interface ICopyGuard
+{
+    /// <param name="etag">The ETag of the copy; empty if there is no copy, and null if the storage has no ETags.</param>
+    /// <param name="differs">Whether the change would lose the copy's value, or its absence.</param>
+    Task BeforeChangeAsync(string? etag, bool differs);
+
+    /// <param name="etag">The ETag with which the written copy reads back.</param>
+    Task OnCopiedAsync(string etag);
+}
+
 /// <summary>Keeps copies of states in another storage.</summary>
 /// <param name="here">The storage in registers.</param>
 /// <param name="other">The storage with the copies.</param>
@@ -26,7 +37,8 @@ internal sealed class StateCopies(WriteOnceGrainStorage here, IGrainStorage othe
     /// begins again. So however many callers copy at the same time, the latest version stays. One case is left to the next sweep: the state
     /// was cleared before its first copy, and that copy comes late.</remarks>
     /// <param name="isNew">Whether the caller has just written a version.</param>
-    public async Task<Leveled> LevelAsync<T>(string stateName, GrainId grainId, bool isNew)
+    /// <param name="guard">Null if any copy may be replaced.</param>
+    public async Task<Leveled> LevelAsync<T>(string stateName, GrainId grainId, bool isNew, ICopyGuard? guard = null)
     {
         for (var attempt = 1; ; attempt++)
             try
@@ -42,6 +54,10 @@ internal sealed class StateCopies(WriteOnceGrainStorage here, IGrainStorage othe
                 latest ??= here.Empty<T>();
                 if (!MustCopy(latest, there, isNew))
                     return Leveled.None;
+                if (guard is not null)
+                    await guard
+                        .BeforeChangeAsync(there.RecordExists ? there.ETag : "", MustCopy(latest, there, isNew: false))
+                        .ConfigureAwait(false);
                 there.State = latest.State;
                 await (
                     latest.RecordExists
@@ -49,7 +65,7 @@ internal sealed class StateCopies(WriteOnceGrainStorage here, IGrainStorage othe
                         : other.ClearStateAsync(stateName, grainId, there)
                 ).ConfigureAwait(false);
                 if (!movesIn && latest.RecordExists)
-                    await RequireEqualAsync(stateName, grainId, latest.State, there.ETag).ConfigureAwait(false);
+                    await RequireEqualAsync(stateName, grainId, latest.State, there.ETag, guard).ConfigureAwait(false);
                 return latest.RecordExists ? Leveled.Copied : Leveled.Cleared;
             }
             catch (InconsistentStateException) when (attempt < AttemptsMax)
@@ -59,10 +75,12 @@ internal sealed class StateCopies(WriteOnceGrainStorage here, IGrainStorage othe
     }
 
     /// <summary>Orleans' JSON refuses some classes only when it reads them, and drops members that the registers keep.</summary>
-    private async Task RequireEqualAsync<T>(string stateName, GrainId grainId, T? written, string? etag)
+    private async Task RequireEqualAsync<T>(string stateName, GrainId grainId, T? written, string? etag, ICopyGuard? guard)
     {
         var read = here.Empty<T>();
         await other.ReadStateAsync(stateName, grainId, read).ConfigureAwait(false);
+        if (read.RecordExists && read.ETag == etag && etag is not (null or "") && guard is not null)
+            await guard.OnCopiedAsync(etag).ConfigureAwait(false);
         if (read.ETag == etag && !here.AreEqual(written, read.State))
             throw new InvalidDataException(
                 $"The other storage reads this {typeof(T)} back changed. Orleans' JSON loses private members, and a false, 0 or null "

@@ -142,6 +142,7 @@ internal sealed partial class FeedLeader(
             );
         if (before.Place?.Selection != selection)
             _delivery = null;
+        lists |= before.Adopts;
         lists |= _delivery is null && before.Place?.Placement.EndsWith(FeedRecord.Unfinished, StringComparison.Ordinal) == true;
         // A restore brings an old record back. Then the clock keeps the versions rising, as it does for fencing tokens.
         var floor = Math.Max((calls.Mark?.Version ?? 0) + 1, time.GetUtcNow().ToUnixTimeMilliseconds() * 1000);

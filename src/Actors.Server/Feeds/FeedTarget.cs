@@ -51,7 +51,7 @@ internal sealed class FeedTarget(string name, HandlerCalls handler, FeedLog log,
     {
         if (Version > log.Record.Reserved)
             await log.WriteAsync(log.Record with { Reserved = Version + FeedRun.VersionsReserved });
-        var batch = new StateBatch(name, Version++, states) { Owner = owner };
+        var batch = new StateBatch(name, Version++, states) { Owner = owner, Adopts = log.Record.Adopts };
         await handler.CallAsync((target, token) => call(target, batch, token));
         Delivered = batch.Version;
     }

@@ -97,6 +97,9 @@ public sealed record StateBatch(string Feed, long Version, IReadOnlyList<Changed
     /// <summary>Names the cluster and its timeline; null unless the handler has a <see cref="IStateFeedHandler.Mark"/>. Store it with the
     /// version, and throw if the stored owner is not the one that this handler has last read or written.</summary>
     public string? Owner { get; init; }
+
+    /// <summary>Whether this is the first batch after an operator has let the feed adopt its target.</summary>
+    internal bool Adopts { get; init; }
 }
 
 /// <summary>The latest version of a state, or its deletion.</summary>

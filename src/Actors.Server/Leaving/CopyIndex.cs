@@ -78,4 +78,23 @@ internal sealed class CopyPage
     /// <summary>In the head, the <see cref="StateBatch.Owner"/>.</summary>
     [Id(2)]
     public string? Owner { get; set; }
+
+    /// <summary>The <see cref="ETags"/> count only if the head has the same series. A feed of 0.7 records no ETags, and drops the head's
+    /// series with its first, empty batch.</summary>
+    [Id(3)]
+    public string? Series { get; set; }
+
+    /// <summary>The ETag that the feed has left on each copy, if it is known.</summary>
+    [Id(4)]
+    public Dictionary<string, string>? ETags { get; set; }
+
+    /// <summary>In the head, whether a backfill has ended in this series. Until then, the feed replaces states that it finds.</summary>
+    [Id(5)]
+    public bool IsFilled { get; set; }
+
+    /// <summary>The ETag that a copy has unless another writer has changed it: empty for no copy, and null if unknown.</summary>
+    public string? ETagOf(string entry, CopyPage head) =>
+        !States.Contains(entry) ? (head.IsFilled ? "" : null)
+        : Series is not null && Series == head.Series ? ETags?.GetValueOrDefault(entry)
+        : null;
 }

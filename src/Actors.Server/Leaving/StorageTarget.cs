@@ -12,6 +12,8 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
 
     private static readonly MethodInfo LevelAs = typeof(StateCopies).GetMethod(nameof(StateCopies.LevelAsync))!;
 
+    private bool _isFilled;
+
     public TargetMark Mark { get; private set; } = new(0, null);
 
     public async Task<long?> GetVersionAsync(CancellationToken cancellationToken)
@@ -28,6 +30,9 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
             throw new InvalidOperationException("The other storage has a later batch, from another silo or cluster.");
         if (head.State.Version < Mark.Version)
             throw new InvalidOperationException("The other storage was emptied or restored. The feed fills it again.");
+        if (head.State.Series is null || batch.Adopts)
+            (head.State.Series, head.State.IsFilled, _isFilled) = ($"{Guid.NewGuid():N}", false, false);
+        head.State.IsFilled |= _isFilled;
         await Parallel
             .ForEachAsync(batch.States.GroupBy(state => CopyIndex.PageOf(state.Id)), AtOnce(cancellationToken), async (states, token) =>
             {
@@ -35,7 +40,7 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
                 foreach (var state in states)
                 {
                     token.ThrowIfCancellationRequested();
-                    await (state.IsDeleted ? RemoveIfGoneAsync(state.Id, page) : CopyAsync(state.Id, page));
+                    await (state.IsDeleted ? RemoveIfGoneAsync(state.Id, head.State, page) : CopyAsync(state.Id, head.State, page));
                 }
             })
             .WaitAsync(cancellationToken);
@@ -47,6 +52,7 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
     /// <summary>Copies have no version, so it asks the cluster for the original of each.</summary>
     public async Task RemoveOlderAsync(long version, CancellationToken cancellationToken)
     {
+        var head = (await index.ReadAsync(CopyIndex.Head).WaitAsync(cancellationToken)).State!;
         Exception? failure = null;
         await Parallel
             .ForAsync(0, CopyIndex.Pages, AtOnce(cancellationToken), async (number, token) =>
@@ -56,7 +62,7 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
                     try
                     {
                         token.ThrowIfCancellationRequested();
-                        await RemoveIfGoneAsync(id, page);
+                        await RemoveIfGoneAsync(id, head, page);
                     }
                     catch (Exception cause) when (cause is not (OperationCanceledException or RegisterException))
                     {
@@ -67,50 +73,40 @@ internal sealed class StorageTarget(StateCopies copies, CopyIndex index, CopiedC
             .WaitAsync(cancellationToken);
         if (failure is not null)
             throw failure;
+        _isFilled = true;
     }
 
     private static ParallelOptions AtOnce(CancellationToken cancellationToken) =>
         new() { MaxDegreeOfParallelism = PagesAtOnce, CancellationToken = cancellationToken };
 
-    /// <summary>An id enters the index before its copy is written, and leaves it after that is cleared: no crash hides a copy.</summary>
-    private async Task CopyAsync(GrainStateId id, GrainState<CopyPage> page)
-    {
-        var (type, entry) = (await classes.OfAsync(id), CopyIndex.EntryOf(id));
-        if (!page.State!.States.Contains(entry))
-        {
-            await index.RequireOwnRowAsync(id, page.State);
-            page.State.States.Add(entry);
-            await index.WriteAsync(CopyIndex.PageOf(id), page);
-        }
-        await LevelAsync(id, type);
-    }
+    private async Task CopyAsync(GrainStateId id, CopyPage head, GrainState<CopyPage> page) =>
+        await LevelAsync(id, await classes.OfAsync(id), new(index, head, page, id));
 
-    private async Task RemoveIfGoneAsync(GrainStateId id, GrainState<CopyPage> page)
+    private async Task RemoveIfGoneAsync(GrainStateId id, CopyPage head, GrainState<CopyPage> page)
     {
         var entry = CopyIndex.EntryOf(id);
         if (!page.State!.States.Contains(entry) || await originals.FindAsync(id, withBytes: false) is not null)
             return;
+        var guard = new CopyGuard(index, head, page, id);
         // A state that was written again meanwhile has a copy again.
-        if (await ClearAsync(id) is Leveled.Copied)
-            return;
-        page.State.States.Remove(entry);
-        await index.WriteAsync(CopyIndex.PageOf(id), page);
+        if (await ClearAsync(id, guard) is not Leveled.Copied)
+            await guard.RecordAsync("");
     }
 
     /// <summary>A clear needs the copy's ETag, and so a class that reads the copy.</summary>
-    private async Task<Leveled> ClearAsync(GrainStateId id)
+    private async Task<Leveled> ClearAsync(GrainStateId id, CopyGuard guard)
     {
         for (var types = new Queue<Type>(await classes.ReadersOfAsync(id)); ; )
             try
             {
-                return await LevelAsync(id, types.Dequeue());
+                return await LevelAsync(id, types.Dequeue(), guard);
             }
-            catch (Exception) when (types.Count > 0)
+            catch (Exception failure) when (types.Count > 0 && failure is not StateRefusedException)
             {
                 // The next class may fit.
             }
     }
 
-    private Task<Leveled> LevelAsync(GrainStateId id, Type type) =>
-        (Task<Leveled>)LevelAs.MakeGenericMethod(type).Invoke(copies, [id.State, id.Grain, true])!;
+    private Task<Leveled> LevelAsync(GrainStateId id, Type type, CopyGuard guard) =>
+        (Task<Leveled>)LevelAs.MakeGenericMethod(type).Invoke(copies, [id.State, id.Grain, true, guard])!;
 }

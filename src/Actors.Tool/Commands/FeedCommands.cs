@@ -32,7 +32,7 @@ internal static class FeedCommands
             Steer(
                 FeedOperations.Adopt,
                 "adopt",
-                "Take over a target that belongs to another cluster, and replace all its data with this cluster's states.",
+                "Take over a target that belongs to another cluster or writer, and replace all its data with this cluster's states.",
                 "will take over its target"
             ),
             Steer(FeedOperations.Remove, "remove", "Forget a feed that no silo has any more. Its target stays as it is.", "is removed"),

@@ -78,6 +78,54 @@ public sealed class LeavingTests(PostgresServer server)
         Assert.Equal(1, copy.State!.Sum);
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_leftover_feed_keeps_what_the_application_has_written_since_its_switch()
+    {
+        var database = await NewDatabaseAsync();
+        await using var cluster = await DeployAsync(AdoNet(database));
+        var storage = cluster.Services("n1").GetRequiredKeyedService<IGrainStorage>(New);
+        string[] keys = ["changed", "cleared", "expired", "untouched", "created"];
+        foreach (var key in keys[..^1])
+            await AddAsync(cluster, $"plain/{key}", 1);
+        foreach (var key in keys.Except(["untouched"]))
+            await ChangeCopyAsync(key);
+
+        foreach (var key in keys.OrderBy(key => key is "untouched"))
+            await cluster.Grains("n1").GetGrain<ITally>(GrainId.Create("plain", key)).AddAsync(key is "expired" ? -1 : 1);
+        await cluster.Feeds().WaitAsync(Feed, GrainId.Parse("plain/untouched"), Token);
+        Assert.Equal("7 0 7 2 7", await SumsAsync());
+        await cluster.HasProblemAsync("feed-refused", "another writer has changed the copy");
+
+        await cluster.Feeds().AdoptAsync(Feed, Token);
+        await cluster.Feeds().WaitAsync(Feed, Token);
+        Assert.Equal("2 2 0 2 1", await SumsAsync());
+
+        // A feed of 0.7 drops the head's series, and writes copies without a record.
+        await database.QueryAsync(
+            "update states set payload = convert_to(replace(convert_from(payload, 'UTF8'), 'Series', 'Unknown'), 'UTF8') "
+                + "where id_text = 'page-4096-leave'"
+        );
+        await ChangeCopyAsync("changed");
+        await AddAsync(cluster, "plain/changed", 1);
+        Assert.Equal("3 2 0 2 1", await SumsAsync());
+
+        async Task<string> SumsAsync() => string.Join(' ', (await Task.WhenAll(keys.Select(ReadAsync))).Select(copy => copy.State!.Sum));
+
+        async Task ChangeCopyAsync(string key)
+        {
+            var (grain, copy) = (GrainId.Create("plain", key), await ReadAsync(key));
+            copy.State!.Sum = 7;
+            await (key is "cleared" ? storage.ClearStateAsync("tally", grain, copy) : storage.WriteStateAsync("tally", grain, copy));
+        }
+
+        async Task<GrainState<Tally>> ReadAsync(string key)
+        {
+            var copy = new GrainState<Tally>(new());
+            await storage.ReadStateAsync("tally", GrainId.Create("plain", key), copy);
+            return copy;
+        }
+    }
+
     [Theory(Explicit = true, Timeout = Hang.AfterMs), InlineData(false), InlineData(true)]
     public async Task The_copy_of_a_renamed_type_leaves_without_its_grain_class(bool isBinary)
     {
