@@ -110,6 +110,11 @@ public sealed record ClusterStatus
         init => _earlierClients = value;
     }
 
+    /// <summary>Until when the next format waits for the stopped application of servers, which may return with an earlier release. Null if
+    /// the format does not wait for it. <c>actors format begin</c> ends the wait.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? AwaitsApplicationUntil { get; init; }
+
     /// <summary>Whether an operator holds the next format back.</summary>
     public bool FormatHeld { get; init; }
 
@@ -153,7 +158,10 @@ public sealed record ClusterStatus
                 EarlierClients.Count == 0 ? ""
                 : DespiteClients ? $" It does not wait for client {string.Join(", client ", EarlierClients)}."
                 : " Upgrade or stop those clients, or leave them behind with 'actors format begin --despite-clients'.";
-            return $"format {LatestFormat} {next}{clients}";
+            var application = AwaitsApplicationUntil is { } until
+                ? $" The wait for the application ends at {until:u}, or with 'actors format begin'."
+                : "";
+            return $"format {LatestFormat} {next}{clients}{application}";
         }
     }
 
@@ -165,6 +173,7 @@ public sealed record ClusterStatus
                 .. Nodes.Where(node => !node.Votes || node.LatestFormat != latest).Select(node => node.Name),
                 .. EarlierGuests.Select(guest => $"guest {guest}"),
                 .. EarlierClients.Where(_ => !DespiteClients).Select(client => $"client {client}"),
+                .. AwaitsApplicationUntil is null ? [] : (string[])["the stopped application"],
             ]
             : [];
 

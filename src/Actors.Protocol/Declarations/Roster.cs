@@ -49,6 +49,15 @@ internal sealed record Roster(
 
     public bool Has(SiloId silo) => Entries.Any(entry => entry.Silos.Contains(silo));
 
+    /// <summary>Whether the nodes are servers, and have had guests that may not read a format. Of guests that left long ago, only the
+    /// rules are kept, and not the release.</summary>
+    public bool HadEarlierApplication(IEnumerable<string> nodes, int format)
+    {
+        var isNode = Silos().ToLookup(silo => nodes.Contains(silo.Id.Name), silo => silo.Declaration);
+        return isNode[true].All(node => node.IsServer())
+            && (isNode.Contains(false) ? isNode[false].Any(guest => guest.Format < format) : Kept.Count > 0);
+    }
+
     /// <summary>With one more silo, unless it has it.</summary>
     public Roster With(SiloId silo, SiloDeclaration declaration)
     {

@@ -13,6 +13,7 @@ namespace Actors.Server.Changes;
 /// <param name="reconfiguration">The configuration that this node is in.</param>
 /// <param name="registers">The registers of the clustering.</param>
 /// <param name="hold">What operators have ordered for the next format.</param>
+/// <param name="application">The wait for a stopped application.</param>
 /// <param name="ask">Asks all nodes how they are, this one included.</param>
 /// <param name="guests">Finds the guests, and the latest format that each declares; null while this node cannot ask it.</param>
 /// <param name="all">How many nodes there are at present.</param>
@@ -23,6 +24,7 @@ internal sealed partial class AutomaticChanges(
     Reconfiguration reconfiguration,
     RetryingRegisters registers,
     FormatHold hold,
+    ApplicationWait application,
     Func<CancellationToken, Task<IReadOnlyList<NodeDescription>>> ask,
     Func<CancellationToken, Task<(string Name, int? Format)[]>> guests,
     Func<int> all,
@@ -108,7 +110,17 @@ internal sealed partial class AutomaticChanges(
             .Where(_ => !nodes.All(node => node.IsPaused))
             .Select(guest => guest.Format ?? 0)
             .Append(Allowed(order, nodes, isNew: present.SetUpWith >= latest));
-        if (Next(present, nodes, all(), limits, members()) is not { } next)
+        var next = Next(present, nodes, all(), limits, members());
+        // Servers exist since the third format.
+        var isUpgrade = present.Format >= FormatRange.Third && present.SetUpWith < latest && !nodes.All(node => node.IsPaused);
+        if (!isUpgrade || others is not [] || reconfiguration.Earlier is not [] || order.IsHeld || order.DespiteApplication)
+            application.Reset();
+        else if (
+            next?.Format > present.Format
+            && await application.HoldsAsync(nodes.Select(node => node.Node), next.Format, cancellationToken)
+        )
+            next = Next(present, nodes, all(), limits: [present.Format], members());
+        if (next is null)
             return;
         if (next.Format > present.Format && !await hold.TryLeaveAsync(present, order, cancellationToken))
             return;

@@ -59,11 +59,12 @@ internal sealed class FormatHold(Reconfiguration reconfiguration, Func<RetryingR
     {
         var format = RequireServing().Format;
         // Otherwise the order would wait for the next upgrade, and surprise the clients of that time.
-        despiteClients &= format < reconfiguration.Formats.Max;
+        var isUpgrade = format < reconfiguration.Formats.Max;
         while (true)
         {
             var end = await FindEndAsync(format, cancellationToken);
-            if (await TryAppendAsync(end, end.Order with { IsHeld = false, DespiteClients = despiteClients }, cancellationToken))
+            var order = end.Order with { IsHeld = false, DespiteClients = despiteClients && isUpgrade, DespiteApplication = isUpgrade };
+            if (await TryAppendAsync(end, order, cancellationToken))
                 return null;
         }
     }

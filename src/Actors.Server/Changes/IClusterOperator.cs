@@ -209,8 +209,8 @@ public interface IClusterOperator
     Task<string?> HoldFormatAsync(CancellationToken cancellationToken = default) => throw TooOld();
 
     /// <summary>
-    /// Lifts the hold of <see cref="HoldFormatAsync"/>. The next format then begins by itself once all nodes, guests and connected Orleans
-    /// clients read it: <see cref="ClusterStatus.Next"/> names those that it waits for.
+    /// Lifts the hold of <see cref="HoldFormatAsync"/>, and ends the wait for a stopped application. The next format then begins once all
+    /// nodes, guests and connected Orleans clients read it: <see cref="ClusterStatus.Next"/> names those that it waits for.
     /// </summary>
     /// <param name="despiteClients">Whether the format begins although <see cref="ClusterStatus.EarlierClients"/> are connected. These
     /// can then only call grains. It is ignored while the node reads no later format.</param>

@@ -176,7 +176,13 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             RepairAsync = call => services.GetRequiredService<RepairCalls>().AnswerAsync(call),
             FindBehind = services.GetRequiredService<SyncHealth>().FindBehind,
             FindFormatAsync = (silo, token) => FindFormatAsync(services, silo, token),
+            ReadServerRosterAsync = token => ReadServerRosterAsync(services, token),
         };
+
+    private static async Task<Roster?> ReadServerRosterAsync(IServiceProvider services, CancellationToken cancellationToken) =>
+        services.GetService<RosterStore>() is { } roster && services.GetRequiredService<DeclaredSilos>().Own.IsServer()
+            ? await roster.ChangeAsync(Task.FromResult, cancellationToken)
+            : null;
 
     private static async Task<int?> FindFormatAsync(IServiceProvider services, SiloAddress silo, CancellationToken cancellationToken)
     {

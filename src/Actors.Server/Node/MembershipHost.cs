@@ -34,8 +34,9 @@ internal sealed class MembershipHost : ISiloMembership
         Heartbeats = new Heartbeats(time);
         Clients = new ClientWatch(Cluster.Reconfiguration, time);
         Hold = new FormatHold(Cluster.Reconfiguration, () => Paxos.Identity);
+        Application = new ApplicationWait(settings.ReadServerRosterAsync, time);
         LastBackup = new LastBackup(settings, Cluster, Store, Paxos);
-        Reporter = new NodeReporter(settings, Cluster, Store, Voting, Paxos, Barrier, Heartbeats, Clients, LastBackup);
+        Reporter = new NodeReporter(settings, Cluster, Store, Voting, Paxos, Barrier, Heartbeats, Clients, Application, LastBackup);
         Changes = new MemberChanges(options, Cluster, Store, Paxos, Reporter);
 
         var (peers, reconfiguration) = (Cluster.Peers, Cluster.Reconfiguration);
@@ -75,6 +76,8 @@ internal sealed class MembershipHost : ISiloMembership
     public ClientWatch Clients { get; }
 
     public FormatHold Hold { get; }
+
+    public ApplicationWait Application { get; }
 
     public LastBackup LastBackup { get; }
 
@@ -174,6 +177,7 @@ internal sealed class MembershipHost : ISiloMembership
             Cluster.Reconfiguration,
             Paxos.Identity,
             Hold,
+            Application,
             Reporter.DescribeAllAsync,
             FindGuestsAsync,
             () => Cluster.Nodes.Count,

@@ -68,6 +68,9 @@ internal sealed record MembershipSettings(
     /// cannot ask.</summary>
     public Func<SiloAddress, CancellationToken, Task<int?>> FindFormatAsync { get; init; } = (_, _) => Task.FromResult<int?>(0);
 
+    /// <summary>Reads the roster if this node is a server, and otherwise returns null.</summary>
+    public Func<CancellationToken, Task<Roster?>> ReadServerRosterAsync { get; init; } = _ => Task.FromResult<Roster?>(null);
+
     /// <summary>What the silo is, once it has begun to start; null if it has no registers.</summary>
     public Func<Applicant?> Applicant { get; init; } = () => null;
 

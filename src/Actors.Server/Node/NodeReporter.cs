@@ -16,6 +16,7 @@ internal sealed class NodeReporter(
     ShutdownBarrier barrier,
     Heartbeats heartbeats,
     ClientWatch clients,
+    ApplicationWait application,
     LastBackup backup
 )
 {
@@ -56,7 +57,7 @@ internal sealed class NodeReporter(
             cluster.Configuration,
             cluster.Reconfiguration.Formats,
             voting.InheritedIn == cluster.Configuration.Epoch,
-            asker is null ? FindDetails() with { Behind = settings.FindBehind() } : null,
+            asker is null ? FindDetails() with { Behind = settings.FindBehind(), AwaitsApplicationUntil = application.Until } : null,
             paxos.IsPaused,
             settings.Options.NamedZone,
             store.Names,

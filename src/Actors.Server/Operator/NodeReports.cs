@@ -74,6 +74,7 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
         {
             FormatHeld = order.IsHeld,
             DespiteClients = order.DespiteClients,
+            AwaitsApplicationUntil = order.IsHeld || order.DespiteApplication ? null : status.AwaitsApplicationUntil,
             Identity = timeline?.Cluster,
             Timeline = timeline?.Id,
             IsDrill = timeline is { IsDrill: true },

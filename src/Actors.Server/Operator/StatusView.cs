@@ -89,6 +89,9 @@ internal static class StatusView
             Guests = guests,
             EarlierGuests = earlierGuests,
             EarlierClients = ClientReport.NamesOf(shown.Values.Select(node => node.Details?.Clients), earlierGuests.Length > 0),
+            AwaitsApplicationUntil = shown
+                .Values.Where(node => node.Format < node.Formats?.Max)
+                .Min(node => node.Details?.AwaitsApplicationUntil),
             BeganWithThisRelease =
                 earlier is [] && shown.Values.Any(node => node.Configuration?.SetUpWith > FormatRange.LastRelease.Format),
         };

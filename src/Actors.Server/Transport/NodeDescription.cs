@@ -147,6 +147,10 @@ internal sealed record NodeDetails(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool LacksBackup = false
 )
 {
+    /// <summary>When the next format stops waiting for a stopped application; null if it does not wait.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? AwaitsApplicationUntil { get; init; }
+
     /// <summary>Null until the node's host has started, and from 0.6 and earlier releases.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ScrubReport? Scrub { get; init; }

@@ -101,7 +101,12 @@ internal sealed record FrozenPageRequest(
 /// <param name="IsHeld">Whether an operator holds the next format back.</param>
 /// <param name="DespiteClients">Whether an operator lets it begin although clients do not read it.</param>
 /// <param name="LeavesEpoch">The epoch after which a node is about to propose it; null if no node is.</param>
-internal sealed record FormatOrder(bool IsHeld = false, bool DespiteClients = false, long? LeavesEpoch = null);
+internal sealed record FormatOrder(bool IsHeld = false, bool DespiteClients = false, long? LeavesEpoch = null)
+{
+    /// <summary>Whether an operator lets the next format begin although the application is stopped.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DespiteApplication { get; init; }
+}
 
 /// <summary>A node's answer to a silo that is not a node.</summary>
 /// <param name="Handshake">What the silo must know to propose for the registers of the clustering.</param>

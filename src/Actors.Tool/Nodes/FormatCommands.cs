@@ -23,8 +23,9 @@ internal static class FormatCommands
         };
         var begin = new ToolCommand(
             "begin",
-            "Lift the hold. The next format begins once all nodes, guests and connected clients read it, after which rollback is "
-                + "impossible. If all do, waits until the format begins; otherwise names the others.",
+            "Lift the hold, and end the wait for a stopped application. The next format begins once all nodes, guests and connected "
+                + "clients read it, after which rollback is impossible. If all do, waits until the format begins; otherwise "
+                + "names the others.",
             $"{program.Prefix}format begin",
             $"{program.Prefix}format begin --despite-clients"
         )

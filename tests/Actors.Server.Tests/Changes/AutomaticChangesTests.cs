@@ -53,6 +53,7 @@ public sealed class AutomaticChangesTests
             node.Cluster.Reconfiguration,
             node.Paxos.Identity,
             node.Hold,
+            node.Application,
             ask: _ => throw new ClusteringException("No way."),
             guests: _ => throw new NotSupportedException(),
             all: () => 3,
