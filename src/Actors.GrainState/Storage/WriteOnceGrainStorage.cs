@@ -47,36 +47,20 @@ internal sealed class WriteOnceGrainStorage(
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         _classes.GetOrAdd((grainId.Type, stateName), typeof(T));
-        var (log, fence, caller) = (LogOf(stateName, grainId, grainState), fenceOfCaller(), callers?.GrainContext);
-        var (kind, activation) = (_kinds.Of<T>(stateName, grainId, caller), caller?.GrainId == grainId ? caller : null);
-        var settled = OpenWrites.SettledBy(activation, kind);
-        if (fence is not null || settled is not null)
-            log.TrimAtEndOf(caller);
-        if (fence is null && activation is not null)
+        var (log, plan) = (LogOf(stateName, grainId, grainState), PlanRead(stateName, grainId, grainState));
+        if (plan.Fence is not null || plan.Settled is not null)
+            log.TrimAtEndOf(plan.Caller);
+        if (plan is { Fence: null, Activation: { } activation })
             _positions.KeepFor(activation, grainState);
-        // The fence and the move have had their turns.
-        var priority =
-            fence is not null || IsMoving ? CallPriority.Started
-            : kind is StateKind.Transactional ? CallPriority.Participant
-            : CallPriority.Normal;
-        await AdmitAsync(grainId, log, 0, priority, ReadAsync).ConfigureAwait(false);
+        await AdmitAsync(grainId, log, 0, plan.Priority, ReadAsync).ConfigureAwait(false);
 
         async Task ReadAsync()
         {
+            var id = new GrainStateId(grainId, stateName, name);
             var latest = await log.FindAsync(StateETag.VersionOf(grainState.ETag) ?? 0).ConfigureAwait(false);
-            // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
-            if (StateRecord.IsState(latest.Record))
-                await log.NameAsync(latest.Life).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            // An activation whose fence was taken over must not take the state back when it reads it again.
-            if (fence is not null && !_positions.TryGetValue(grainState, out _))
-                latest = await log.TakeAsync(latest).ConfigureAwait(false);
-            if (activation is null && kind is not StateKind.Plain && !MayBeLoading(grainId, log))
-                kind = StateKind.Plain;
-            // Another grain only looks.
-            if (caller == activation || caller!.GrainId.IsClient())
-                latest = await _open.SettleAsync(log, latest, kind, settled).ConfigureAwait(false);
-            (latest, var state) = await LoadAsync(new(grainId, stateName, name), log, latest).ConfigureAwait(false);
-            if (fence is not null)
+            latest = await PrepareLogAsync(grainId, log, latest, plan).ConfigureAwait(false);
+            (latest, var state) = await LoadAsync(id, log, latest).ConfigureAwait(false);
+            if (plan.Fence is { } fence)
                 await fence.RequireCurrentAsync().ConfigureAwait(false);
             // Later writes build on what was read now.
             var position = log.PositionAt(latest, latest.ETag);
@@ -85,11 +69,7 @@ internal sealed class WriteOnceGrainStorage(
                 logs.Admission.LaneOf(grainId.Type).Flow.OnSize(bytes.Length);
                 if (latest.Won is not null)
                     await log.RenewAsync(position, latest, bytes).ConfigureAwait(false);
-                (grainState.State, grainState.ETag, grainState.RecordExists) = (
-                    Decode<T>(new(grainId, stateName, name), log, latest, bytes),
-                    position.ETag,
-                    true
-                );
+                (grainState.State, grainState.ETag, grainState.RecordExists) = (Decode<T>(id, log, latest, bytes), position.ETag, true);
             }
             else
                 Forget(grainState);
@@ -215,6 +195,28 @@ internal sealed class WriteOnceGrainStorage(
 
     /// <summary>Whether both are the same when they are serialized.</summary>
     public bool AreEqual<T>(T one, T other) => codec.AreEqual(one, other);
+
+    private ReadPlan PlanRead<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
+    {
+        var (fence, caller) = (fenceOfCaller(), callers?.GrainContext);
+        var kind = _kinds.Of<T>(stateName, grainId, caller);
+        return new(caller, caller?.GrainId == grainId ? caller : null, fence, kind, IsMoving, IsFirst: !Knows(grainState));
+    }
+
+    /// <summary>Makes the writes that must precede the loading of a state, and returns the version that is the latest then.</summary>
+    private async ValueTask<StateVersion> PrepareLogAsync(GrainId grainId, StateLog log, StateVersion latest, ReadPlan plan)
+    {
+        // Release 0.4 did not store long names. A read does not fail for that: the next one tries again.
+        if (StateRecord.IsState(latest.Record))
+            await log.NameAsync(latest.Life).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (plan.TakesOver)
+            latest = await log.TakeAsync(latest).ConfigureAwait(false);
+        if (!plan.SettlesOpenWrites)
+            return latest;
+        // Not a part of the plan: the activation may have settled the log while this read was queued.
+        var isObserver = plan is { Activation: null, Kind: not StateKind.Plain } && !MayBeLoading(grainId, log);
+        return await _open.SettleAsync(log, latest, isObserver ? StateKind.Plain : plan.Kind, plan.Settled).ConfigureAwait(false);
+    }
 
     private Task AdmitAsync(GrainId grainId, StateLog log, int bytes, CallPriority priority, Func<Task> call) =>
         logs.Admission.RunAsync(grainId, bytes, priority, deadline => log.Limit.RunAsync(call, deadline));
