@@ -59,6 +59,10 @@ public sealed record NodeStatus
     /// not answer or runs 0.6 or earlier.</summary>
     public DateTimeOffset? VerifiedAt { get; init; }
 
+    /// <summary>The background jobs that have run for a second or more, or wait for a retry. Null if there are none, and if the node did
+    /// not answer or runs 0.7 or earlier.</summary>
+    public IReadOnlyList<BackgroundJobStatus>? BackgroundJobs { get; init; }
+
     /// <summary>How much more its disk can take; null if that is not known.</summary>
     public long? FreeBytes { get; init; }
 

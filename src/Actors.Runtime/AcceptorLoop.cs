@@ -39,7 +39,8 @@ internal sealed class AcceptorLoop : IDisposable
     private readonly Thread _thread;
     private readonly StoreReaders _readers;
     private long _coldBytes,
-        _busySince;
+        _busySince,
+        _busyTicks;
     private string? _refusesBecause;
     private (StoreMark Before, TaskCompletionSource Signal)? _nextWrite;
 
@@ -72,6 +73,10 @@ internal sealed class AcceptorLoop : IDisposable
 
     /// <summary>How long the present write has taken so far, with its reads; zero between writes.</summary>
     public TimeSpan BusyFor => Volatile.Read(ref _busySince) is not 0 and var since ? Stopwatch.GetElapsedTime(since) : TimeSpan.Zero;
+
+    /// <summary>The total time spent on requests for which a caller waits. A batch counts as at least a millisecond, because cached reads
+    /// load the node's other threads more than this one.</summary>
+    public TimeSpan BusyTime => new(Volatile.Read(ref _busyTicks));
 
     /// <summary>How far the store has come. Only once it is stopped: it is read by the one thread otherwise.</summary>
     public StoreMark Mark => _engine.Mark;
@@ -165,10 +170,13 @@ internal sealed class AcceptorLoop : IDisposable
             if (waiting.Count > 0)
                 Process(waiting, messages, seen);
             Volatile.Write(ref _busySince, 0);
+            var took = Stopwatch.GetElapsedTime(started);
+            if (messages.Exists(static each => each.Message is not Learn))
+                Volatile.Write(ref _busyTicks, _busyTicks + Math.Max(took.Ticks, TimeSpan.TicksPerMillisecond));
             waiting.Clear();
             messages.Clear();
             lock (_lock)
-                _arrived.OnWritten(Stopwatch.GetElapsedTime(started));
+                _arrived.OnWritten(took);
         }
     }
 

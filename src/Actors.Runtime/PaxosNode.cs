@@ -150,6 +150,9 @@ internal sealed partial class PaxosNode : IDisposable
     /// <summary>What it has counted of itself; null unless <see cref="PaxosNodeSettings.Measured"/>.</summary>
     public NodeMetrics? Metrics { get; }
 
+    /// <inheritdoc cref="AcceptorLoop.BusyTime"/>
+    public TimeSpan BusyTime => _acceptors.BusyTime;
+
     /// <summary>Whether another node is skipped at present because it does not answer.</summary>
     public bool Suspects(string node) => _proposers.Suspects(node);
 

@@ -4,6 +4,7 @@ using System.Text;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Backups;
 using Actors.Protocol.Register;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Storage.RocksDb;
 
@@ -60,8 +61,11 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     /// <summary>Completes when all slots forgotten so far are deleted and their space is freed.</summary>
     internal Task Sweeping => _sweep!.Running;
 
-    /// <summary>Null before the format of rows, and while the store is closed. Each opening has its own.</summary>
-    internal RowConversion? Conversion => Volatile.Read(ref _conversion);
+    /// <summary>Whether all states have rows; null before the format of rows, and while the store is closed.</summary>
+    internal bool? IsConverted => Volatile.Read(ref _conversion)?.IsOver;
+
+    /// <summary>Paces the work that the store begins by itself. A node replaces this budget with its own.</summary>
+    internal WorkBudget Budget { get; set; } = new(TimeProvider.System);
 
     /// <summary>Scrubs the store. Each opening has its own.</summary>
     internal StoreVerification Verification => _verification;
@@ -213,9 +217,14 @@ public sealed class RocksDbRegisterStore : IRegisterStore
             {
                 database.WriteMeta(_meta with { HasRows = true });
                 (_meta, database.HasRows) = (_meta with { HasRows = true }, true);
-                return _conversion = new RowConversion(database, _sweep!);
+                var conversion = new RowConversion(database, _sweep!);
+                conversion.FinishIfEmpty();
+                return _conversion = conversion;
             });
     }
+
+    /// <inheritdoc cref="RowConversion.Step"/>
+    internal int ConvertPiece() => Read(this, static (_, store) => store._conversion!.Step());
 
     /// <param name="registers">What to write.</param>
     /// <param name="durable">Whether to sync it.</param>
@@ -310,17 +319,18 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     {
         (_database, _meta) = (database, meta);
         Sequence = database.ReadSequence();
-        _sweep = new SlotSweep(database);
+        _sweep = new SlotSweep(database, () => Budget);
         try
         {
             _conversion = meta.HasRows ? new RowConversion(database, _sweep) : null;
             _compaction = new StoreCompaction(_directory, database, _sweep);
-            _verification = new StoreVerification(_directory, database, scrubsNow: _options.VerifyOnOpen);
+            _verification = new StoreVerification(_directory, database);
+            if (_options.VerifyOnOpen)
+                _ = _verification.ScrubOnOpenAsync(Budget);
         }
         catch
         {
-            // These may run already, and the caller frees the database.
-            _conversion?.Dispose();
+            // The sweep may run already, and the caller frees the database.
             _sweep.Dispose();
             throw;
         }
@@ -330,7 +340,6 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     {
         _compaction.Dispose();
         _verification.Dispose();
-        _conversion?.Dispose();
         _sweep?.Dispose();
         _database?.Dispose();
         (_conversion, _sweep, _database) = (null, null, null);

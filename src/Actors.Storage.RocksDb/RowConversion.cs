@@ -4,20 +4,17 @@ using Actors.Protocol.Register;
 namespace Actors.Storage.RocksDb;
 
 /// <summary>
-/// Gives each state of an earlier release its <see cref="StateRow"/>, in the background, unless a write has done so. A state converts in
+/// Gives each state of an earlier release its <see cref="StateRow"/>, piece by piece, unless a write has done so. A state converts in
 /// one batch, so a crash leaves it whole in one of the two forms. The next opening begins again, and passes the converted states: a stored
 /// position would name a grain.
 /// </summary>
-internal sealed class RowConversion : IDisposable
+internal sealed class RowConversion
 {
     /// <summary>So many states hold the acceptors for about a millisecond.</summary>
     private const int PieceMax = 64;
 
-    /// <summary>How many records to read before a stop is noticed.</summary>
+    /// <summary>How many records to read for one piece.</summary>
     private const int ScannedMax = 4096;
-
-    /// <summary>The pause between two pieces, to leave the store to votes.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(2);
 
     /// <summary>The floors too: a node of a large cluster may have nothing else of a state.</summary>
     private static readonly string[] Prefixes =
@@ -27,10 +24,11 @@ internal sealed class RowConversion : IDisposable
         select space + kind,
     ];
 
-    private readonly CancellationTokenSource _stopping = new();
     private readonly RegisterBatch.Buffers _buffers = new();
     private readonly RegisterDatabase _database;
     private readonly SlotSweep _sweep;
+    private int _prefix;
+    private byte[]? _next;
 
     /// <param name="database">An open database with <see cref="RegisterDatabase.HasRows"/>.</param>
     /// <param name="sweep">Its sweep.</param>
@@ -38,67 +36,48 @@ internal sealed class RowConversion : IDisposable
     {
         (_database, _sweep) = (database, sweep);
         database.HasAllRows = TimeMark.Converted.Read(database) is not null;
-        Running = database.HasAllRows ? Task.CompletedTask : Task.Factory.StartNew(Run, TaskCreationOptions.LongRunning);
     }
-
-    /// <summary>Completes when all states have rows, or when the store has closed.</summary>
-    public Task Running { get; }
 
     /// <summary>Whether all states have rows.</summary>
     public bool IsOver => _database.HasAllRows;
 
-    /// <summary>How many states this pass has converted.</summary>
-    public long Converted { get; private set; }
-
-    /// <summary>Why the last piece has failed; null after a success.</summary>
-    public Exception? Failure { get; private set; }
-
-    /// <summary>Stops between two pieces. The database is not used afterwards.</summary>
-    public void Dispose()
+    /// <summary>Converts the next piece, or repeats one that has failed.</summary>
+    /// <returns>How many states the piece had.</returns>
+    public int Step()
     {
-        _stopping.Cancel();
-        Running.Wait();
-    }
-
-    private void Run()
-    {
-        while (!_stopping.IsCancellationRequested && _database.Failure is null && !_database.HasAllRows)
-            try
-            {
-                if (Array.TrueForAll(Prefixes, Convert))
-                {
-                    // The write-ahead log keeps the order of writes, so this mark never outlives a conversion.
-                    TimeMark.Converted.Write(_database, TimeProvider.System.GetUtcNow());
-                    _database.HasAllRows = true;
-                }
-            }
-            catch (Exception exception)
-            {
-                Failure = exception;
-                _stopping.Token.WaitHandle.WaitOne(TimeSpan.FromSeconds(1));
-            }
-    }
-
-    /// <returns>False if it was stopped.</returns>
-    private bool Convert(string prefix)
-    {
-        byte[] first = Encoding.UTF8.GetBytes(prefix),
-            end = [.. first, byte.MaxValue];
-        for (var next = first; next is not null; )
+        if (_prefix == Prefixes.Length)
         {
-            (var logs, next) = FindPiece(next, end);
-            if (logs.Count > 0)
-                Write(logs);
-            if (_stopping.Token.WaitHandle.WaitOne(logs.Count > 0 ? Pause : TimeSpan.Zero))
-                return false;
+            Finish();
+            return 0;
         }
-        return true;
+        var (logs, next) = FindPiece(Prefixes[_prefix], _next);
+        if (logs.Count > 0)
+            Write(logs);
+        (_prefix, _next) = (next is null ? _prefix + 1 : _prefix, next);
+        return logs.Count;
+    }
+
+    /// <summary>A new store must not wait for its node's jobs: they start after its inheritance or restore, whose writes would each search
+    /// for older records.</summary>
+    public void FinishIfEmpty()
+    {
+        if (Array.TrueForAll(Prefixes, prefix => FindPiece(prefix, from: null) is ({ Count: 0 }, null)))
+            Finish();
+    }
+
+    private void Finish()
+    {
+        // The write-ahead log keeps the order of writes, so this mark never outlives a conversion.
+        TimeMark.Converted.Write(_database, TimeProvider.System.GetUtcNow());
+        _database.HasAllRows = true;
     }
 
     /// <summary>The next states without a row, and the key at which to continue; null at the end. This also loads their records into the
     /// cache, so the acceptors do not wait for the disk while the piece is written.</summary>
-    private (HashSet<string> Logs, byte[]? Next) FindPiece(byte[] from, byte[] end)
+    private (HashSet<string> Logs, byte[]? Next) FindPiece(string prefix, byte[]? from)
     {
+        byte[] end = [.. Encoding.UTF8.GetBytes(prefix), byte.MaxValue];
+        from ??= end[..^1];
         var (logs, scanned) = (new HashSet<string>(), 0);
         using var records = _database.Files.Iterate(_database.Files.Registers, first: from, end: end);
         for (records.Seek(from); records.IsValid && logs.Count < PieceMax && scanned++ < ScannedMax; records.Next())
@@ -129,6 +108,5 @@ internal sealed class RowConversion : IDisposable
                 batch.Convert(log);
             batch.Write(durable: false);
         }
-        (Converted, Failure) = (Converted + logs.Count, null);
     }
 }

@@ -1,5 +1,6 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Storage.RocksDb;
 
@@ -22,11 +23,9 @@ internal sealed class SlotSweep : IDisposable
     /// <summary>How many deletions are worth a compaction. RocksDB's own compaction frees the space of fewer.</summary>
     private const long CompactedMin = 1000;
 
-    /// <summary>The pause between two pieces, to leave the disk to votes.</summary>
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
-
     private readonly Lock _lock = new();
     private readonly RegisterDatabase _database;
+    private readonly Func<WorkBudget> _budget;
     private readonly Dictionary<string, (SlotKey First, SlotKey Below)> _ranges = [];
     private readonly CancellationTokenSource _stopping = new();
     private bool _isRunning;
@@ -36,9 +35,9 @@ internal sealed class SlotSweep : IDisposable
 
     /// <param name="database">The open database. Deletions that an earlier opening has left are done now.</param>
     /// <exception cref="StoreException">The marks cannot be read.</exception>
-    public SlotSweep(RegisterDatabase database)
+    public SlotSweep(RegisterDatabase database, Func<WorkBudget> budget)
     {
-        _database = database;
+        (_database, _budget) = (database, budget);
         foreach (var (first, below) in database.ReadUnswept())
             Begin(first, below);
     }
@@ -151,9 +150,12 @@ internal sealed class SlotSweep : IDisposable
     private async Task SweepAsync(SlotKey first, SlotKey below)
     {
         var deleted = 0L;
+        // An erasure waits for these deletions.
+        using var job = _budget().Begin("deletion of trimmed slots", JobPriority.Urgent);
+        job.Progress = () => FormattableString.Invariant($"{deleted:N0} slots deleted");
         for (byte[]? next = RegisterDatabase.Utf8(first); next is { } from; )
         {
-            await Task.Delay(Pause, _stopping.Token).ConfigureAwait(false);
+            await job.RestAsync(0, _stopping.Token).ConfigureAwait(false);
             lock (_lock)
             {
                 (next, var count) = _swept is null ? (null, 0) : _database.DeleteSlots(from, below, PieceMax);

@@ -1,6 +1,6 @@
-using System.Diagnostics;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Storage.RocksDb;
 
@@ -17,12 +17,7 @@ internal sealed class StoreVerification : IDisposable
 {
     public const int PageBytes = 64 * 1024;
 
-    /// <summary>How long to pause after a step, in times of what the step took. It leaves the disk and the processor to votes.</summary>
-    private const int PauseFactor = 9;
-
-    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(1),
-        PauseMax = TimeSpan.FromSeconds(1),
-        WatchInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly StoreDirectory _directory;
     private readonly RegisterDatabase _database;
@@ -31,13 +26,11 @@ internal sealed class StoreVerification : IDisposable
     private readonly Timer _watch;
     private DateTimeOffset? _verifiedAt;
 
-    public StoreVerification(StoreDirectory directory, RegisterDatabase database, bool scrubsNow)
+    public StoreVerification(StoreDirectory directory, RegisterDatabase database)
     {
         (_directory, _database, _verifiedAt) = (directory, database, TimeMark.Verified.Read(database));
         _watch = new(_ => WatchCompactions(), null, WatchInterval, WatchInterval);
         AppDomain.CurrentDomain.ProcessExit += OnExit;
-        if (scrubsNow)
-            _ = ScrubAsync(now: null, static (_, _) => Task.CompletedTask);
     }
 
     /// <summary>Completes when the scrubs so far have ended, with any result.</summary>
@@ -67,6 +60,13 @@ internal sealed class StoreVerification : IDisposable
         }
 
         static async Task EndOfAsync(Task scrub) => await scrub.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>The scrub of <see cref="RocksDbStoreOptions.VerifyOnOpen"/>. Damage closes the store, which reports it.</summary>
+    public async Task ScrubOnOpenAsync(WorkBudget budget)
+    {
+        using var job = budget.Begin("scrubbing", JobPriority.Low);
+        await ScrubAsync(now: null, (_, closing) => job.RestAsync(0, closing)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Stops between two steps. The database is not used afterwards.</summary>
@@ -106,7 +106,7 @@ internal sealed class StoreVerification : IDisposable
             await AwaitAsync(permit, closesStore: false).ConfigureAwait(false);
             await VerifyFilesAsync(permit).ConfigureAwait(false);
             RegisterKey? after = null;
-            await PaceAsync(() => !TryVerify(ref after) || after is not null, permit).ConfigureAwait(false);
+            await RunStepsAsync(() => !TryVerify(ref after) || after is not null, permit).ConfigureAwait(false);
             if (now is null)
                 return;
             TimeMark.Verified.Write(_database, now);
@@ -160,7 +160,7 @@ internal sealed class StoreVerification : IDisposable
         try
         {
             using var steps = find().VerifyInSteps().GetEnumerator();
-            await PaceAsync(steps.MoveNext, permit).ConfigureAwait(false);
+            await RunStepsAsync(steps.MoveNext, permit).ConfigureAwait(false);
         }
         catch (IOException damage) when (StoreAdvice.IsLoss(damage))
         {
@@ -170,14 +170,10 @@ internal sealed class StoreVerification : IDisposable
         }
     }
 
-    private async Task PaceAsync(Func<bool> step, ScrubPermit permit)
+    private async Task RunStepsAsync(Func<bool> step, ScrubPermit permit)
     {
-        for (var began = Stopwatch.GetTimestamp(); step(); began = Stopwatch.GetTimestamp())
-        {
-            var pause = PauseMin + (PauseFactor * Stopwatch.GetElapsedTime(began));
-            await Task.Delay(pause < PauseMax ? pause : PauseMax, _stopping.Token).ConfigureAwait(false);
+        while (step())
             await AwaitAsync(permit, closesStore: false).ConfigureAwait(false);
-        }
     }
 
     private async Task AwaitAsync(ScrubPermit permit, bool closesStore)

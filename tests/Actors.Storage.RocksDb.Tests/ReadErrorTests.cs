@@ -1,4 +1,3 @@
-using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using static Actors.Storage.RocksDb.Tests.Sample;
 
@@ -15,8 +14,7 @@ public sealed class ReadErrorTests
         using var directory = new TempStore();
         using (var store = directory.Open(options: FileDamage.Options))
         {
-            ((IRegisterStore)store).UseRows();
-            await store.Conversion!.Running;
+            store.ConvertAll();
             for (var state = 0; state < States; state++)
                 store.Write(Slot(state, 1).Key, Accepted(state, new string('v', 900)));
         }

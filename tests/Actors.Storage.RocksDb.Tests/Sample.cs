@@ -1,4 +1,5 @@
 using System.Text;
+using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 
 namespace Actors.Storage.RocksDb.Tests;
@@ -26,4 +27,14 @@ internal static class Sample
 
     internal static void Write(this RocksDbRegisterStore store, RegisterKey key, AcceptorState state) =>
         store.Write([KeyValuePair.Create(key, state)], durable: true);
+
+    /// <summary>Begins the format of rows, and converts all states, as a node does. Returns their number.</summary>
+    public static int ConvertAll(this RocksDbRegisterStore store)
+    {
+        ((IRegisterStore)store).UseRows();
+        var states = 0;
+        while (store.IsConverted == false)
+            states += store.ConvertPiece();
+        return states;
+    }
 }

@@ -41,6 +41,8 @@ public sealed class StateRowTests : IDisposable
                 Store.UseRows();
             if (random.Next(100) == 0)
                 _store.Reopen();
+            if (step % 4 == 0 && _store.IsConverted == false)
+                _store.ConvertPiece();
             var change = DrawChange(random, next, plain);
             change(plain);
             change(_store);
@@ -49,14 +51,20 @@ public sealed class StateRowTests : IDisposable
         }
     }
 
+    [Theory, InlineData(0), InlineData(1)]
+    public void Only_a_store_without_states_needs_no_conversion(int states)
+    {
+        FillAsRelease06(states);
+        Store.UseRows();
+        Assert.Equal(states == 0, _store.IsConverted);
+    }
+
     [Fact]
-    public async Task A_crash_at_any_point_of_the_conversion_leaves_each_state_whole()
+    public void A_crash_at_any_point_of_the_conversion_leaves_each_state_whole()
     {
         var states = FillAsRelease06(300);
         _store.Reopen();
-        Store.UseRows();
-        await _store.Conversion!.Running;
-        Assert.Equal((300, true), (_store.Conversion!.Converted, _store.Conversion.IsOver));
+        Assert.Equal(300, _store.ConvertAll());
         var length = new FileInfo(_directory.Log).Length;
         for (var part = 0; part <= 12; part++)
         {
@@ -65,8 +73,7 @@ public sealed class StateRowTests : IDisposable
                 log.SetLength(length * part / 12);
             using var store = crashed.Open();
             AssertWhole(store);
-            ((IRegisterStore)store).UseRows();
-            await store.Conversion!.Running;
+            store.ConvertAll();
             AssertWhole(store);
         }
 
@@ -78,24 +85,25 @@ public sealed class StateRowTests : IDisposable
     }
 
     [Fact]
-    public void Reads_beside_the_conversion_miss_no_slot()
+    public async Task Reads_beside_the_conversion_miss_no_slot()
     {
         var versions = FillAsRelease06(3000).FindAll(state => !SlotKey.IsFloor(state.Key));
         Store.UseRows();
+        var converting = Task.Run(_store.ConvertAll, TestContext.Current.CancellationToken);
         do foreach (var (key, state) in versions)
         {
             Assert.True(SlotKey.TryParse(key, out var slot));
             Assert.Equal((state, new LastSlot(slot.Slot, state)), (Store.Read(key), Store.FindLastSlot(new(slot.Log, 0))));
         }
-        while (!_store.Conversion!.Running.IsCompleted);
+        while (!converting.IsCompleted);
+        await converting;
     }
 
     [Fact]
     public async Task A_state_takes_one_block_and_a_missing_state_none()
     {
         FillAsRelease06(2000);
-        Store.UseRows();
-        await _store.Conversion!.Running;
+        _store.ConvertAll();
         await _store.Compaction.RunAsync(DateTimeOffset.UnixEpoch);
         _store.Reopen();
         var (stored, missing) = (new SlotKey($"{Cart}1001", 0), new SlotKey($"{Cart}1001x", 0));

@@ -227,7 +227,7 @@ public sealed class StoreTrimTests : IDisposable
         var (first, below) = (new SlotKey("orders", 0), new SlotKey("orders", 100));
         Assert.Equal((null, 100), database.DeleteSlots(RegisterDatabase.Utf8(first), below, most: 1000));
         var before = BytesInTables();
-        new SlotSweep(database).Dispose();
+        new SlotSweep(database, () => new(TimeProvider.System)).Dispose();
         database.Compact(first, below);
         Assert.True(BytesInTables() >= before);
     }

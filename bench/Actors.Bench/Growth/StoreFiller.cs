@@ -57,7 +57,7 @@ internal class StoreFiller(int count)
         foreach (var (node, store) in ActorsSystem.Stores(directory).Take(stores))
         {
             if (hasRows)
-                await UseRowsAsync(store, node);
+                UseRows(store, node);
             // A store takes the files that it is given away.
             var how = SharesFiles || node == ActorsHosts.NameOf(0) ? "--link" : "--reflink=never";
             await Tool.RunAsync("cp", ["--recursive", how, files, links], "cp", "apt-get install coreutils", cancellationToken);
@@ -105,11 +105,12 @@ internal class StoreFiller(int count)
     }
 
     /// <summary>A node may have stopped before its cluster began the latest format.</summary>
-    private static async Task UseRowsAsync(string directory, string node)
+    private static void UseRows(string directory, string node)
     {
         using var store = RocksDbRegisterStore.Open(directory, node);
         ((IRegisterStore)store).UseRows();
-        await store.Conversion!.Running;
+        while (store.IsConverted == false)
+            store.ConvertPiece();
     }
 
     /// <summary>Files as a store writes them.</summary>

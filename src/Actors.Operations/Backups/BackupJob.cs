@@ -2,6 +2,7 @@ using Actors.GrainState.Purges;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Register;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Operations;
 
@@ -16,9 +17,6 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
 
     private static readonly TimeSpan RetryFor = TimeSpan.FromSeconds(30),
         Pause = TimeSpan.FromSeconds(1);
-
-    /// <summary>How many times as long as it reads a gentle backup rests. A busy cluster answers slowly, so it is asked less.</summary>
-    private const int RestMin = 3;
 
     /// <summary>How much to read in a second at most; null for no limit.</summary>
     public long? BytesPerSecond { get; init; } = GentleRate;
@@ -132,19 +130,19 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     /// <summary>Copies the remaining pages from the node.</summary>
     public async Task<Written> CopyAsync(Written written, CancellationToken cancellationToken)
     {
+        // This process cannot see the nodes' callers. A busy cluster answers slowly, so it is asked less.
+        using var job = new WorkBudget(time).Begin("backup", BytesPerSecond <= GentleRate ? JobPriority.Copy : JobPriority.Unthrottled);
+        job.RateLimit = BytesPerSecond;
         Task<byte[]>? ahead = null;
         while (!written.IsWhole)
         {
-            var began = time.GetTimestamp();
-            var part = await (ahead ?? ReadAsync(written, cancellationToken));
+            var part = await (ahead ?? ReadAsync(written, job, cancellationToken));
             var page = PageCodec.Decode(part);
             written = written.And(page);
-            ahead = written.IsWhole || BytesPerSecond <= GentleRate ? null : ReadAsync(written, cancellationToken);
+            ahead = written.IsWhole || BytesPerSecond <= GentleRate ? null : ReadAsync(written, job, cancellationToken);
             await written.File.WriteAsync(part, cancellationToken);
             Tell(written, page.Total);
-            var (took, due) = (time.GetElapsedTime(began), TimeSpan.FromSeconds((double)part.Length / BytesPerSecond ?? 0));
-            var rest = BytesPerSecond <= GentleRate ? RestMin * took : TimeSpan.Zero;
-            await Task.Delay(due - took > rest ? due - took : rest, time, cancellationToken);
+            await job.RestAsync(part.Length, cancellationToken);
         }
         return written;
     }
@@ -169,21 +167,20 @@ internal sealed class BackupJob(IBackupNode node, IProgress<BackupProgress>? pro
     }
 
     /// <summary>Reads the next page, and asks again while nodes are gone for a moment.</summary>
-    private async Task<byte[]> ReadAsync(Written written, CancellationToken cancellationToken)
+    private async Task<byte[]> ReadAsync(Written written, BackgroundJob job, CancellationToken cancellationToken)
     {
-        for (var began = time.GetTimestamp(); ; await Task.Delay(Pause, time, cancellationToken))
+        byte[]? part = null;
+        await job.RetryAsync(AskAsync, ShouldRetry, Pause, cancellationToken);
+        return part ?? throw new BackupException("The cluster does not keep this backup any more. Start a new backup.");
+
+        async Task AskAsync() => part = await node.ReadBackupAsync(written.File.Header.Id, written.After, cancellationToken);
+
+        bool ShouldRetry(Exception exception, TimeSpan waited)
         {
-            byte[]? part;
-            try
-            {
-                part = await node.ReadBackupAsync(written.File.Header.Id, written.After, cancellationToken);
-            }
-            catch (Exception exception) when (exception is BackupException or UnreachableException && time.GetElapsedTime(began) < RetryFor)
-            {
+            var retries = exception is BackupException or UnreachableException && waited < RetryFor;
+            if (retries)
                 Tell(written, null, exception.Message);
-                continue;
-            }
-            return part ?? throw new BackupException("The cluster does not keep this backup any more. Start a new backup.");
+            return retries;
         }
     }
 

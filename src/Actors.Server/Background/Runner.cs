@@ -6,7 +6,8 @@ namespace Actors.Server.Background;
 /// <summary>Takes the turns of routines, paces and retries their passes, and reports what fails.</summary>
 /// <param name="time">The clock.</param>
 /// <param name="stopping">Ends all its routines.</param>
-internal sealed class Runner(TimeProvider time, CancellationToken stopping)
+/// <param name="onBegin">Gets each routine before its first pass.</param>
+internal sealed class Runner(TimeProvider time, CancellationToken stopping, Action<Routine>? onBegin = null)
 {
     /// <summary>A shorter delay is none.</summary>
     private static readonly TimeSpan DelayMin = TimeSpan.FromMilliseconds(1);
@@ -40,6 +41,7 @@ internal sealed class Runner(TimeProvider time, CancellationToken stopping)
 
     private async Task PaceAsync(Routine routine)
     {
+        onBegin?.Invoke(routine);
         var (pause, ended) = (routine.First, time.GetTimestamp());
         while (await TryAsync(routine, time.GetElapsedTime(ended), pause) is var result and not Finished)
         {

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
@@ -5,6 +6,7 @@ using Actors.Runtime;
 using Actors.Server.Background;
 using Actors.Server.Clustering;
 using Actors.Server.Membership;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Server.Changes;
 
@@ -29,12 +31,9 @@ internal sealed class Cleaner(
     Func<RetryingRegisters> registers,
     IStoreFiles files,
     CleanupHealth health,
-    TimeProvider time
+    Scheduler scheduler
 )
 {
-    /// <summary>The rest after a step is so many times as long as the step, so that callers do not notice.</summary>
-    private const int RestFactor = 3;
-
     /// <summary>A failed write makes the store reload, and votes wait for that. So retries are rare.</summary>
     private static readonly TimeSpan RetryPause = TimeSpan.FromSeconds(10);
 
@@ -49,7 +48,7 @@ internal sealed class Cleaner(
             {
                 Retry = failures => failures > 0 ? RetryPause : TimeSpan.Zero,
             };
-            var cleaning = new Runner(time, epoch.Token).RunAsync(routine);
+            var cleaning = scheduler.Until(epoch.Token).RunAsync(routine);
             await moved.WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await epoch.CancelAsync();
             await cleaning;
@@ -115,17 +114,16 @@ internal sealed class Cleaner(
 
     private async Task<CleanupRecord> DeleteAsync(PaxosNode store, CleanupPass pass, CancellationToken cancellationToken)
     {
+        using var job = scheduler.Begin(CleanupHealth.Subject, JobPriority.Low);
         health.OnBegin();
         while (true)
         {
-            var began = time.GetTimestamp();
             var record = await store.CleanAsync(pass);
             if (record.IsWhole)
                 return record;
             health.OnStep(record.Deleted);
-            // Rounded up, because a delay below a millisecond is none.
-            var rest = Math.Ceiling(RestFactor * time.GetElapsedTime(began).TotalMilliseconds);
-            await Task.Delay(TimeSpan.FromMilliseconds(rest), time, cancellationToken);
+            job.Progress = () => $"{Amounts.Of(record.Deleted, "register")} deleted";
+            await job.RestAsync(0, cancellationToken);
         }
     }
 }

@@ -6,8 +6,10 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Accepting;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
+using Actors.Server.Background;
 using Actors.Server.Calls;
 using Actors.Server.Transport;
+using Actors.Storage.RocksDb.Pacing;
 using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Changes;
@@ -28,11 +30,10 @@ internal sealed partial class InheritanceLoop(
     PeerClient peers,
     Action<InheritanceProgress> onProgress,
     ILogger logger,
+    Scheduler scheduler,
     TimeProvider time
 )
 {
-    private const int RestFactor = 3;
-
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
     private readonly LogThrottle _waits = new(time);
@@ -59,18 +60,15 @@ internal sealed partial class InheritanceLoop(
     /// <param name="cancellationToken">Ends it earlier; it goes on from there when it is begun again.</param>
     public async Task RunAsync(string name, PaxosNode store, CancellationToken cancellationToken)
     {
-        while (true)
+        using var job = scheduler.Begin($"inheritance of store '{name}'", JobPriority.Copy);
+        job.Progress = () => Progress.ToString();
+        await job.RetryAsync(() => InheritAsync(name, store, job, cancellationToken), ShouldRetry, Pause, cancellationToken);
+
+        bool ShouldRetry(Exception exception, TimeSpan _)
         {
-            try
-            {
-                await InheritAsync(name, store, cancellationToken);
-                return;
-            }
-            catch (StoreException exception)
-            {
+            if (exception is StoreException)
                 Say(name, exception.Message);
-            }
-            await Task.Delay(Pause, time, cancellationToken);
+            return exception is StoreException;
         }
     }
 
@@ -80,10 +78,10 @@ internal sealed partial class InheritanceLoop(
     public Task StallAsync(string name, string problem, CancellationToken cancellationToken)
     {
         Say(name, problem);
-        return Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        return new TaskCompletionSource().Task.WaitAsync(cancellationToken);
     }
 
-    private async Task InheritAsync(string name, PaxosNode store, CancellationToken cancellationToken)
+    private async Task InheritAsync(string name, PaxosNode store, BackgroundJob job, CancellationToken cancellationToken)
     {
         // After a failure the store is read back first: it may not hold what was last written.
         await store.HearAsync([]);
@@ -120,7 +118,7 @@ internal sealed partial class InheritanceLoop(
                 if (sweep.Take(pages) is not { } step)
                 {
                     Say(name, replies.Problems());
-                    await Task.Delay(Pause, time, cancellationToken);
+                    await job.WaitAsync(Pause, cancellationToken);
                     continue;
                 }
                 _waitsFor = null;
@@ -128,7 +126,7 @@ internal sealed partial class InheritanceLoop(
                 Interlocked.Add(ref _registers, step.Registers.Count);
                 Interlocked.Add(ref _bytes, step.Bytes);
                 onProgress(Progress);
-                storing = StoreAsync(store, step, succession.IsNew(node), cancellationToken);
+                storing = StoreAsync(store, step, job, cancellationToken);
             }
             await storing;
         }
@@ -139,13 +137,11 @@ internal sealed partial class InheritanceLoop(
         }
     }
 
-    /// <summary>A node that votes meanwhile rests after each part, so that callers do not notice.</summary>
-    private async Task StoreAsync(PaxosNode store, InheritanceStep step, bool isNew, CancellationToken cancellationToken)
+    private static async Task StoreAsync(PaxosNode store, InheritanceStep step, BackgroundJob job, CancellationToken cancellationToken)
     {
-        var began = time.GetTimestamp();
+        job.BeginStep();
         await store.InheritAsync(step);
-        if (!isNew)
-            await Task.Delay(RestFactor * time.GetElapsedTime(began), time, cancellationToken);
+        await job.RestAsync(0, cancellationToken);
     }
 
     private async Task<StorePage> AskAsync(string other, PageRequest request, CancellationToken cancellationToken)

@@ -11,7 +11,7 @@ namespace Actors.Server.Compaction;
 internal sealed class CleanupService(
     Compactor compactor,
     CleanupHealth health,
-    [OwnClock] TimeProvider time,
+    Scheduler scheduler,
     JobHost host,
     ISiloMembership? membership = null
 ) : ServingWork(host, "cleanup")
@@ -35,7 +35,7 @@ internal sealed class CleanupService(
             () => node.Paxos.Identity,
             compactor,
             health,
-            time
+            scheduler
         );
         return cleaner.RunAsync(stoppingToken);
     }

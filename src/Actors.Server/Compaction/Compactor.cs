@@ -5,6 +5,7 @@ using Actors.Server.Changes;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Storage.RocksDb;
+using Actors.Storage.RocksDb.Pacing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -19,6 +20,7 @@ internal sealed partial class Compactor(
     IOptions<WriteOnceOptions> options,
     IOptions<SiloOptions> silo,
     [OwnClock] TimeProvider time,
+    Scheduler scheduler,
     JobHost host,
     ILogger<Compactor> logger,
     NoteErasure? notes = null
@@ -98,12 +100,15 @@ internal sealed partial class Compactor(
                 waited >= pause
                 && (_failures.Find(Subject) is { } failure ? time.GetElapsedTime(failure.At) >= PatienceChecks * Check : !(Age < due)),
         };
-        return store.Files is null ? Task.CompletedTask : new Runner(time, stoppingToken).RunAsync(routine);
+        return store.Files is null ? Task.CompletedTask : scheduler.Until(stoppingToken).RunAsync(routine);
     }
 
     private async Task<PassResult> PassAsync(TimeSpan patience)
     {
         var (began, now) = (time.GetTimestamp(), time.GetUtcNow());
+        // RocksDB limits the rate of a compaction, which is a single step.
+        using var job = scheduler.Begin(Subject, JobPriority.Unthrottled);
+        job.Progress = () => Doing;
         if (notes is not null)
             await notes.RunAsync(patience, Host.Stopping);
         await store.Files!.Compaction.RunAsync(now);

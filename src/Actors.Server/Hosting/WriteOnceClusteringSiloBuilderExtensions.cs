@@ -5,6 +5,7 @@ using Actors.ClusterClient.Tls;
 using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Background;
 using Actors.Server.Census;
 using Actors.Server.Clustering;
 using Actors.Server.Clustering.Hosting;
@@ -83,6 +84,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetServices<IBoundStore>(),
             services.GetRequiredService<OwnAddress>()
         ));
+        builder.Services.TryAddSingleton<Scheduler>();
         Scrubber.Add(builder.Services);
         Prober.Add(builder.Services);
         builder.Services.AddSingleton<SyncHealth>();
@@ -169,6 +171,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.
             BeforeOpening = services.GetRequiredService<OpenPortsValidator>().ValidateConfiguration,
             Resolver = services.GetRequiredService<HostResolver>(),
+            Scheduler = services.GetRequiredService<Scheduler>(),
             FatalErrors = services.GetService<IFatalErrorHandler>(),
             Operators = context => services.GetRequiredService<OperatorPort>().HandleAsync(context),
             Applicant = () => services.GetService<Admission>()?.Applicant,

@@ -93,6 +93,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSiloStart();
         builder.Services.AddDeclarations();
         builder.Services.TryAddSingleton<JobHost>();
+        builder.Services.TryAddSingleton<Scheduler>();
         builder.Services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<JobHost>().Work);
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static services =>
             services.GetRequiredService<JobHost>().Work
@@ -126,7 +127,7 @@ public static class WriteOnceSiloBuilderExtensions
         Scrubber.Add(builder.Services);
         builder.Services.AddHostedService<RepairService>();
         Compactor.Add(builder.Services);
-        builder.Services.AddHostedService<ConversionLog>();
+        builder.Services.AddHostedService<ConversionJob>();
         CleanupService.Add(builder.Services);
         builder.Services.AddSingleton<CompactionJobs>();
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();

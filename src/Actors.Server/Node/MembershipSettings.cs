@@ -5,6 +5,7 @@ using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Node;
 using Actors.Runtime;
+using Actors.Server.Background;
 using Actors.Server.Clustering.Hosting;
 using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
@@ -42,6 +43,9 @@ internal sealed record MembershipSettings(
 
     /// <summary>Resolves the host names of all nodes.</summary>
     public HostResolver Resolver { get; init; } = HostResolver.Shared;
+
+    /// <summary>Runs the background jobs of the node.</summary>
+    public Scheduler Scheduler { get; init; } = new(Time);
 
     /// <summary>Runs before the node opens or creates a store, and throws if the configuration is wrong.</summary>
     public Action BeforeOpening { get; init; } = () => { };

@@ -8,6 +8,7 @@ using Actors.Server.Background;
 using Actors.Server.Backups;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
+using Actors.Storage.RocksDb.Pacing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -21,6 +22,9 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private readonly GuestEndpoint _guests = new(node);
     private readonly OldSilos _old = new(node);
     private readonly string _identity = node.Store.Opened.StoreId.ToString();
+
+    /// <summary>A new node has no callers yet, so its sources must pace it.</summary>
+    private readonly RequestThrottle _heirs = new(node.Settings.Scheduler.Begin("pages for heirs", JobPriority.Copy));
 
     private BugLog Bugs => field ??= new(node.Settings.Loggers.CreateLogger<NodeEndpoints>(), node.Settings.Time);
 
@@ -178,10 +182,16 @@ internal sealed class NodeEndpoints(MembershipHost node)
         var asked = WireJson.Read(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share), WireJson.Default.PageRequest);
         var stores = node.Cluster.Reconfiguration.Stores;
         var isVouchedFor = node.Voting.MayBeSource is { } mayBeSource && await mayBeSource(asked, context.RequestAborted);
-        var page = await stores.ReadPageAsync(asked, isVouchedFor);
-        if (asked.Heir is { } heir && node.Configuration is var present && present.Epoch == asked.Epoch)
-            page = present.SuccessionOf(asked.Store, stores.Require(asked.Store).Layout)?.PageFor(heir, page) ?? page;
-        await WriteAsync(context, PageCodec.Encode(page), "application/octet-stream");
+        var answer = asked.Store == StoreIds.Registers ? await _heirs.RunAsync(ReadAsync, context.RequestAborted) : await ReadAsync();
+        await WriteAsync(context, answer, "application/octet-stream");
+
+        async Task<byte[]> ReadAsync()
+        {
+            var page = await stores.ReadPageAsync(asked, isVouchedFor);
+            if (asked.Heir is { } heir && node.Configuration is var present && present.Epoch == asked.Epoch)
+                page = present.SuccessionOf(asked.Store, stores.Require(asked.Store).Layout)?.PageFor(heir, page) ?? page;
+            return PageCodec.Encode(page);
+        }
     }
 
     private async Task AnswerBackupAsync(HttpContext context, string path)

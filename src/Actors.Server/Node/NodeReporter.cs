@@ -107,6 +107,7 @@ internal sealed class NodeReporter(
             backup.IsMissing
         )
         {
+            Jobs = settings.Scheduler.List() is [_, ..] jobs ? jobs : null,
             Scrub = FindScrub(),
             Probes = FindProbes(),
         };

@@ -10,14 +10,20 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Node;
 
 /// <summary>Asks all nodes for a page of a list, and merges their answers: see <see cref="RangeMerge"/>.</summary>
-internal sealed class QuorumRanges(IOptions<WriteOnceOptions> options, IGrainFactory grains, LiveNodes nodes, TimeProvider time)
+internal sealed class QuorumRanges(
+    IOptions<WriteOnceOptions> options,
+    IGrainFactory grains,
+    LiveNodes nodes,
+    RangeSource source,
+    TimeProvider time
+)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly QuorumCalls _calls = new(time);
 
     /// <summary>This node's own store.</summary>
-    public RangeSource Source { get; } = new(() => options.Value.ListBytesPerSecond, time);
+    public RangeSource Source => source;
 
     /// <inheritdoc cref="Infrastructure.ILogRegisters.ReadRangeAsync"/>
     public async Task<StorePage> ReadAsync(PaxosNode node, RangeRequest request, CancellationToken cancellationToken)

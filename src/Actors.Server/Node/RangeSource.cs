@@ -1,24 +1,17 @@
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Listing;
 using Actors.Runtime;
+using Actors.Server.Background;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Server.Node;
 
 /// <summary>Reads pages of lists from this node's store: one at a time, and at a rate that leaves the disk and the cores to the
 /// callers.</summary>
 /// <param name="bytesPerSecond">How much all lists together may read.</param>
-internal sealed class RangeSource(Func<int> bytesPerSecond, TimeProvider time)
+internal sealed class RangeSource(Func<int> bytesPerSecond, Scheduler scheduler)
 {
-    /// <summary>How far lists may run ahead of the rate. So a few small pages never wait for a timer.</summary>
-    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(20);
-
-    private readonly SemaphoreSlim _turn = new(1);
-    private readonly long _began = time.GetTimestamp();
-
-    // When all that was read so far is paid for.
-    private TimeSpan _paidAt;
-
-    private TimeSpan Now => time.GetElapsedTime(_began);
+    private readonly RequestThrottle _pages = new(scheduler.Begin("lists", JobPriority.Urgent), bytesPerSecond);
 
     /// <summary>Reads a page.</summary>
     /// <param name="node">Has the store.</param>
@@ -32,28 +25,13 @@ internal sealed class RangeSource(Func<int> bytesPerSecond, TimeProvider time)
     {
         await node.Epochs.ReachAsync(epoch).ConfigureAwait(false);
         var inherits = await RequireVotingAsync(node, epoch, layout).ConfigureAwait(false);
-        var page = await ReadInTurnAsync(node.Range(request)).ConfigureAwait(false);
+        var range = node.Range(request);
+        var page = await _pages
+            .RunAsync(() => Task.FromResult(range.Read()), CancellationToken.None, () => range.Scanned)
+            .ConfigureAwait(false);
         // The votes of a later epoch must not be counted by the quorums of this one.
         await RequireVotingAsync(node, epoch, layout).ConfigureAwait(false);
         return new(page, inherits);
-    }
-
-    private async Task<StorePage> ReadInTurnAsync(StoreRange range)
-    {
-        await _turn.WaitAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        try
-        {
-            if (_paidAt - Now is var debt && debt > Burst)
-                await Task.Delay(debt - (Burst / 2), time).ConfigureAwait(false);
-            var from = _paidAt > Now ? _paidAt : Now;
-            var page = range.Read();
-            _paidAt = from + TimeSpan.FromSeconds((double)range.Scanned / bytesPerSecond());
-            return page;
-        }
-        finally
-        {
-            _turn.Release();
-        }
     }
 
     /// <summary>Returns whether the store has yet to inherit registers.</summary>

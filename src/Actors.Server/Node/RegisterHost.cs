@@ -7,6 +7,7 @@ using Actors.Protocol.Node.Listing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Tracing;
+using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Relay;
 using Actors.Server.Transport;
@@ -29,6 +30,7 @@ internal sealed class RegisterHost(
     [OwnClock] TimeProvider time,
     ILoggerFactory loggers,
     DiskReserve disk,
+    Scheduler scheduler,
     MembershipHost? membership = null,
     INodeObserver? observer = null
 ) : ILogRegisters, ILogPeers
@@ -69,7 +71,7 @@ internal sealed class RegisterHost(
     public ILogger Logger { get; } = loggers.CreateLogger(LogCategories.Registers);
 
     /// <summary>Reads the pages of lists.</summary>
-    public QuorumRanges Ranges { get; } = new(options, grains, nodes, time);
+    public QuorumRanges Ranges { get; } = new(options, grains, nodes, new(() => options.Value.ListBytesPerSecond, scheduler), time);
 
     /// <inheritdoc cref="DiskReserve.AlmostFull"/>
     public string? AlmostFull => disk.AlmostFull;
@@ -107,6 +109,8 @@ internal sealed class RegisterHost(
         );
         _admission = new(Gate, value.CallTime, CallAsync, key => Node.Decided.Knows(key));
         var node = _node = PaxosNode.Start(settings, store.Take(), Logger, gate, memory);
+        scheduler.Budget.BusyTime = () => node.BusyTime;
+        store.Files?.Budget = scheduler.Budget;
         Relay = new DecisionRelay(new RelaySource(this, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time, Logger);
     }
 

@@ -125,6 +125,7 @@ internal static class StatusView
             Decided = status?.Details?.Decided,
             StoreBytes = status?.Details?.StoreBytes,
             VerifiedAt = status?.Details?.Scrub?.VerifiedAt,
+            BackgroundJobs = status?.Details?.Jobs,
             FreeBytes = status?.Details?.FreeBytes,
             Version = status?.Details?.Version,
         };

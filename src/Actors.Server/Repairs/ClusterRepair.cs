@@ -1,5 +1,6 @@
 using Actors.Operations;
 using Actors.Protocol.Node.Identity;
+using Actors.Protocol.Node.Repairing;
 using Actors.Protocol.Register;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
@@ -11,6 +12,7 @@ namespace Actors.Server.Repairs;
 internal sealed class ClusterRepair(
     RepairCalls calls,
     SyncHealth health,
+    Scheduler scheduler,
     JobHost host,
     IOptions<WriteOnceOptions> options,
     [OwnClock] TimeProvider time
@@ -24,8 +26,8 @@ internal sealed class ClusterRepair(
 
     private static readonly TimeSpan SyncPause = TimeSpan.FromMilliseconds(250);
 
-    private readonly StoreRepairer _registers = new(StoreIds.Registers, calls, health, options.Value, time),
-        _clustering = new(StoreIds.Clustering, calls, health, options.Value, time);
+    private readonly StoreRepairer _registers = new(StoreIds.Registers, calls, health, options.Value, scheduler),
+        _clustering = new(StoreIds.Clustering, calls, health, options.Value, scheduler);
 
     private ClusterLayout Layout => calls.StoreOf(StoreIds.Registers).Layout;
 
@@ -34,7 +36,7 @@ internal sealed class ClusterRepair(
     public Task RunAsync(CancellationToken stopping)
     {
         Routine[] routines = [CatchUps(_registers), CatchUps(_clustering), Scans(_registers), Scans(_clustering)];
-        return Task.WhenAll(routines.Select(routine => new Runner(time, stopping).RunAsync(routine)));
+        return Task.WhenAll(routines.Select(routine => scheduler.Until(stopping).RunAsync(routine)));
     }
 
     /// <summary>Gives the nodes that answer the last versions of some states.</summary>
@@ -44,17 +46,12 @@ internal sealed class ClusterRepair(
     /// <summary>Empties the journals of the registers by a catch-up, which needs all nodes.</summary>
     public async Task<bool> TryEmptyJournalsAsync(CancellationToken cancellationToken)
     {
-        for (var attempt = 0; attempt < AttemptsMax; attempt++, await Task.Delay(SyncPause, time, cancellationToken))
-            try
-            {
-                if (!IsOn || await _registers.CatchUpAsync(cancellationToken) is null or { HasAllNodes: true })
-                    return true;
-            }
-            catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-            {
-                health.Failures.Bugs.Note("a catch-up", exception);
-            }
-        return false;
+        var attempts = 0;
+        await RepeatAsync("erasure of the journals", AttemptAsync, cancellationToken);
+        return attempts <= AttemptsMax;
+
+        async Task<bool> AttemptAsync() =>
+            ++attempts > AttemptsMax || !IsOn || await _registers.CatchUpAsync(cancellationToken) is null or { HasAllNodes: true };
     }
 
     /// <summary>Waits until each acceptor has all that was decided before the call, durably.</summary>
@@ -67,7 +64,7 @@ internal sealed class ClusterRepair(
         if (!IsOn)
             return new(Refusal: $"Repair needs format {FormatRange.Fourth}. 'actors status' names what that format waits for.");
         var syncing = Task.WhenAll(SyncAsync(_registers, scans, cancellationToken), SyncAsync(_clustering, scans, cancellationToken));
-        while (await Task.WhenAny(syncing, Task.Delay(SyncPause, time, CancellationToken.None)) != syncing)
+        while (!await scheduler.EndsWithinAsync(syncing, SyncPause, CancellationToken.None))
             await show(new(Behind: health.FindBehind()));
         var refusal = Array.Find(await syncing, reason => reason is not null);
         return new(InSync: refusal is null, refusal);
@@ -78,29 +75,37 @@ internal sealed class ClusterRepair(
     {
         Task<bool>? earlier = store.LatestScan,
             scan = null;
-        for (; ; await Task.Delay(SyncPause, time, cancellationToken))
-            try
+        RepairRound? round = null;
+        await RepeatAsync($"sync of store '{store.Store}'", AttemptAsync, cancellationToken);
+        return round is null ? "A node's IRegisterStore does not implement ReadPage, so the replicas cannot be compared." : round.Conflict;
+
+        async Task<bool> AttemptAsync()
+        {
+            if (scan is { IsCompleted: true } ended)
             {
-                if (scan is { IsCompleted: true } ended)
-                {
-                    scan = null;
-                    scans &= !await ended || ended == earlier;
-                }
-                if (await store.CatchUpAsync(cancellationToken) is not { } round)
-                    return "A node's IRegisterStore does not implement ReadPage, so the replicas cannot be compared.";
-                if (round.HasAllNodes && round.JournalsSuffice && !scans)
-                    return round.Conflict;
-                // The scan outlasts a caller that gives up. The scan of another node may end first.
-                if (round.HasAllNodes)
-                    await Task.WhenAny(
-                        scan ??= store.ScanAsync(isUrgent: true, host.Stopping),
-                        Task.Delay(StoreRepairer.Interval, time, cancellationToken)
-                    );
+                scan = null;
+                scans &= !await ended || ended == earlier;
             }
-            catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-            {
-                health.Failures.Bugs.Note("a sync", exception);
-            }
+            round = await store.CatchUpAsync(cancellationToken);
+            if (round is null || (round.HasAllNodes && round.JournalsSuffice && !scans))
+                return true;
+            // The scan outlasts a caller that gives up. The scan of another node may end first.
+            if (round.HasAllNodes)
+                await scheduler.EndsWithinAsync(
+                    scan ??= store.ScanAsync(isUrgent: true, host.Stopping),
+                    StoreRepairer.Interval,
+                    cancellationToken
+                );
+            return false;
+        }
+    }
+
+    /// <summary>Repeats an attempt for an operator until it returns true.</summary>
+    private async Task RepeatAsync(string subject, Func<Task<bool>> attempt, CancellationToken cancellationToken)
+    {
+        var routine = new Routine(subject, health.Failures, async _ => await attempt() ? new PassResult.Finished() : new PassResult.Done());
+        await scheduler.Until(cancellationToken).RunAsync(routine with { Check = SyncPause });
+        cancellationToken.ThrowIfCancellationRequested();
     }
 
     /// <summary>Each catch-up reads the rows of the writes in flight, so a busy cluster waits for up to 100,000 votes.</summary>
@@ -110,7 +115,7 @@ internal sealed class ClusterRepair(
     private Routine CatchUps(StoreRepairer store)
     {
         var began = time.GetTimestamp();
-        return new($"catch-up of store '{store.Store}'", health.Failures, async token =>
+        return new(store.CatchUpName, health.Failures, async token =>
         {
             (var seconds, began) = (time.GetElapsedTime(began).TotalSeconds, time.GetTimestamp());
             var round = await store.CatchUpAsync(token);
@@ -126,7 +131,7 @@ internal sealed class ClusterRepair(
     }
 
     private Routine Scans(StoreRepairer store) =>
-        new($"anti-entropy pass of store '{store.Store}'", health.Failures, async token =>
+        new(store.ScanName, health.Failures, async token =>
         {
             var began = time.GetTimestamp();
             await store.ScanAsync(isUrgent: false, token);

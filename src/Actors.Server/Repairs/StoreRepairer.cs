@@ -2,14 +2,14 @@ using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Repairing;
 using Actors.Protocol.Register;
-using Actors.Runtime;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Server.Repairs;
 
 /// <summary>Runs the rounds for one kind of store, and publishes which nodes are behind.</summary>
-internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth health, WriteOnceOptions options, TimeProvider time)
+internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth health, WriteOnceOptions options, Scheduler scheduler)
 {
     /// <summary>The shortest pause between two catch-ups, and between two reports of a long one.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
@@ -22,29 +22,34 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
         Detail = "An anti-entropy pass runs, as after an upgrade, a change of nodes, several crashes or a long absence.",
     };
 
-    private readonly SemaphoreSlim _oneCatchUp = new(1);
+    private readonly SerialQueue _catchUps = new();
+    private readonly SingleFlight<bool> _scans = new();
     private readonly JournalMatch _match = new();
-    private readonly Lock _lock = new();
-    private volatile RepairRound? _last;
-    private volatile bool _isUrgent;
+    private Task<bool>? _urgentScan;
     private RepairRound? _scanning;
     private int _failures;
 
     public string Store => store;
 
-    /// <summary>The round of the last catch-up; null if a scan has outdated that round.</summary>
-    public RepairRound? Last => _last;
+    public string CatchUpName => $"catch-up of store '{store}'";
 
-    public Task<bool>? LatestScan { get; private set; }
+    public string ScanName => $"anti-entropy pass of store '{store}'";
+
+    /// <summary>The round of the last catch-up; null if a scan has outdated that round.</summary>
+    public RepairRound? Last { get; private set; }
+
+    public Task<bool>? LatestScan => _scans.Latest;
 
     /// <summary>Whether a node that answers is behind, and the catch-up waits for another node.</summary>
     public bool IsHeldUp { get; private set; }
 
     /// <summary>Repairs what the journals name, if all nodes answer.</summary>
     /// <returns>Null if the stores cannot be compared.</returns>
-    public async Task<RepairRound?> CatchUpAsync(CancellationToken cancellationToken)
+    public Task<RepairRound?> CatchUpAsync(CancellationToken cancellationToken) =>
+        _catchUps.RunAsync(() => RunCatchUpAsync(cancellationToken), cancellationToken);
+
+    private async Task<RepairRound?> RunCatchUpAsync(CancellationToken cancellationToken)
     {
-        await _oneCatchUp.WaitAsync(cancellationToken);
         try
         {
             var (round, absent) = await calls.OpenAsync(store, cancellationToken);
@@ -54,7 +59,7 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
                 : ReportAbsenceAsync(round, absent, cancellationToken)
             );
             _failures = 0;
-            return _last = round;
+            return Last = round;
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
         {
@@ -66,10 +71,6 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
                 );
             throw;
         }
-        finally
-        {
-            _oneCatchUp.Release();
-        }
     }
 
     /// <summary>Compares all rows of the nodes that answer, or joins the scan that runs.</summary>
@@ -77,33 +78,38 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
     /// <returns>Whether all nodes took part.</returns>
     public Task<bool> ScanAsync(bool isUrgent, CancellationToken stopping)
     {
-        lock (_lock)
-        {
-            var runs = LatestScan is { IsCompleted: false };
-            _isUrgent = isUrgent || (runs && _isUrgent);
-            return runs ? LatestScan! : LatestScan = Task.Run(() => RunScanAsync(stopping), stopping);
-        }
+        var scan = _scans.RunAsync(() => RunScanAsync(stopping));
+        return isUrgent ? _urgentScan = scan : scan;
     }
 
     private async Task<bool> RunScanAsync(CancellationToken cancellationToken)
     {
-        await Detached.FromCaller();
         var (round, absent) = await calls.OpenAsync(store, cancellationToken);
         if (round is null || !round.Layout.Covers(round.Layout.Nodes.Except(absent.Keys)))
             return false;
-        var (pace, steps) = (new RepairPace(options.ListBytesPerSecond, time), round.Scan(interrupted: _scanning));
+        using var job = scheduler.Begin(ScanName, JobPriority.Low);
+        job.Progress = () => $"{Amounts.OfBytes(round.Scanned)} compared";
+        var (steps, paid) = (round.Scan(interrupted: _scanning), 0L);
         _scanning = round;
         // A scan without a node proves nothing, so it gives way when that node is back.
-        foreach (var step in steps.TakeWhile(_ => round.HasAllNodes || _last is not { HasAllNodes: true }))
+        foreach (var step in steps.TakeWhile(_ => round.HasAllNodes || Last is not { HasAllNodes: true }))
         {
-            await TakePatientlyAsync(round, step, cancellationToken);
-            await pace.RestAsync(round.Scanned, _isUrgent, cancellationToken);
+            await job.RetryAsync(
+                () => calls.TakeAsync(store, round.Layout, step, cancellationToken),
+                IsTransient,
+                Interval,
+                cancellationToken
+            );
+            (job.Priority, job.RateLimit) =
+                _urgentScan is { IsCompleted: false } ? (JobPriority.CatchUp, options.ListBytesPerSecond)
+                : round is { HasAllNodes: true, JournalsSuffice: false } ? (JobPriority.Copy, options.ListBytesPerSecond)
+                : (JobPriority.Low, options.ListBytesPerSecond / 8);
+            await job.RestAsync(round.Scanned - paid, cancellationToken);
+            paid = round.Scanned;
         }
         health.Count(round);
         // After any catch-up that began before the scan ended.
-        await _oneCatchUp.WaitAsync(cancellationToken);
-        _last = null;
-        _oneCatchUp.Release();
+        await _catchUps.RunAsync(() => Task.FromResult(Last = null), cancellationToken);
         return round.HasAllNodes;
     }
 
@@ -121,16 +127,18 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
 
     private async Task CatchUpAsync(RepairRound round, CancellationToken cancellationToken)
     {
-        var (pace, reportedAt) = (new RepairPace(options.ListBytesPerSecond, time), time.GetTimestamp());
+        using var job = scheduler.Begin(CatchUpName, JobPriority.CatchUp);
+        job.Progress = () => round.Left is > 0 and var left ? $"{Amounts.Of(left, "write")} left" : null;
+        var reportedAt = TimeSpan.Zero;
         foreach (var step in round.CatchUp(_match))
         {
             await calls.TakeAsync(store, round.Layout, step, cancellationToken);
-            await pace.RestAsync(0, isUrgent: true, cancellationToken);
-            if (round.Left == 0 || time.GetElapsedTime(reportedAt) < Interval)
+            await job.RestAsync(0, cancellationToken);
+            if (round.Left == 0 || job.Elapsed - reportedAt < Interval)
                 continue;
             var progress = new NodeSync { WritesBehind = round.Left, Detail = "The node is catching up." };
             await PublishAsync(node => round.Copied.ContainsKey(node) ? progress : Known(node), KnownConflict, cancellationToken);
-            reportedAt = time.GetTimestamp();
+            reportedAt = job.Elapsed;
         }
         health.Count(round);
         var lag =
@@ -153,20 +161,8 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
     }
 
     /// <summary>A scan may take hours, so it waits for a node that restarts. A crash ends the node's session, and so the scan.</summary>
-    private async Task TakePatientlyAsync(RepairRound round, RepairStep step, CancellationToken cancellationToken)
-    {
-        for (var began = time.GetTimestamp(); ; await Task.Delay(Interval, time, cancellationToken))
-            try
-            {
-                await calls.TakeAsync(store, round.Layout, step, cancellationToken);
-                return;
-            }
-            catch (Exception exception)
-                when (exception is StoreException or RegisterException && time.GetElapsedTime(began) < Failures.Patience)
-            {
-                // The catch-up reports the absent node meanwhile.
-            }
-    }
+    private static bool IsTransient(Exception exception, TimeSpan waited) =>
+        exception is StoreException or RegisterException && waited < Failures.Patience;
 
     private NodeSync? Known(string node) =>
         health.ReportOf(store)?.Behind is { } behind ? behind.GetValueOrDefault(node) : SyncHealth.NotCompared;

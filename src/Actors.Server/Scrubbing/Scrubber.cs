@@ -1,10 +1,12 @@
 using Actors.Infrastructure;
+using Actors.Operations;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
 using Actors.Server.Membership;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 using Actors.Storage.RocksDb;
+using Actors.Storage.RocksDb.Pacing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
@@ -19,6 +21,7 @@ internal sealed partial class Scrubber(
     IOptions<WriteOnceOptions> options,
     IOptions<SiloOptions> silo,
     [OwnClock] TimeProvider time,
+    Scheduler scheduler,
     JobHost host,
     ILogger<Scrubber> logger,
     IServiceProvider services
@@ -43,6 +46,8 @@ internal sealed partial class Scrubber(
     private ScrubTurn? _turn;
 
     private TimeSpan Within => options.Value.ScrubWithin;
+
+    private IReadOnlyList<string> Nodes => _registers?.Nodes ?? _membership!.Cluster.Nodes;
 
     private DateTimeOffset? VerifiedAt => _stores.Select(store => store.Verification.VerifiedAt).Order().FirstOrDefault();
 
@@ -71,28 +76,42 @@ internal sealed partial class Scrubber(
         var turn = _turn = new ScrubTurn(AskPeersAsync, time);
         _membership?.Reporter.FindScrub = () => new(VerifiedAt, turn.IsClaimed);
         _registers?.Node.Metrics?.FindVerifiedAt = () => VerifiedAt;
-        var routine = new Routine(Subject, _failures, token => PassAsync(turn, token))
+        var routine = new Routine(Subject, _failures, PassAsync)
         {
             First = Pause,
             Check = Pause,
             Retry = failures => Pause * Math.Min(failures, 100),
         };
-        return new Runner(time, stoppingToken).RunAsync(routine);
+        return scheduler.Until(stoppingToken).RunAsync(routine);
     }
 
-    private async Task<PassResult> PassAsync(ScrubTurn turn, CancellationToken stopping)
+    /// <summary>Scrubs once, after the host has started.</summary>
+    public async Task<PassResult> PassAsync(CancellationToken stopping)
     {
+        var turn = _turn!;
         if (Damage is { } known)
             return new PassResult.Failed(known);
         try
         {
             await turn.WaitAsync(closesStore: false, stopping);
-            var began = time.GetTimestamp();
+            using var job = scheduler.Begin(Subject, JobPriority.Low);
+            var steps = 0L;
+            // All nodes must have their turns within half of the period.
+            job.UrgentAfter = Within / 4 / Math.Max(1, Nodes.Count);
+            job.Progress = () => turn.WaitsBecause ?? $"{Amounts.Of(steps, "page")} verified";
             // A store ends its scrub when it closes.
             foreach (var store in _stores)
-                await store.Verification.ScrubAsync(time.GetUtcNow(), turn.WaitAsync).WaitAsync(stopping);
+                await store.Verification.ScrubAsync(time.GetUtcNow(), PermitAsync).WaitAsync(stopping);
             // The other half is for the wait and the scrub itself. Even a long scrub leaves time to the other nodes.
-            return new PassResult.Done(time.GetElapsedTime(began) is var took && took < Within / 4 ? (Within / 2) - took : Within / 4);
+            return new PassResult.Done(job.Elapsed is var took && took < Within / 4 ? (Within / 2) - took : Within / 4);
+
+            async Task PermitAsync(bool closesStore, CancellationToken closing)
+            {
+                steps++;
+                await job.RestAsync(0, closing);
+                await turn.WaitAsync(closesStore, closing);
+                job.BeginStep();
+            }
         }
         catch (Exception) when (Damage is { } damage)
         {
@@ -115,7 +134,7 @@ internal sealed partial class Scrubber(
         var sound = ProbeVerdict.SoundAmong(described ?? []).ToList();
         return
         [
-            .. from name in _registers?.Nodes ?? _membership!.Cluster.Nodes
+            .. from name in Nodes
             where name != silo.Value.SiloName
             let peer = described?.FirstOrDefault(answer => answer.Node == name)
             let isMember = described is null || (sound.Contains(name) && peer is { HasInherited: true, IsLeaving: false })

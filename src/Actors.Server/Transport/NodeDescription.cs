@@ -73,6 +73,7 @@ internal sealed record NodeDescription(
         && (Details?.Clients is not { } clients || clients.Earlier?.All(client => client?.Name is not null) == true)
         && Details?.Probes?.IsWhole != false
         && Stop?.Values.Contains(null!) != true
+        && Details?.Jobs?.Contains(null) != true
         && Configuration is null or { Epoch: 0 } or { IsWhole: true };
 
     /// <summary>The zones in the settings of nodes, by the names of those that name one.</summary>
@@ -166,6 +167,10 @@ internal sealed record NodeDetails(
     /// <summary>The nodes that this node knows to be out of sync; null if the node takes no part in repairs.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, NodeSync>? Behind { get; init; }
+
+    /// <inheritdoc cref="NodeStatus.BackgroundJobs"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<BackgroundJobStatus>? Jobs { get; init; }
 
     /// <summary>What the disk with a directory can still take; null if the system does not tell.</summary>
     public static long? FreeAt(string directory)

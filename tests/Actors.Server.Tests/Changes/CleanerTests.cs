@@ -69,6 +69,10 @@ public sealed class CleanerTests : IAsyncDisposable
         await Eventually.IsAsync("n3 reports its failure", async () =>
             await health.FindProblemsAsync(Token) is [{ Kind: "cleanup-behind", Subject: "n3" }]
         );
+        await Eventually.IsAsync("the status lists the job", async () =>
+            (await Operator.GetStatusAsync(Token)).Nodes[2].BackgroundJobs?.Any(job => job is { Name: "cleanup", LastError: not null })
+            == true
+        );
         Assert.InRange(HeldBy("n3").Count(), ShareOf("n3").Count() + 1, Keys.Length - 1);
         await _nodes.StopAsync("n3");
         await _nodes.StartAsync("n3", Build("n3"));

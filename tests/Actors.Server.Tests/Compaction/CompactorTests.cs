@@ -112,7 +112,7 @@ public sealed class CompactorTests : IAsyncLifetime
         _store = new(node => RocksDbRegisterStore.Open(_directory.Path, node, new() { Compress = false }), silo, options);
         _store.Open();
         var host = new JobHost(Options.Create(new HostOptions()), NullLoggerFactory.Instance);
-        _compactor = new(_store, options, silo, _time, host, NullLogger<Compactor>.Instance);
+        _compactor = new(_store, options, silo, _time, new(_time), host, NullLogger<Compactor>.Instance);
         return _compactor.StartedAsync(Token);
     }
 

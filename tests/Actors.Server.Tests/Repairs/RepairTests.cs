@@ -136,7 +136,7 @@ public sealed class RepairTests : IAsyncDisposable
 
         await Eventually.IsAsync("n3 has trimmed", async () =>
         {
-            var pass = new Pass(new WriteOnceOptions(), isUrgent: true, TimeProvider.System, Token);
+            using var pass = new Pass("trims", new WriteOnceOptions(), isUrgent: true, new(TimeProvider.System), Token);
             await new TrimPass(Get<RegisterHost>("n1"), Get<GrainLogs>("n1"), null, pass, TimeSpan.Zero, null)
             {
                 Repair = Get<ClusterRepair>("n1"),

@@ -63,9 +63,9 @@ public sealed class OperatorFaultTests(OperatedApplication application) : IDispo
     public async Task A_bug_in_a_pass_leaves_its_stack_trace_and_a_missing_quorum_does_not()
     {
         Exception[] failures = [new DivideByZeroException(), new NoQuorumException("Too few.")];
-        var pass = new Pass(new WriteOnceOptions(), isUrgent: true, TimeProvider.System, default);
+        using var pass = new Pass("test", new WriteOnceOptions(), isUrgent: true, new(TimeProvider.System), default);
         await Get<SweepHealth>()
-            .MeasureAsync("test", pass, async () =>
+            .MeasureAsync(pass, async () =>
             {
                 await pass.ForEachAsync(failures, Task.FromException);
                 return 0;

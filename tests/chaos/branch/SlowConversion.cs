@@ -4,5 +4,7 @@ using System.Runtime.CompilerServices;
 internal static class SlowConversion
 {
     [UnsafeAccessor(UnsafeAccessorKind.StaticField)]
-    public static extern ref TimeSpan Pause([UnsafeAccessorType("Actors.Storage.RocksDb.RowConversion, Actors.Storage.RocksDb")] object? _);
+    public static extern ref double? StatesPerSecond(
+        [UnsafeAccessorType("Actors.Server.Compaction.ConversionJob, Actors.Server")] object? _
+    );
 }

@@ -1,15 +1,18 @@
+using Actors.Operations;
 using Actors.Protocol.Node;
 using Actors.Server.Background;
 using Actors.Server.Hosting;
+using Actors.Storage.RocksDb.Pacing;
 
 namespace Actors.Server.Sweeps;
 
-/// <summary>One walk over many logs. It bounds the rate, and goes on after a log that fails.</summary>
+/// <summary>One walk over many logs. It rests between its steps, and goes on after a log that fails.</summary>
+/// <param name="subject">What the pass is for, such as <c>trims</c>.</param>
 /// <param name="options">Has the rate of lists.</param>
 /// <param name="isUrgent">Whether a person waits for it. Then it has the whole rate.</param>
-/// <param name="time">The clock.</param>
 /// <param name="token">Ends it.</param>
-internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider time, CancellationToken token)
+internal sealed class Pass(string subject, WriteOnceOptions options, bool isUrgent, Scheduler scheduler, CancellationToken token)
+    : IDisposable
 {
     /// <summary>How many logs are worked on together.</summary>
     public const int AtOnce = 64;
@@ -20,19 +23,20 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
     /// <summary>The work on one log counts like reading so many bytes.</summary>
     private const int LogBytes = 1024;
 
-    private static readonly TimeSpan Burst = TimeSpan.FromMilliseconds(100),
-        AskPause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
 
-    private readonly long _began = time.GetTimestamp();
-    private TimeSpan _paidAt;
-    private long _failed;
+    private readonly BackgroundJob _job = scheduler.Begin(subject, isUrgent ? JobPriority.Urgent : JobPriority.Low);
+    private long _failed,
+        _bytes;
+
+    public string Subject => subject;
 
     public CancellationToken Token => token;
 
     public bool IsUrgent => isUrgent;
 
     /// <summary>Whether it waits for answers without a limit. A pass that fails begins again from the start.</summary>
-    public bool IsPatient { get; init; }
+    public bool RetriesIndefinitely { get; init; }
 
     /// <summary>Is told now and then why it gets no answer, and null when it has got one again.</summary>
     public Action<string?>? OnStall { get; set; }
@@ -50,31 +54,33 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
     public PassResult Result => Failure is { } failure ? new PassResult.Failed(failure) : new PassResult.Done();
 
     /// <summary>The time since it began.</summary>
-    public TimeSpan Elapsed => time.GetElapsedTime(_began);
+    public TimeSpan Elapsed => _job.Elapsed;
+
+    private double BytesPerSecond => (double)options.ListBytesPerSecond / (isUrgent ? 1 : Share);
 
     /// <summary>How long it takes to read so many bytes.</summary>
-    public TimeSpan TimeOf(long bytes) => TimeSpan.FromSeconds((double)bytes * (isUrgent ? 1 : Share) / options.ListBytesPerSecond);
+    public TimeSpan TimeOf(long bytes) => TimeSpan.FromSeconds(bytes / BytesPerSecond);
 
     /// <summary>Asks until there is an answer, so a restart of nodes does not end a long pass.</summary>
-    /// <exception cref="RegisterException">There was none within the operation timeout, and it is not patient.</exception>
+    /// <exception cref="RegisterException">There was none within the operation timeout, and retries are limited.</exception>
     public async Task<T> AskAsync<T>(Func<Task<T>> ask)
     {
-        TimeSpan? toldAt = null;
-        for (var since = Elapsed; ; await Task.Delay(AskPause, time, token))
-            try
+        var (answer, toldAt) = (default(T)!, default(TimeSpan?));
+        await _job.RetryAsync(async () => answer = await ask().WaitAsync(token), ShouldRetry, RetryDelay, token);
+        if (toldAt is not null)
+            OnStall?.Invoke(null);
+        return answer;
+
+        bool ShouldRetry(Exception exception, TimeSpan waited)
+        {
+            var retries = exception is RegisterException && (RetriesIndefinitely || toldAt is null || waited < options.OperationTimeout);
+            if (retries && (toldAt is null || waited - toldAt >= Pauses.RetryMax))
             {
-                var answer = await ask().WaitAsync(token);
-                if (toldAt is not null)
-                    OnStall?.Invoke(null);
-                return answer;
-            }
-            catch (RegisterException exception) when (IsPatient || toldAt is null || Elapsed - since < options.OperationTimeout)
-            {
-                if (Elapsed - toldAt < Pauses.RetryMax)
-                    continue;
-                toldAt = Elapsed;
+                toldAt = waited;
                 OnStall?.Invoke(exception.Message);
             }
+            return retries;
+        }
     }
 
     /// <summary>Waits until the rate allows for a page, and for the bytes that its store has read and omitted.</summary>
@@ -82,7 +88,7 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
 
     /// <summary>Waits until <see cref="Elapsed"/> has reached a time.</summary>
     public Task WaitUntilAsync(TimeSpan elapsed) =>
-        elapsed - Elapsed is var left && left > TimeSpan.Zero ? Task.Delay(left, time, token) : Task.CompletedTask;
+        elapsed - Elapsed is var left && left > TimeSpan.Zero ? _job.WaitAsync(left, token) : Task.CompletedTask;
 
     /// <summary>Works on each of some logs.</summary>
     public async Task ForEachAsync<T>(IEnumerable<T> logs, Func<T, Task> work)
@@ -90,11 +96,7 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
         foreach (var some in logs.Chunk(AtOnce))
         {
             token.ThrowIfCancellationRequested();
-            var began = Elapsed;
             await Task.WhenAll(some.Select(TryAsync)).WaitAsync(token);
-            // Slow answers mean that callers queue. The pass leaves them half of its time; longer waits are outages.
-            if (!isUrgent && Elapsed - began is { TotalSeconds: > 0.5 and < 5 } busy)
-                await Task.Delay(busy, time, token);
             await PayAsync(some.Length * LogBytes);
         }
 
@@ -120,10 +122,14 @@ internal sealed class Pass(WriteOnceOptions options, bool isUrgent, TimeProvider
         Interlocked.Increment(ref _failed);
     }
 
+    public void Dispose() => _job.Dispose();
+
     private Task PayAsync(long bytes)
     {
-        var now = Elapsed;
-        _paidAt = (_paidAt > now ? _paidAt : now) + TimeOf(bytes);
-        return WaitUntilAsync(_paidAt - Burst);
+        _bytes += bytes;
+        // A pass that outlasts the interval may fall behind the callers' clears.
+        (_job.RateLimit, _job.UrgentAfter) = (BytesPerSecond, options.SweepInterval);
+        _job.Progress = () => $"about {Amounts.OfBytes(_bytes)} read";
+        return _job.RestAsync(bytes, token);
     }
 }

@@ -18,13 +18,14 @@ internal sealed class StateExpiry(
     IOptions<WriteOnceOptions> options,
     SweepHealth health,
     TimeOfDay now,
+    Scheduler scheduler,
     [OwnClock] TimeProvider time
 )
 {
     /// <summary>Each storage has a routine of its own, so a large one delays no other.</summary>
     public Task RepeatAsync(CancellationToken stopping)
     {
-        var runner = new Runner(time, stopping);
+        var runner = scheduler.Until(stopping);
         return runner.RunAsync(new("expiry", health.Failures, BeginAsync));
 
         Task<PassResult> BeginAsync(CancellationToken _)
@@ -39,14 +40,14 @@ internal sealed class StateExpiry(
     /// <returns>Whether it has failed on no state.</returns>
     /// <inheritdoc cref="ExpiryPass.RunAsync" path="/exception"/>
     public async Task<bool> RunAsync(string storage, CancellationToken cancellationToken) =>
-        await PassAsync(storage, isPatient: false, cancellationToken) is PassResult.Done;
+        await PassAsync(storage, retriesIndefinitely: false, cancellationToken) is PassResult.Done;
 
     private static string SubjectOf(string storage) => $"expiry/{storage}";
 
     private Routine RoutineOf(string storage)
     {
         var lead = Lead();
-        return new(SubjectOf(storage), health.Failures, token => PassAsync(storage, isPatient: true, token))
+        return new(SubjectOf(storage), health.Failures, token => PassAsync(storage, retriesIndefinitely: true, token))
         {
             HasTurnAsync = turn.HasTurnAsync,
             First = Settling,
@@ -68,15 +69,18 @@ internal sealed class StateExpiry(
     /// <summary>Grows when the time of day is set forward, as a test does. That counts as a part of the pause.</summary>
     private TimeSpan Lead() => now() - DateTimeOffset.UnixEpoch - time.GetElapsedTime(0);
 
-    private Task<PassResult> PassAsync(string storage, bool isPatient, CancellationToken token)
+    private async Task<PassResult> PassAsync(string storage, bool retriesIndefinitely, CancellationToken token)
     {
-        var pass = new Pass(options.Value, isUrgent: false, time, token) { IsPatient = isPatient };
+        using var pass = new Pass(SubjectOf(storage), options.Value, isUrgent: false, scheduler, token)
+        {
+            RetriesIndefinitely = retriesIndefinitely,
+        };
         var work = ActivatorUtilities.CreateInstance<ExpiryPass>(
             services,
             storage,
             pass,
             services.GetRequiredService<SiloRegisters>().Registers
         );
-        return health.MeasureAsync(SubjectOf(storage), pass, work.RunAsync);
+        return await health.MeasureAsync(pass, work.RunAsync);
     }
 }

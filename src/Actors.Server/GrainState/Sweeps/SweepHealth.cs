@@ -47,11 +47,11 @@ internal sealed partial class SweepHealth(IOptions<SiloOptions> silo, [OwnClock]
     private KeyValuePair<string, object?> Node => new(WriteOnceMeter.NodeTag, silo.Value.SiloName);
 
     /// <summary>Runs a pass, and throws what it throws.</summary>
-    /// <param name="subject">What the pass is for, such as <c>trims</c>.</param>
     /// <param name="pass">Its rate and its failures.</param>
     /// <param name="run">Its work.</param>
-    public async Task<T> MeasureAsync<T>(string subject, Pass pass, Func<Task<T>> run)
+    public async Task<T> MeasureAsync<T>(Pass pass, Func<Task<T>> run)
     {
+        var subject = pass.Subject;
         _running[subject] = pass;
         pass.OnException = exception => Failures.Bugs.Note(subject, exception);
         pass.OnStall = reason => Failures.Note(subject, reason);

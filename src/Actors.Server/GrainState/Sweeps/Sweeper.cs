@@ -18,6 +18,7 @@ internal sealed class Sweeper(
     SweepHealth health,
     IOptions<WriteOnceOptions> options,
     [OwnClock] TimeProvider time,
+    Scheduler scheduler,
     Purger purger,
     ClusterRepair? repair = null
 )
@@ -46,7 +47,7 @@ internal sealed class Sweeper(
         await alone;
         try
         {
-            var pass = new Pass(options.Value, isUrgent: true, time, cancellationToken);
+            using var pass = new Pass(Subject, options.Value, isUrgent: true, scheduler, cancellationToken);
             return await health.Failures.WatchAsync(
                 Subject,
                 () => SweepAsync(pass, onLogs, keepsForUndo: false),
@@ -79,7 +80,7 @@ internal sealed class Sweeper(
                 return canList && (hasStarted || waited >= pause);
             },
         };
-        return new Runner(time, stopping).RunAsync(routine);
+        return scheduler.Until(stopping).RunAsync(routine);
     }
 
     private async Task<bool> HasTurnAsync()
@@ -99,7 +100,7 @@ internal sealed class Sweeper(
         try
         {
             using var either = CancellationTokenSource.CreateLinkedTokenSource(displaced.Token, stopping);
-            var pass = new Pass(options.Value, isUrgent: false, time, either.Token) { IsPatient = true };
+            using var pass = new Pass(Subject, options.Value, isUrgent: false, scheduler, either.Token) { RetriesIndefinitely = true };
             var result = await SweepAsync(pass, onLogs: null, keepsForUndo: true);
             if (result.Failed > 0)
                 return pass.Result;
@@ -124,7 +125,7 @@ internal sealed class Sweeper(
             KeepsForUndoAt = keepsForUndo ? time.GetUtcNow() : null,
             Repair = repair,
         };
-        var result = await health.MeasureAsync(Subject, pass, trims.RunAsync);
+        var result = await health.MeasureAsync(pass, trims.RunAsync);
         health.Count("trimmed", result.Trimmed);
         return result;
     }

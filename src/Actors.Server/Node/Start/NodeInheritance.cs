@@ -103,7 +103,16 @@ internal sealed class NodeInheritance(
     private InheritanceLoop Begin(ClusterConfiguration configuration, long epoch, Action<InheritanceProgress> onProgress)
     {
         var logger = settings.Loggers.CreateLogger<InheritanceLoop>();
-        var loop = new InheritanceLoop(settings.Node, configuration, epoch, cluster.Peers, onProgress, logger, settings.Time);
+        var loop = new InheritanceLoop(
+            settings.Node,
+            configuration,
+            epoch,
+            cluster.Peers,
+            onProgress,
+            logger,
+            settings.Scheduler,
+            settings.Time
+        );
         voting.Inheritance = loop;
         onProgress(loop.Progress);
         return loop;

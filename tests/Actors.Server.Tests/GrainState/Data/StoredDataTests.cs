@@ -72,7 +72,7 @@ public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
     {
         await shop.Get<IRegisters>().WriteOnce<string>("paced").TryInitializeAsync(new string('x', 50_000), End);
         var (time, node) = (new FakeTimeProvider(), shop.Get<RegisterHost>().Node);
-        var (source, began) = (new RangeSource(() => 10_000, time), time.GetTimestamp());
+        var (source, began) = (new RangeSource(() => 10_000, new(time)), time.GetTimestamp());
         await Eventually.IsAsync("n1 has it", async () => (await ReadAsync()).Page.Registers.Count == 1);
 
         var next = ReadAsync();

@@ -59,7 +59,7 @@ public sealed class SweepHealthTests
     public async Task A_pass_that_does_not_end_is_a_problem()
     {
         var end = new TaskCompletionSource<int>();
-        var running = _health.MeasureAsync("trims", NewPass(), () => end.Task);
+        var running = _health.MeasureAsync(NewPass(), () => end.Task);
         _time.Advance(TimeSpan.FromHours(13));
         Assert.Contains("13 hours", Assert.Single(await _health.FindProblemsAsync(End)).Detail);
         end.SetResult(0);
@@ -71,8 +71,8 @@ public sealed class SweepHealthTests
     public async Task A_pass_in_the_background_outlasts_the_loss_of_a_quorum_and_is_a_problem_meanwhile()
     {
         var (answer, end) = (new TaskCompletionSource<int>(), new TaskCompletionSource<int>());
-        var pass = new Pass(new WriteOnceOptions(), isUrgent: false, _time, End) { IsPatient = true };
-        var running = _health.MeasureAsync("trims", pass, async () =>
+        var pass = new Pass("trims", new WriteOnceOptions(), isUrgent: false, new(_time), End) { RetriesIndefinitely = true };
+        var running = _health.MeasureAsync(pass, async () =>
             await pass.AskAsync(() => answer.Task.IsCompleted ? answer.Task : throw new NoQuorumException("Too few.", "Wait."))
             + await end.Task
         );
@@ -103,5 +103,5 @@ public sealed class SweepHealthTests
     }
 
     private Pass NewPass(int bytesPerSecond = int.MaxValue) =>
-        new(new WriteOnceOptions { ListBytesPerSecond = bytesPerSecond }, isUrgent: false, _time, End);
+        new("trims", new WriteOnceOptions { ListBytesPerSecond = bytesPerSecond }, isUrgent: false, new(_time), End);
 }

@@ -146,7 +146,7 @@ public sealed class TrimPassTests(SweptCluster cluster)
     /// <summary>Few states wait at a time, so that the pass must read on.</summary>
     private Task<SweepResult> SweepAsync(TimeSpan grace, Collector? collector, CancellationToken end)
     {
-        var pass = new Pass(new WriteOnceOptions(), isUrgent: true, TimeProvider.System, end);
+        var pass = new Pass("trims", new WriteOnceOptions(), isUrgent: true, new(TimeProvider.System), end);
         return new TrimPass(cluster.Get<RegisterHost>(), cluster.Get<GrainLogs>(), collector, pass, grace, null)
         {
             WaitingMax = 2,
