@@ -63,6 +63,17 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
                         Zone = $"zone-{node.Node}",
                         PlannedZone = node.Node == "n2" ? "b" : $"zone-{node.Node}",
                         Share = 0.5,
+                        BackgroundJobs = node.Problem is null
+                            ? null
+                            :
+                            [
+                                new()
+                                {
+                                    Name = "cleanup",
+                                    Progress = "half",
+                                    LastError = node.Problem,
+                                },
+                            ],
                         State = node.Problem is null ? NodeState.Voting : NodeState.Silent,
                         Problem = node.Problem,
                     }),

@@ -58,6 +58,15 @@ public sealed class CommandTests : IAsyncLifetime
                     Name = "n1",
                     VotesSince = new DateTimeOffset(2026, 3, 4, 5, 6, 7, TimeSpan.Zero),
                     StoreBytes = 1_500_000_000,
+                    BackgroundJobs =
+                    [
+                        new()
+                        {
+                            Name = "cleanup",
+                            Progress = "half",
+                            LastError = "Full.",
+                        },
+                    ],
                 },
                 new()
                 {
@@ -70,6 +79,7 @@ public sealed class CommandTests : IAsyncLifetime
         Assert.Equal(3, await _tool.RunAsync("status"));
         foreach (var shown in new[] { "2026-03-04 05:06:07", "1.5 GB", "Silent", "n2: It does not answer.", "no quorum" })
             Assert.Contains(shown, _tool.Output, StringComparison.Ordinal);
+        Assert.Contains("job on n1: cleanup: half; last error: Full.", _tool.Output, StringComparison.Ordinal);
         var (exitCode, json) = await _tool.RunJsonAsync("status");
         Assert.Equal((3, "Silent"), (exitCode, json.GetProperty("nodes")[1].GetProperty("state").GetString()));
     }

@@ -44,6 +44,11 @@ internal static class StatusTable
             where waits is not null && !status.Problems.Any(problem => problem.Subject == node.Name && problem.Detail == waits)
             select Line($"{node.Name}: {waits}")
         );
+        lines.AddRange(
+            from node in status.Nodes
+            from job in node.BackgroundJobs ?? []
+            select Line($"job on {node.Name}: {job.Name}: {job.Progress}{(job.LastError is { } error ? $"; last error: {error}" : "")}")
+        );
         if (status.Guests.Count is > 0 and var guests)
             lines.Add(Line($"guests: {guests} ({string.Join(", ", status.Guests.Take(10))}{(guests > 10 ? ", …" : "")})"));
         if (status.Identity is { } identity)
