@@ -13,11 +13,19 @@ internal static class BackgroundComparison
         Compaction = "a compaction",
         Addition = "inheritance by a new node",
         Cleanup = "a cleanup",
-        Removal = "inheritance after a removal";
+        Removal = "inheritance after a removal",
+        Scrub = "a scrub",
+        Scan = "an anti-entropy pass",
+        Together = "that pass, a scrub and a sweep",
+        CatchUp = "a catch-up";
 
-    public const int Callers = 16;
+    public const string Now = "this build",
+        Earlier = "0.7";
 
-    private static readonly string[] s_works = [Expiry, Purge, Compaction, Addition, Cleanup, Removal];
+    public const int Callers = 16,
+        SaturatingCallers = 256;
+
+    private static readonly string[] s_works = [Expiry, Purge, Compaction, Addition, Cleanup, Removal, Scrub, Scan, Together];
 
     public static Comparison Comparison { get; } =
         new(
@@ -34,6 +42,13 @@ internal static class BackgroundComparison
                     Target.AtMost(new Bound(2, Usual))
                 )),
                 .. s_works.Select(work => new Metric($"writes/s, {work}", work, Callers, one => one.OpsS, 0)),
+                new($"s of {Together}, beside {SaturatingCallers} callers", Together, SaturatingCallers, one => one.ReadyS, 1),
             ]
-        );
+        )
+        {
+            Further = [new("background", Now, [Earlier], [Idle(CatchUp), Idle(Scan)])],
+        };
+
+    private static Metric Idle(string work) =>
+        new($"s of {work} in an idle cluster", work, 0, one => one.ReadyS, 1, Target.AtMost(new Bound(0.6, Earlier)));
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Actors.Bench.Against;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
@@ -18,6 +19,9 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
+        var earlier = await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken);
+        await MeasureIdleAsync(Earlier, Silos with { Program = earlier, HasRows = true }, cancellationToken);
+        await MeasureIdleAsync(Now, Silos, cancellationToken);
         var directory = Settings.EmptyPlace("silos");
         await s_silos.FillAsync(directory, new LargeStates(states / 5), cancellationToken);
         await using (var running = await s_silos.StartAsync(directory, cancellationToken))
@@ -25,12 +29,49 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
             await WriteAsync(running, Settings.FirstWarmUp);
             await EachRoundAsync(async () =>
             {
+                await CheckStoresAsync(running);
                 await PassStatesAsync(running);
                 await PassNodeAsync(running, cancellationToken);
             });
         }
         Settings.EmptyPlace("silos");
         Settings.EmptyPlace("joiner");
+    }
+
+    /// <summary>One node misses a tenth of the states. The first pass warms the nodes up.</summary>
+    private async Task MeasureIdleAsync(string build, SiloCluster silos, CancellationToken cancellationToken)
+    {
+        var directory = Settings.EmptyPlace("silos");
+        silos = silos with { Sweeps = false, RepairsOnOrder = true };
+        await silos.FillAsync(directory, new LargeStates(states), cancellationToken);
+        await using var running = await silos.StartAsync(directory, cancellationToken);
+        await SyncAsync(scans: true);
+        await EachRoundAsync(async () =>
+        {
+            Add(await SyncAsync(scans: true), Scan);
+            await running.StopAsync(SiloCluster.Faulty);
+            await SiloCluster.AwaitAsync(running, 0, SiloSettings.Count - 1);
+            await SiloCluster.OrderAsync(running, new SiloOrder.Change(Round, (states + 9) / 10, states));
+            running.StartAgain(SiloCluster.Faulty);
+            await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, SiloSettings.Count);
+            Add(await SyncAsync(scans: false), CatchUp);
+        });
+
+        async Task<Measurement> SyncAsync(bool scans)
+        {
+            var sync = await SiloCluster.OrderAsync(running, new SiloOrder.Sync(scans));
+            Progress.Say(FormattableString.Invariant($"{build}: {(scans ? Scan : CatchUp)} took {sync.ReadyS:0.0} s"));
+            return sync with { System = build };
+        }
+    }
+
+    private async Task CheckStoresAsync(RunningSystem running)
+    {
+        var usual = await UsualAsync(running);
+        await MeasureAsync(running, Scrub, usual, () => WorkAsync(running, WorkStep.Scrub));
+        await MeasureAsync(running, Scan, usual, () => WorkAsync(running, WorkStep.Compare));
+        await MeasureAsync(running, Together, usual, () => WorkAsync(running, WorkStep.Together));
+        Add(await BesideAsync(running, Together, () => WorkAsync(running, WorkStep.Together), SaturatingCallers), Together);
     }
 
     private async Task PassStatesAsync(RunningSystem running)
@@ -61,13 +102,14 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         Add(await BesideAsync(running, name, work), name);
     }
 
-    private async Task<Measurement> BesideAsync(RunningSystem running, string name, Func<Task> work)
+    private async Task<Measurement> BesideAsync(RunningSystem running, string name, Func<Task> work, int callers = Callers)
     {
-        await SiloCluster.OrderAsync(running, new SiloOrder.Begin(Callers));
+        await SiloCluster.OrderAsync(running, new SiloOrder.Begin(callers));
         var started = Stopwatch.GetTimestamp();
         await work();
-        Progress.Say(FormattableString.Invariant($"{name} took {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s"));
-        return await SiloCluster.OrderAsync(running, new SiloOrder.End()) with { System = Beside };
+        var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
+        Progress.Say(FormattableString.Invariant($"{name} took {seconds:0.0} s"));
+        return await SiloCluster.OrderAsync(running, new SiloOrder.End()) with { System = Beside, ReadyS = seconds };
     }
 
     private async Task<Measurement> UsualAsync(RunningSystem running) =>

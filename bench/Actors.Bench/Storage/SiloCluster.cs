@@ -28,6 +28,9 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.Postgres"/>
     public IReadOnlyList<string> Postgres { get; init; } = [];
 
+    /// <summary>Whether the build has one row for each state, as from 0.7 on. By default, only this build has.</summary>
+    public bool HasRows { get; init; } = Program == typeof(SiloCluster).Assembly.Location;
+
     public bool HasTransactions { get; init; }
 
     /// <inheritdoc cref="SiloSettings.HasWork"/>
@@ -104,7 +107,7 @@ internal sealed record SiloCluster(string Program) : IServers
             await AwaitFormatAsync(cancellationToken);
             await Task.WhenAll(Enumerable.Range(0, Count).Select(empty.StopAsync));
         }
-        await filler.FillAsync(directory, SiloSettings.Count, cancellationToken, hasRows: Program == typeof(SiloCluster).Assembly.Location);
+        await filler.FillAsync(directory, SiloSettings.Count, cancellationToken, HasRows);
     }
 
     /// <summary>A new cluster takes the latest format some seconds after its start.</summary>

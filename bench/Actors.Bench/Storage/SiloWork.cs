@@ -2,9 +2,12 @@ using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Systems.Actors;
 using Actors.Protocol.Node.Identity;
+using Actors.Server.Background;
 using Actors.Server.Clustering;
 using Actors.Server.Compaction;
 using Actors.Server.Node;
+using Actors.Server.Repairs;
+using Actors.Server.Scrubbing;
 using Actors.Server.Sweeps;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
@@ -37,6 +40,15 @@ internal enum WorkStep
 
     /// <summary>The fourth node is removed, and the others inherit.</summary>
     Remove,
+
+    /// <summary>This node verifies its checksums.</summary>
+    Scrub,
+
+    /// <summary>An anti-entropy pass, as for <c>actors sync --full</c>.</summary>
+    Compare,
+
+    /// <summary>That pass, a scrub and a sweep at the same time.</summary>
+    Together,
 }
 
 /// <summary>Has a silo do its background work now, and ends when that has ended.</summary>
@@ -70,6 +82,9 @@ internal sealed class SiloWork(IServiceProvider services)
                 WorkStep.Compact => CompactAsync(),
                 WorkStep.Add => ChangeAsync(() => Cluster.AddAsync(joiner, address, cancellationToken: token), token),
                 WorkStep.Clean => AwaitCleanupAsync(token),
+                WorkStep.Scrub => ScrubAsync(token),
+                WorkStep.Compare => CompareAsync(token),
+                WorkStep.Together => Task.WhenAll(CompareAsync(token), ScrubAsync(token), PurgeAsync(token)),
                 _ => ChangeAsync(() => Cluster.RemoveAsync(joiner, cancellationToken: token), token),
             }
         );
@@ -115,6 +130,21 @@ internal sealed class SiloWork(IServiceProvider services)
                 and var left
         )
             throw new BenchException($"The sweep has left states: {left}");
+    }
+
+    private async Task ScrubAsync(CancellationToken token)
+    {
+        if (await services.GetRequiredService<Scrubber>().PassAsync(token) is PassResult.Failed failed)
+            throw new BenchException(failed.Reason);
+    }
+
+    private async Task CompareAsync(CancellationToken token)
+    {
+        if (
+            await services.GetRequiredService<ClusterRepair>().SyncAsync(scans: true, _ => Task.CompletedTask, token) is
+            { Refusal: { } why }
+        )
+            throw new BenchException(why);
     }
 
     private async Task CompactAsync()
