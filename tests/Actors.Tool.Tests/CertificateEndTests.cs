@@ -46,6 +46,15 @@ public sealed class CertificateEndTests : IDisposable
         Assert.Matches(error, _tool.Error);
     }
 
+    [Theory, InlineData(30, 0, false), InlineData(30, 21, false), InlineData(30, 23, true)]
+    [InlineData(365, 334, false), InlineData(365, 336, true)]
+    public void The_warning_depends_on_the_lifetime(int days, int age, bool warns)
+    {
+        var authority = CertificateAuthority.Create("shop", Made, Left(1000));
+        using var certificate = authority.Issue(new(ClusterRole.Node, "n1"), [], Made, TimeSpan.FromDays(days));
+        Assert.Equal(warns, CertificateEnd.OfOwn([certificate], "n1.pem", Made.AddDays(age)).Any());
+    }
+
     private static TimeSpan Left(int days) => TimeSpan.FromDays(100 + days);
 
     private (CertificateAuthority, CertificateFolder) Authority(int left)

@@ -2,14 +2,14 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Actors.ClusterClient.Tls;
 
-/// <summary>A certificate that ends soon, or has expired.</summary>
+/// <summary>A certificate that has expired, or ends soon: within a quarter of its lifetime, and within 30 days.</summary>
 /// <param name="Subject">Names it, the same in all processes that have it.</param>
-/// <param name="Since">Since when that is so, or since when it is valid.</param>
+/// <param name="Since">Since when that is so.</param>
 /// <param name="Detail">When it ends, in a sentence.</param>
 /// <param name="Remedy">What to do.</param>
 internal sealed record CertificateEnd(string Subject, DateTimeOffset Since, string Detail, string Remedy)
 {
-    private static readonly TimeSpan Soon = TimeSpan.FromDays(30);
+    private static readonly TimeSpan SoonMax = TimeSpan.FromDays(30);
 
     public override string ToString() => $"{Detail} {Remedy}";
 
@@ -50,11 +50,13 @@ internal sealed record CertificateEnd(string Subject, DateTimeOffset Since, stri
     ) =>
         from certificate in certificates
         let ends = new DateTimeOffset(certificate.NotAfter.ToUniversalTime())
-        where ends - now <= Soon
-        let begins = new DateTimeOffset(certificate.NotBefore.ToUniversalTime())
+        // cert-manager and ACME clients renew when a third of the lifetime is left.
+        let quarter = (ends - certificate.NotBefore.ToUniversalTime()) / 4
+        let since = ends - (quarter < SoonMax ? quarter : SoonMax)
+        where since <= now
         select new CertificateEnd(
             $"{kind} {certificate.Subject} ({certificate.Thumbprint[..8]})",
-            ends - begins > Soon ? ends - Soon : begins,
+            since,
             $"The {kind} '{certificate.Subject}' in '{file}' {(ends < now ? "expired" : "expires")} on {TextOf(certificate.NotAfter)}.",
             remedy
         );

@@ -87,7 +87,7 @@ internal sealed class CertificateFiles
     /// <exception cref="InvalidDataException">A file cannot be read.</exception>
     public bool HaveChanged() => Read(_options) != _texts;
 
-    /// <summary>The certificates in the files that end within 30 days, or have expired.</summary>
+    /// <summary>The certificates in the files that end soon, or have expired.</summary>
     public IReadOnlyList<CertificateEnd> EndsAt(DateTimeOffset now) =>
         [
             .. CertificateEnd.OfOwn([.. _own.Where((one, i) => i == 0 || !_authorities.Contains(one))], _options.CertificateFile, now),

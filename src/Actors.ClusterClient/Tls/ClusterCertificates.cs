@@ -64,7 +64,7 @@ internal sealed partial class ClusterCertificates : IDisposable
     /// <summary>Whom it names.</summary>
     public CertifiedName Self => _files.Self;
 
-    /// <summary>The certificates in its files that end within 30 days, or have expired.</summary>
+    /// <summary>The certificates in its files that end soon, or have expired.</summary>
     public IReadOnlyList<CertificateEnd> Ends => _files.EndsAt(_time.GetUtcNow());
 
     /// <summary>Why others refuse this process at this time; null if its certificate and those above it are valid.</summary>

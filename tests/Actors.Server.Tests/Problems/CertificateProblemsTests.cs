@@ -11,12 +11,14 @@ namespace Actors.Server.Tests;
 /// <summary>Certificates that end, on the list and in the log.</summary>
 public sealed class CertificateProblemsTests : IDisposable
 {
+    private static readonly TimeSpan Age = TimeSpan.FromDays(300);
+
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
     private readonly TestCertificates _files = new();
     private readonly LogLines _log = new();
 
     public CertificateProblemsTests() =>
-        _files.Authority = CertificateAuthority.Create("default", _time.GetUtcNow(), TimeSpan.FromDays(40));
+        _files.Authority = CertificateAuthority.Create("default", _time.GetUtcNow() - Age, Age + TimeSpan.FromDays(40));
 
     public void Dispose() => _files.Dispose();
 
@@ -60,5 +62,5 @@ public sealed class CertificateProblemsTests : IDisposable
     }
 
     private X509Certificate2 Issue(int days) =>
-        _files.Authority.Issue(new CertifiedName(ClusterRole.Node, "n1"), [], DateTimeOffset.UtcNow, TimeSpan.FromDays(days));
+        _files.Authority.Issue(new CertifiedName(ClusterRole.Node, "n1"), [], DateTimeOffset.UtcNow - Age, Age + TimeSpan.FromDays(days));
 }
