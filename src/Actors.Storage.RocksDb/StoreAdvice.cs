@@ -20,7 +20,9 @@ internal static class StoreAdvice
     internal const string Rights = "Give the user that runs the node the right to read and write the store. " + GoesOn;
 
     internal const string ReadOnly =
-        "Its file system is read-only, as many become when their disk fails: find out why, and make it writable again. " + GoesOn;
+        "The directory is read-only for this process. Under systemd with ProtectSystem, add the directory to ReadWritePaths of the unit. "
+        + "In a container, mount a writable volume there. If the directory was writable before, look for disk errors in the system's log. "
+        + GoesOn;
 
     internal const string Failing =
         "The disk fails: see the log of the operating system. If it does not recover, stop the "

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Actors.Protocol.Node.Backups;
 
 namespace Actors.Operations;
@@ -41,11 +42,17 @@ internal sealed record CutRequest(
     FollowerReport? Report = null
 );
 
-/// <summary>What a follower knows, and the nodes do not. Each part is a text for operators, or null if all is well.</summary>
+/// <summary>What a follower knows, and the nodes do not. Each text is for operators, and null if all is well.</summary>
 /// <param name="Damage">The damaged files, and the moments that are lost.</param>
 /// <param name="Clock">The clocks that are wrong.</param>
 /// <param name="Kept">What stays beyond the retention.</param>
-internal sealed record FollowerReport(string? Damage = null, string? Clock = null, string? Kept = null);
+/// <param name="IsDenied">Whether <paramref name="Damage"/> has a file that the follower may not read.</param>
+internal sealed record FollowerReport(
+    string? Damage = null,
+    string? Clock = null,
+    string? Kept = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsDenied = false
+);
 
 /// <summary>The answer to a <see cref="CutRequest"/>.</summary>
 /// <param name="Cluster">The id of the cluster's setup.</param>

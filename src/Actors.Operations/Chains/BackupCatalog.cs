@@ -87,13 +87,13 @@ internal sealed partial class BackupCatalog
                 }
                 catch (BackupException exception)
                 {
-                    problems.Add(exception.Message);
+                    problems.Add(FileRights.Explain(exception));
                 }
             return new(path, chains, singles, DateTimeOffset.UtcNow) { Problems = problems };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BackupException($"'{path}' cannot be read: {exception.Message}", exception);
+            throw new BackupException($"'{path}' cannot be read: {FileRights.Explain(exception)}", exception);
         }
 
         async Task<BackupMoment> ReadSingleAsync(string single)

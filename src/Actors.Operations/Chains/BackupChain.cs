@@ -22,6 +22,9 @@ internal sealed class BackupChain(ChainFolder folder)
     /// <summary>Names the first bad file; null if there is none.</summary>
     public string? Problem { get; private set; }
 
+    /// <summary>Whether the <see cref="Problem"/> is only that this user may not read the file.</summary>
+    public bool IsDenied { get; private set; }
+
     /// <summary>Whether its base is being written, or was given up.</summary>
     public bool IsUnfinished => _whole is null && Problem is null;
 
@@ -74,7 +77,10 @@ internal sealed class BackupChain(ChainFolder folder)
                 chain.NoteLast(file, position, parent: null);
             var upto = chain.Last?.Number == numbers[^1] ? $", up to {chain.Last}" : "";
             var lost = Amounts.Of(numbers[^1] + 1 - chain.Moments.Count, "moment");
-            chain.Problem = $"{exception.Message} {BackupMoment.RestUpTo(good)} Lost: {lost}{upto}.";
+            chain.IsDenied = FileRights.AreMissing(exception);
+            chain.Problem = chain.IsDenied
+                ? FileRights.Explain(exception)
+                : $"{exception.Message} {BackupMoment.RestUpTo(good)} Lost: {lost}{upto}.";
         }
         await chain.IdentifyAsync(cancellationToken);
         return chain;

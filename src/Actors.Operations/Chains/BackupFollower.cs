@@ -259,7 +259,7 @@ internal sealed class BackupFollower(
             cancellationToken.ThrowIfCancellationRequested();
             _isFull |= FollowedDirectory.IsFull(exception);
             OnException?.Invoke(exception);
-            events?.Report(new(BackupEventKind.Failed, exception.IsBug() ? $"{exception}" : exception.Message));
+            events?.Report(new(BackupEventKind.Failed, exception.IsBug() ? $"{exception}" : FileRights.Explain(exception)));
             return false;
         }
     }

@@ -36,7 +36,7 @@ internal sealed class FollowedDirectory : IDisposable
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new BackupException($"'{path}' cannot be written: {exception.Message}", exception);
+            throw new BackupException($"'{path}' cannot be written: {FileRights.Explain(exception)}", exception);
         }
     }
 

@@ -19,7 +19,7 @@ internal sealed class FollowerWarnings(IProgress<BackupEvent>? events)
         foreach (var warning in all.Except(_told))
             events?.Report(new(BackupEventKind.Warning, warning));
         _told = all;
-        return new(Join(damage), Clock, Join(kept));
+        return new(Join(damage), Clock, Join(kept), directory.Chains.Exists(chain => chain.IsDenied));
     }
 
     private static string? Join(string[] warnings) =>

@@ -17,7 +17,9 @@ internal static class BackupProblems
             Of(
                 ProblemNames.BackupDamaged,
                 reported?.Report.Damage,
-                "Check the volume. Replace the file with its off-site copy, or delete the chain with 'actors backup delete FOLDER'."
+                reported is { Report.IsDenied: true }
+                    ? "Correct the owner of the files with chown, and restart the follower. Keep the chain."
+                    : "Check the volume. Replace the file with its off-site copy, or delete the chain with 'actors backup delete FOLDER'."
             ),
             Of(ProblemNames.BackupClock, reported?.Report.Clock, "Set the clock that is wrong."),
             Of(

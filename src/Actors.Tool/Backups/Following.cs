@@ -6,11 +6,9 @@ namespace Actors.Tool;
 /// <summary>Runs <c>backup --follow</c>, and prints a line for each thing that it does.</summary>
 internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<BackupEvent>
 {
-    private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(1);
-
     private readonly Lock _lock = new();
     private readonly Action<string> _progress = ProgressLine.NowAndThen(runner.Terminal.ErrorConsole, !runner.AsJson(parsed));
-    private (string Message, long At)? _failure;
+    private readonly FailureLines _failures = new(runner.Time);
 
     public async Task<Answer> RunAsync(OperatorProgram program, string directory, ContinuousBackupOptions options, CancellationToken token)
     {
@@ -48,12 +46,11 @@ internal sealed class Following(Runner runner, ParseResult parsed) : IProgress<B
                 Answer.Without(ExitCode.Done, value, $"warning: {value.Message}").Write(runner.Terminal, runner.AsJson(parsed));
             else if (value.Kind is not BackupEventKind.Failed)
             {
-                _failure = null;
+                _failures.Reset();
                 Answer.Line(ExitCode.Done, value, value.Message).Write(runner.Terminal, runner.AsJson(parsed));
             }
-            else if (_failure is not { } last || last.Message != value.Message || runner.Time.GetElapsedTime(last.At) >= RepeatAfter)
+            else if (_failures.Admits(value.Message))
             {
-                _failure = (value.Message, runner.Time.GetTimestamp());
                 var line = $"{Moments.Show(runner.Time.GetUtcNow())}: failed, and will try again. {value.Message}";
                 Answer.Without(ExitCode.Done, value, line).Write(runner.Terminal, runner.AsJson(parsed));
             }

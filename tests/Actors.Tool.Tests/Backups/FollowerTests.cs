@@ -173,6 +173,21 @@ public sealed class FollowerTests : IDisposable
     }
 
     [Fact]
+    public async Task A_file_of_another_user_is_not_reported_as_lost()
+    {
+        var folder = await _node.WriteAsync(_directory.Path, 1);
+        var denied = new BackupException("The file cannot be read.", new UnauthorizedAccessException());
+        using var held = new FollowedDirectory(_directory.Path);
+        held.Chains.Add(await BackupChain.ReadAsync(folder, _ => throw denied, TestContext.Current.CancellationToken));
+        var report = new FollowerWarnings(null).Report(held, new());
+        Assert.Equal((true, true, false), (report.IsDenied, report.Damage!.Contains("chown"), report.Damage.Contains("Lost")));
+    }
+
+    [Fact]
+    public void Failures_that_alternate_do_not_flood_the_log() =>
+        Assert.Equal(["n1", "n2", "n3"], "n1 n2 n1 n2 n3 n4 n1".Split(' ').Where(new FailureLines(TimeProvider.System).Admits).ToArray());
+
+    [Fact]
     public async Task A_second_follower_is_refused()
     {
         using var first = new FollowedDirectory(_directory.Path);
