@@ -95,6 +95,14 @@ public sealed record ClusterStatus
         init;
     }
 
+    /// <summary>The host name of each of the <see cref="Guests"/>: in Kubernetes, its pod. If guests share a name, their hosts are
+    /// separated by commas. Empty from nodes before 0.8.</summary>
+    public IReadOnlyDictionary<string, string> GuestHosts
+    {
+        get => field ?? ReadOnlyDictionary<string, string>.Empty;
+        init;
+    }
+
     /// <summary>The guests that run an earlier release. The next format waits until they have stopped.</summary>
     public IReadOnlyList<string> EarlierGuests
     {

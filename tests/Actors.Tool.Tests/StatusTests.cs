@@ -42,11 +42,15 @@ public sealed class StatusTests : IAsyncLifetime
         Assert.DoesNotMatch("tolerance|lose|zone|%", _tool.Output);
     }
 
-    [Theory, InlineData(0, null), InlineData(2, "guests: 2 (g1, g2)")]
-    [InlineData(11, "guests: 11 (g1, g2, g3, g4, g5, g6, g7, g8, g9, g10, …)")]
+    [Theory, InlineData(0, null), InlineData(2, "guests: 2 (g1, g2 on web)")]
+    [InlineData(11, "guests: 11 (g1, g2 on web, g3, g4, g5, g6, g7, g8, g9, g10, …)")]
     public async Task The_status_counts_the_guests_and_names_the_first_ten(int guests, string? expected)
     {
-        _node.Status = ClusterNodesTests.StatusOf(_node) with { Guests = [.. Enumerable.Range(1, guests).Select(guest => $"g{guest}")] };
+        _node.Status = ClusterNodesTests.StatusOf(_node) with
+        {
+            Guests = [.. Enumerable.Range(1, guests).Select(guest => $"g{guest}")],
+            GuestHosts = new Dictionary<string, string> { ["g2"] = "web" },
+        };
         Assert.Equal(0, await _tool.RunAsync("status"));
         Assert.Equal(expected, _tool.Output.Split('\n').SingleOrDefault(line => line.StartsWith("guests", StringComparison.Ordinal)));
     }

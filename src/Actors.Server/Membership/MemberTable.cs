@@ -26,6 +26,12 @@ internal sealed record MemberTable(VersionedTable<SiloAddress, MemberRow> Table)
     /// <summary>Whether <paramref name="next"/> was derived from this version and from no other.</summary>
     public bool Precedes(TableVersion next) => Table.Precedes(next.Version, next.VersionEtag);
 
+    /// <summary>The hosts of the active silos that have these names.</summary>
+    public Dictionary<string, string> HostsOf(IReadOnlyList<string> names) =>
+        Rows.Where(row => row.Status == SiloStatus.Active && names.Contains(row.Name))
+            .GroupBy(row => row.Name, row => row.Host)
+            .ToDictionary(hosts => hosts.Key, hosts => string.Join(',', hosts.Distinct()));
+
     public MemberRow? Find(SiloAddress silo) => Table.Find(silo);
 
     /// <summary>The same version with only the row of one silo.</summary>

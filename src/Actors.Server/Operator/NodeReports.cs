@@ -72,6 +72,7 @@ internal sealed class NodeReports(MembershipHost node, ClusterProblems problems,
         var timeline = status.Decides ? await node.OwnBackups.Timeline.GlanceAsync() : node.OwnBackups.Timeline.Last;
         return status with
         {
+            GuestHosts = node.Paxos.Versions?.Known.HostsOf(status.Guests) ?? [],
             FormatHeld = order.IsHeld,
             DespiteClients = order.DespiteClients,
             AwaitsApplicationUntil = order.IsHeld || order.DespiteApplication ? null : status.AwaitsApplicationUntil,

@@ -49,8 +49,9 @@ internal static class StatusTable
             from job in node.BackgroundJobs ?? []
             select Line($"job on {node.Name}: {job.Name}: {job.Progress}{(job.LastError is { } error ? $"; last error: {error}" : "")}")
         );
+        var named = status.Guests.Select(guest => status.GuestHosts.TryGetValue(guest, out var host) ? $"{guest} on {host}" : guest);
         if (status.Guests.Count is > 0 and var guests)
-            lines.Add(Line($"guests: {guests} ({string.Join(", ", status.Guests.Take(10))}{(guests > 10 ? ", …" : "")})"));
+            lines.Add(Line($"guests: {guests} ({string.Join(", ", named.Take(10))}{(guests > 10 ? ", …" : "")})"));
         if (status.Identity is { } identity)
             lines.Add(Line($"identity: {identity}, timeline {status.Timeline}{(status.IsDrill ? ", a restore drill" : "")}"));
         if (status.LastBackup is { } backup)

@@ -33,6 +33,7 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
         Assert.Equal(cluster.Nodes.Nodes, status!.Nodes.ToDictionary(node => node.Name, node => node.Address!));
         Assert.Equal(("default", true, 3, 2), (status.ClusterId, status.Decides, status.Acceptors, status.ClassicQuorum));
         Assert.Equal(["guest"], status.Guests);
+        Assert.Equal(Dns.GetHostName(), status.GuestHosts["guest"]);
         Assert.All(status.Nodes, node => Assert.True(node is { Version: not null, VotesSince: not null, StoreBytes: > 0, FreeBytes: > 0 }));
     }
 
