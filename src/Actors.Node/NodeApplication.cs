@@ -52,6 +52,7 @@ internal static class NodeApplication
         {
             await HttpHosting.StartAsync(http.StartAsync, settings.Http, stop.Told);
             NodeHttp.RefuseOpen(settings, application.Urls);
+            _ = UnitStatus.ShowAsync(silo, application.Lifetime.ApplicationStopping);
             await silo.JoinAsync(application, stop.Told);
             var cluster = application.Services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId;
             var problem = await silo.ProblemAsync(WriteOnceHealthChecksBuilderExtensions.Node);

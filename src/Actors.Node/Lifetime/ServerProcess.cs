@@ -11,6 +11,8 @@ namespace Actors.Node.Lifetime;
 /// <summary>A process that runs nodes, from its first line to its exit code.</summary>
 internal static class ServerProcess
 {
+    public static SystemdNotifier Systemd { get; } = new();
+
     /// <summary>Call it before anything else.</summary>
     public static void Prepare()
     {
@@ -74,7 +76,7 @@ internal static class ServerProcess
     /// <summary>Tells the service manager, if one has started the process, and waits for the stop.</summary>
     public static async Task ServeAsync(CancellationToken stopping)
     {
-        new SystemdNotifier().Notify(ServiceState.Ready);
+        Systemd.Notify(ServiceState.Ready);
         // This makes .NET load what it needs to find source lines. Otherwise the first connection that fails does so, and keeps the
         // thread that receives everything busy for 20 to 50 ms.
         _ = new StackTrace(fNeedFileInfo: true).ToString();
