@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: shop
 resources: [../nodes]
+# Add ../rollout if the application calls MapWriteOnceRollout().
 components: [pods]
 replicas: [{ name: node, count: 3 }]
 images:

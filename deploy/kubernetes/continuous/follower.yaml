@@ -35,6 +35,8 @@ spec:
           image: actors-tool
           env: []
           args: [backup, /chains, --follow, --keep=7d]
+          resources:
+            requests: { cpu: 100m, memory: 256Mi }
           securityContext: &restricted
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -46,8 +48,10 @@ spec:
         # A copy that fails ends this container, so it shows in the restarts of the pod. The follower goes on.
         - name: copy
           image: rclone
-          command: [sh, -ec, "trap exit TERM; while :; do sh /scripts/copy-backups /chains offsite: 7d; sleep 60 & wait; done"]
-          env: [{ name: RCLONE_CONFIG, value: /rclone/rclone.conf }]
+          command: [sh, -ec, "trap exit TERM; while :; do timeout 21600 sh /scripts/copy-backups /chains offsite: $KEEP; sleep 60 & wait; done"]
+          env: [{ name: RCLONE_CONFIG, value: /rclone/rclone.conf }, { name: KEEP, value: 7d }]
+          resources:
+            requests: { cpu: 50m, memory: 128Mi }
           securityContext: *restricted
           volumeMounts:
             - { name: chains, mountPath: /chains, readOnly: true }

@@ -3,7 +3,8 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: shop
 resources: [../nodes]
-components: [pods]
+# Servers before 0.8 lack the probes of ../rollout.
+components: [pods, ../rollout]
 replicas: [{ name: node, count: 3 }]
 images:
   # The application. A new tag restarts no node.

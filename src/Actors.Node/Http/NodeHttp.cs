@@ -30,6 +30,7 @@ internal static class NodeHttp
         application.Use(RequireStartAsync);
 
         application.MapHealth("'actors status'");
+        application.MapWriteOnceRollout();
         application.MapMetricsExport();
         application.MapGet("/", () => TypedResults.LocalRedirect(Dashboard)).AllowAnonymous();
         // Without a policy, the packages admit as operators only callers on this machine.

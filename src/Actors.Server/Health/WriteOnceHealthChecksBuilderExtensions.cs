@@ -70,6 +70,7 @@ public static class WriteOnceHealthChecksBuilderExtensions
         services.AddHealthChecks();
         services.TryAddSingleton<NodeHealthCheck>();
         services.TryAddSingleton<QuorumHealthCheck>();
+        services.TryAddSingleton(Rollout.Of);
         services.PostConfigure<HealthCheckServiceOptions>(static options =>
         {
             AddMissing<NodeHealthCheck>(options, Node);

@@ -52,6 +52,7 @@ public sealed class NodeServerTests : IDisposable
 
         Assert.Equal(HttpStatusCode.Created, (await node.Client.PutAsync("outcome", "shipped")).StatusCode);
         Assert.Contains("write_once_decisions_total", await node.Client.GetStringAsync("/metrics"));
+        Assert.Equal("ready", await node.Client.GetStringAsync("/health/rollout"));
         Assert.Contains("tally", await node.Client.GetStringAsync("/dashboard/grains"));
         await RequireRefusalAsync(node, "Host", "other.example", HttpStatusCode.MisdirectedRequest, "foreign-host");
         await RequireRefusalAsync(node, "Origin", "http://other.example", HttpStatusCode.Forbidden, "foreign-page");

@@ -8,6 +8,16 @@ spec:
   maxReplicas: 20
   metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 70 } } }]
 ---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: guest
+spec:
+  maxUnavailable: 1
+  # A guest that does not serve holds back no drain.
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector: { matchLabels: { role: guest } }
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:

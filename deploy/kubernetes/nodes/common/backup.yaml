@@ -43,6 +43,8 @@ spec:
                 - { name: ACTORS_TLS_KEY, value: /certificates/backup.key }
               # A pod on a busy machine can need more than the default of 3 s to connect.
               args: [backup, /backups, --keep=7, --connect-timeout=30]
+              resources:
+                requests: { cpu: 100m, memory: 256Mi }
               securityContext:
                 allowPrivilegeEscalation: false
                 readOnlyRootFilesystem: true

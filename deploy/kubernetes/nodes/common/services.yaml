@@ -7,7 +7,7 @@ spec:
   # Nodes find each other before one of them is ready.
   publishNotReadyAddresses: true
   selector: { role: node }
-  ports: [{ name: cluster, port: 7102 }]
+  ports: [{ name: silo, port: 7100 }, { name: gateway, port: 7101 }, { name: cluster, port: 7102 }, { name: web, port: 8080 }]
 ---
 apiVersion: v1
 kind: Service

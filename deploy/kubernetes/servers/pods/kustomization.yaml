@@ -3,22 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components: [../../application/pods]
 patches:
-  - target: { kind: StatefulSet }
-    patch: |
-      apiVersion: apps/v1
-      kind: StatefulSet
-      metadata:
-        name: node
-      spec:
-        template:
-          spec:
-            containers:
-              - name: silo
-                image: actors-node
-                env: [{ name: Urls, value: "https://0.0.0.0:8080" }]
-                startupProbe: { httpGet: { scheme: HTTPS } }
-                livenessProbe: { httpGet: { scheme: HTTPS } }
-                readinessProbe: { httpGet: { scheme: HTTPS } }
+  - { path: server.yaml, target: { kind: StatefulSet } }
   # The service http has only the application.
   - target: { kind: StatefulSet }
     patch: |
