@@ -1,0 +1,6 @@
+# This folder is the chart, so that its templates can read kubernetes/ and monitoring/ instead of repeating them.
+apiVersion: v2
+name: actors
+description: Servers that keep the state, membership, reminders and streams of an Orleans application
+version: 0.8.0
+kubeVersion: ">=1.30.0-0"

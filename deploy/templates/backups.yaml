@@ -1,0 +1,54 @@
+{{- define "actors.chains" }}
+metadata:
+  name: {{ .Release.Name }}-chains
+  annotations: { helm.sh/resource-policy: keep }
+spec: {{ include "actors.claim" .Values.backups.storage }}
+{{- end }}
+
+{{- define "actors.follower" }}
+{{- $tool := (include "actors.toolPod" . | fromYaml).spec }}
+metadata: { name: {{ .Release.Name }}-follower }
+spec:
+  selector: { matchLabels: { role: {{ .Release.Name }}-follower } }
+  template:
+    metadata:
+      labels: { role: {{ .Release.Name }}-follower, app.kubernetes.io/instance: {{ .Release.Name }} }
+      annotations: { kubectl.kubernetes.io/default-container: follower }
+    spec:
+      imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+      containers:
+        - name: follower
+          image: {{ quote .Values.images.tool }}
+          env: {{ toJson (first $tool.containers).env }}
+          args: [backup, /chains, --follow, --every={{ .Values.backups.every }}, --keep={{ .Values.backups.keep }}]
+        - name: copy
+          {{- if .Values.backups.offsiteSecret }}
+          image: {{ quote .Values.images.rclone }}
+          env: [{ name: KEEP, value: {{ .Values.backups.keep }} }]
+          {{- else }}
+          $patch: delete
+          {{- end }}
+      volumes:
+        {{- toYaml $tool.volumes | nindent 8 }}
+        - { name: chains, persistentVolumeClaim: { claimName: {{ .Release.Name }}-chains } }
+        {{- with .Values.backups.offsiteSecret }}
+        - { name: rclone, secret: { secretName: {{ quote . }} } }
+        - { name: scripts, configMap: { name: {{ $.Release.Name }}-copy-backups } }
+        {{- else }}
+        - { name: rclone, $patch: delete }
+        - { name: scripts, $patch: delete }
+        {{- end }}
+{{- end }}
+
+{{ include "actors.manifest" (list . "PersistentVolumeClaim" "continuous/follower.yaml" (include "actors.chains" .)) }}
+---
+{{ include "actors.manifest" (list . "Deployment" "continuous/follower.yaml" (include "actors.follower" .)) }}
+{{- if .Values.backups.offsiteSecret }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ .Release.Name }}-copy-backups
+data:
+  {{- (.Files.Glob "kubernetes/continuous/copy-backups").AsConfig | nindent 2 }}
+{{- end }}

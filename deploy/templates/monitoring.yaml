@@ -1,0 +1,37 @@
+{{- if .Values.monitoring.enabled }}
+{{- $secret := .Values.monitoring.secret | default .Values.tls.secret | required "With tls.issuer, set monitoring.secret." }}
+{{- $job := print .Release.Namespace "/" .Release.Name }}
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  selector: {{ include "actors.nodeSelector" . }}
+  podMetricsEndpoints:
+    - port: http
+      scheme: https
+      relabelings: [{ targetLabel: job, replacement: {{ $job }} }]
+      tlsConfig:
+        serverName: {{ include "actors.domain" . }}
+        ca: { secret: { name: {{ $secret }}, key: ca.pem } }
+        cert: { secret: { name: {{ $secret }}, key: prometheus.pem } }
+        keySecret: { name: {{ $secret }}, key: prometheus.key }
+---
+{{- /* The alerts are written for one cluster, so each selector gets this release's job. Names after "by" are labels, not metrics. */}}
+{{- $alerts := .Files.Get "monitoring/alerts.yaml" | fromYaml }}
+{{- range $alerts.groups }}
+  {{- range .rules }}
+    {{- $braced := regexReplaceAll `(\w\(|\) \()(write_once_\w+)([\[)])` .expr "${1}${2}{}${3}" }}
+    {{- $_ := set . "expr" ($braced | replace "{" (printf "{job=%q," $job) | replace ",}" "}") }}
+    {{- $_ := set .labels "job" $job }}
+  {{- end }}
+{{- end }}
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ .Release.Name }}
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  {{- toYaml $alerts | nindent 2 }}
+{{- end }}

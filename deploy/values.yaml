@@ -1,0 +1,70 @@
+# The ClusterId of the application, and the --id of the certificates. It cannot change later.
+clusterId: default
+clusterDomain: cluster.local
+
+images:
+  node: actors-node:1
+  tool: actors-tool:1
+  rclone: rclone/rclone:1
+imagePullSecrets: []
+
+# The number of nodes, 3 to 15. Each needs a machine of its own. A job adds new nodes to the cluster.
+replicas: 3
+# To lower replicas by one, name the last node here. A hook removes the node from the cluster before its pod ends.
+remove: ""
+# Also refuses a lower count from kubectl and helm rollback. Needs the right to create a ValidatingAdmissionPolicy.
+admissionPolicy: true
+
+# Set secret or issuer.
+tls:
+  # A secret with ca.pem, and NAME.pem and NAME.key for each node and for the operator "backup".
+  secret: ""
+  # An Issuer of cert-manager, whose CSI driver then gives each pod a certificate.
+  issuer: ""
+
+# Spreads the nodes evenly over at least three zones, and tells each node its zone. Kubernetes must copy the label
+# topology.kubernetes.io/zone from machines to pods: the feature PodTopologyLabelsAdmission.
+zones: false
+
+rollout:
+  # Servers before 0.8 need false.
+  enabled: true
+  # How long a started or stopping pod waits for all nodes to be in sync.
+  waitSeconds: 300
+
+# Of each node. An empty class is the default class.
+storage: { size: 10Gi, class: "" }
+# Changes to the requests and limits of kubernetes/nodes/set/nodes.yaml.
+resources: {}
+nodeSelector: {}
+tolerations: []
+# Environment variables of the nodes, such as Orleans__Clustering__BlockCacheBytes.
+settings: {}
+
+backups:
+  every: 1m
+  keep: 7d
+  storage: { size: 50Gi, class: "" }
+  # A secret whose rclone.conf has the remote "offsite". Empty for no off-site copy.
+  offsiteSecret: ""
+
+# Makes "helm install" restore the off-site copy into the new cluster.
+restore:
+  enabled: false
+  # Options of "actors restore", such as --at=14:02.
+  options: []
+
+# The peers that may reach the nodes, besides the pods of this release. By default, all pods of the namespace.
+networkPolicy:
+  enabled: true
+  clients: [{ podSelector: {} }]
+  # These reach only the HTTP port.
+  monitors: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }]
+
+# A PodMonitor and a PrometheusRule, for the Prometheus Operator.
+monitoring:
+  enabled: false
+  # A secret with ca.pem, prometheus.pem and prometheus.key. Default: tls.secret.
+  secret: ""
+  # The labels by which Prometheus selects both.
+  labels: {}
