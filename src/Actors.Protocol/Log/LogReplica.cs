@@ -62,8 +62,8 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
         WaitingSize += SlotBatch.SizeOf(entry);
     }
 
-    /// <summary>Withdraws an entry. One that is under way may still win its slot, but gets no other: there it would undo the calls that were
-    /// confirmed after its own had failed.</summary>
+    /// <summary>Withdraws an entry. One that is under way may still win its slot, but gets no other: there it would undo the calls that
+    /// were confirmed after its own had failed.</summary>
     public void Withdraw(Guid id)
     {
         if (!_wanted.TryGetValue(id, out var node))
