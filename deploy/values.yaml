@@ -27,7 +27,7 @@ tls:
 zones: false
 
 rollout:
-  # Servers before 0.8 need false.
+  # Whether updates and drains wait until the nodes are in sync.
   enabled: true
   # How long a started or stopping pod waits for all nodes to be in sync.
   waitSeconds: 300

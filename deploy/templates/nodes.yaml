@@ -52,7 +52,7 @@ spec:
             - { name: {{ quote $name }}, value: {{ quote $value }} }
             {{- end }}
           {{- if .Values.rollout.enabled }}
-          readinessProbe: { httpGet: { path: "/health/rollout?wait={{ .Values.rollout.waitSeconds }}" } }
+          readinessProbe: { httpGet: { path: "/health/ready?rollout=1&wait={{ .Values.rollout.waitSeconds }}" } }
           lifecycle: { preStop: { httpGet: { path: "/health/prestop?wait={{ .Values.rollout.waitSeconds }}" } } }
           {{- end }}
           volumeMounts: [{ name: settings, mountPath: /settings, readOnly: true }]

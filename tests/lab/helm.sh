@@ -27,14 +27,14 @@ guests() {
 
 install_released() {
   follow 'db-0 db-1'
-  follow 'cat > values.yaml' images.node=actors-node:released,rollout.enabled=false
+  follow 'cat > values.yaml' images.node=actors-node:released
   guests released
   healthy 3
   await "the cluster survives the loss of a zone" prints 'tolerance: 1 zone' tool status
 }
 
 upgrade() {
-  change --set images.node=actors-node:1,rollout.enabled=true
+  change --set images.node=actors-node:1
   rolled_out statefulset/db
   healthy 3
   check "helm test passes" prints 'Phase: +Succeeded' helm -n shop test db

@@ -9,7 +9,8 @@ spec:
       terminationGracePeriodSeconds: 360
       containers:
         - name: silo
-          readinessProbe: { httpGet: { path: "/health/rollout?wait=300" } }
+          # Servers before 0.8 ignore the query. For an application, use the path /health/rollout.
+          readinessProbe: { httpGet: { path: "/health/ready?rollout=1&wait=300" } }
           lifecycle:
             # For an application that serves plain HTTP, remove the scheme.
             preStop: { sleep: null, httpGet: { path: "/health/prestop?wait=300", port: http, scheme: HTTPS } }

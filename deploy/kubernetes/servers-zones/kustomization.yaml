@@ -3,7 +3,6 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: shop
 resources: [../zones]
-# Servers before 0.8 lack the probes of ../rollout.
 components: [../servers/pods, ../rollout]
 # In each zone.
 replicas: [{ name: node, count: 1 }]

@@ -3,7 +3,6 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: shop
 resources: [../nodes]
-# Servers before 0.8 lack the probes of ../rollout.
 components: [pods, ../rollout]
 replicas: [{ name: node, count: 3 }]
 images:

@@ -24,6 +24,7 @@ internal static class NodeHttp
     {
         application.Use(AnswerProblemsAsync);
         application.Use(new RequestHosts(settings.Http).CheckAsync);
+        application.Use(RouteRolloutAsync);
         application.UseRouting();
         application.Use(CertifiedRoles.IdentifyAsync);
         application.UseAuthorization();
@@ -52,6 +53,14 @@ internal static class NodeHttp
     {
         if (settings is { HasTls: false, Insecure: false } && bound.FirstOrDefault(url => !HttpAddress.IsLoopback(url)) is { } open)
             throw SettingsException.Open(open, "--tls-ca, --tls-cert, --tls-key", "actors");
+    }
+
+    /// <summary>Manifests ask for the rollout probe at a path that earlier servers answer too, so those become ready.</summary>
+    private static Task RouteRolloutAsync(HttpContext context, RequestDelegate next)
+    {
+        if (context.Request.Path == "/health/ready" && context.Request.Query.ContainsKey("rollout"))
+            context.Request.Path = "/health/rollout";
+        return next(context);
     }
 
     private static async Task AnswerProblemsAsync(HttpContext context, RequestDelegate next)

@@ -53,6 +53,8 @@ public sealed class NodeServerTests : IDisposable
         Assert.Equal(HttpStatusCode.Created, (await node.Client.PutAsync("outcome", "shipped")).StatusCode);
         Assert.Contains("write_once_decisions_total", await node.Client.GetStringAsync("/metrics"));
         Assert.Equal("ready", await node.Client.GetStringAsync("/health/rollout"));
+        Assert.Equal("ready", await node.Client.GetStringAsync("/health/ready?wait=soon"));
+        Assert.Equal(HttpStatusCode.BadRequest, (await node.Client.GetAsync("/health/ready?rollout=1&wait=soon")).StatusCode);
         Assert.Contains("tally", await node.Client.GetStringAsync("/dashboard/grains"));
         await RequireRefusalAsync(node, "Host", "other.example", HttpStatusCode.MisdirectedRequest, "foreign-host");
         await RequireRefusalAsync(node, "Origin", "http://other.example", HttpStatusCode.Forbidden, "foreign-page");
