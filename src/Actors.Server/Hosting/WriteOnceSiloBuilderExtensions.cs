@@ -40,8 +40,8 @@ namespace Orleans.Hosting;
 /// <summary>Write-once registers for a silo.</summary>
 public static class WriteOnceSiloBuilderExtensions
 {
-    // Projects without Orleans, so their exceptions have no codec of their own.
-    private static readonly string[] WithoutOrleans = ["Actors.Protocol", "Actors.Runtime"];
+    // Code that does not use Orleans, so its exceptions have no codec of their own.
+    private static readonly string[] WithoutOrleans = ["Actors.ClusterClient.Tls", "Actors.Storage", "Actors.Protocol", "Actors.Runtime"];
 
     /// <summary>
     /// Makes this silo a node that keeps write-once registers; use them through <see cref="IRegisters"/>.
