@@ -120,11 +120,15 @@ public sealed class OrderHistoryTests
         Fill(0, 4000);
         await using var slow = new OrderHistory(_registers, Time);
         await slow.RecordAsync(new PlacedOrder(Tea with { Id = "18" }, null), Token);
-        _registers.Fault = RegisterFaults.NoQuorum.When(call => call.Key.Value.StartsWith("log/", StringComparison.Ordinal));
+        Protocol.Register.Proposal? failed = null;
+        _registers.Fault = RegisterFaults.NoQuorum.When(call =>
+            call.Key.Value.StartsWith("log/", StringComparison.Ordinal) && (failed ??= call.Proposal) is not null
+        );
         await Assert.ThrowsAsync<NoQuorumException>(() => slow.RecordAsync(new PlacedOrder(Tea, null), Token));
         Fill(4001, 5000);
         _registers.Fault = null;
-        await _registers.TextAsync(Slot(5000));
+        // A node to which the entry was forwarded may still append it.
+        Assert.True(_registers.TryDecide(new(Slot(5000)), failed!));
         Fill(5001, 9200);
         await using var later = new OrderHistory(_registers, Time);
         await later.RecordAsync(new PlacedOrder(Tea, null), Token);
