@@ -6,4 +6,7 @@ namespace Actors.Operations;
 internal sealed class RefusedException(string message, bool isOfOneNode = false) : Exception(message)
 {
     public bool IsOfOneNode { get; } = isOfOneNode;
+
+    /// <summary>Whether the node lacks the route or the subject of the request.</summary>
+    public bool IsNotFound { get; init; }
 }

@@ -78,6 +78,9 @@ internal sealed class MadeUpData : ISiloData
         return Task.FromResult(new StateChangeResult(outcome, ETagOf(change.Id), CheckedAs: "Cart", WasActive: true));
     }
 
+    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
     public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 

@@ -37,6 +37,10 @@ internal sealed record StateChange(
     [Id(8)]
     public bool IsCopy { get; init; }
 
+    /// <summary>Whether its sender deactivates the grain, together with others. A silo of 0.7 ignores this.</summary>
+    [Id(9)]
+    public bool IsBatched { get; init; }
+
     /// <summary>Its outcome if it is made.</summary>
     public StateChangeOutcome Effect =>
         Bytes is null ? StateChangeOutcome.Cleared

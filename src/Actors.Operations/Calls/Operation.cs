@@ -50,9 +50,10 @@ internal abstract class Operation(string route, Type request, Type result)
     /// <summary>Offers the operation in <c>MapWriteOnceApi</c> too; null for the operator port alone.</summary>
     public ApiDescription? Api { get; init; }
 
-    public abstract string? SubjectOf(object request);
+    /// <summary>The subject of each line in the audit log.</summary>
+    public abstract string?[] SubjectsOf(object request);
 
-    public abstract string? OutcomeOf(object result);
+    public abstract string? OutcomeOf(object result, int line);
 
     /// <summary>The problem that stands for the result null over HTTP; null if the operation has no such problem.</summary>
     public abstract Refusal? AbsenceOf(object request);
@@ -75,11 +76,33 @@ internal class Operation<TRequest, TResult>(string route) : Operation(route, typ
 
     public override bool IsAudited => Subject is not null;
 
-    public override string? SubjectOf(object request) => Subject?.Invoke((TRequest)request);
+    public override string?[] SubjectsOf(object request) => [Subject?.Invoke((TRequest)request)];
 
-    public override string? OutcomeOf(object result) => Outcome?.Invoke((TResult)result);
+    public override string? OutcomeOf(object result, int line) => Outcome?.Invoke((TResult)result);
 
     public override Refusal? AbsenceOf(object request) => IfNull?.Invoke((TRequest)request);
+}
+
+/// <summary>Many calls of another operation in one request. Each call keeps its own line in the audit log.</summary>
+internal sealed class BatchOperation<TBatch, TRequest, TResult> : Operation<TBatch, TResult[]>
+    where TBatch : notnull
+    where TRequest : notnull
+{
+    private readonly Operation _single;
+    private readonly Func<TBatch, IEnumerable<TRequest>> _split;
+
+    public BatchOperation(string route, Operation<TRequest, TResult> single, Func<TBatch, IEnumerable<TRequest>> split)
+        : base(route)
+    {
+        (_single, _split) = (single, split);
+        (Role, IsRetrySafe, Failures, BodyBytesMax) = (single.Role, single.IsRetrySafe, single.Failures, single.BodyBytesMax);
+    }
+
+    public override bool IsAudited => _single.IsAudited;
+
+    public override string?[] SubjectsOf(object request) => [.. _split((TBatch)request).SelectMany(each => _single.SubjectsOf(each))];
+
+    public override string? OutcomeOf(object result, int line) => _single.OutcomeOf(((TResult[])result)[line]!, 0);
 }
 
 /// <summary>An operation that the cluster accepts (the result null, over HTTP 202) or refuses.</summary>

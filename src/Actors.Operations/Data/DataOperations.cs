@@ -5,7 +5,7 @@ namespace Actors.Operations;
 /// <summary>Lists and corrects what an application has stored: see <see cref="ILiveData"/>.</summary>
 internal static class DataOperations
 {
-    /// <summary>The most states of one call of a revert.</summary>
+    /// <summary>The most states of one call of a revert or an import.</summary>
     public const int BatchMax = 512;
 
     /// <summary>The largest state in base64, and its names.</summary>
@@ -17,6 +17,7 @@ internal static class DataOperations
     public static readonly Operation<Count, Usage> GetUsage = Read<Count, Usage>("GET usage");
     public static readonly Operation<Edit, StateChangeResult> CheckState = Read<Edit, StateChangeResult>("POST states/check");
     public static readonly Operation<Batch, StateChangeResult[]> CheckRevert = Read<Batch, StateChangeResult[]>("POST states/revert/check");
+    public static readonly Operation<Batch, StateChangeResult[]> CheckImport = Read<Batch, StateChangeResult[]>("POST states/import/check");
     public static readonly Operation<Renaming, RenameStep> CheckRename = Read<Renaming, RenameStep>("GET states/rename");
 
     public static readonly Operation<Edit, StateChangeResult> ChangeState = Write<Edit, StateChangeResult>(
@@ -29,6 +30,10 @@ internal static class DataOperations
         "POST states/revert",
         batch => $"revert from {batch.Rows[0].ToId()} to {batch.Rows[^1].ToId()}",
         results => string.Join(", ", results.CountBy(each => each.Outcome).Select(each => $"{each.Key} {each.Value}")).ToLowerInvariant()
+    );
+
+    public static readonly BatchOperation<Batch, Edit, StateChangeResult> Import = new("POST states/import", ChangeState, batch =>
+        batch.ToImports()
     );
 
     public static readonly Operation<Renaming, RenameStep> Rename = Write<Renaming, RenameStep>(
@@ -100,6 +105,8 @@ internal static class DataOperations
             Body.States is { Count: > 0 and <= BatchMax } rows && rows.All(row => row is not null)
                 ? rows
                 : throw new InvalidDataException($"The body must have 1 to {BatchMax} 'states'.");
+
+        public List<Edit> ToImports() => [.. Rows.Select(row => new Edit(row, MayHaveMore: true))];
 
         public List<StateChange> ToChanges() =>
             [.. Rows.Select(row => new Edit(row).ToChange(isDryRun: false) with { ClearedLineage = row.Lineage })];

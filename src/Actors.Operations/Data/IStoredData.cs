@@ -49,6 +49,11 @@ internal interface ILiveData : IStoredData
     /// <inheritdoc cref="ChangeStateAsync" path="/exception"/>
     Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken);
 
+    /// <summary>Does the same as <see cref="ChangeStateAsync"/> for some states of an import, side by side.</summary>
+    /// <param name="changes">All are dry runs, or none is. All have <see cref="StateChange.MayHaveMore"/>.</param>
+    /// <inheritdoc cref="ChangeStateAsync" path="/exception"/>
+    Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken);
+
     /// <summary>Makes one step of a rename. Any step may be repeated.</summary>
     /// <param name="rename">What to move.</param>
     /// <param name="after">The token of the step before; null for the first step.</param>

@@ -12,6 +12,10 @@ internal sealed record OperationCall(Operation Operation, object Request, Cancel
 /// <summary>Carries out operations, in this process or at a node. Backups and reverts run on any target.</summary>
 internal abstract class OperationTarget : IBackupNode, ILiveData
 {
+    private const int ChangesAtOnce = 64;
+
+    private bool _lacksImport;
+
     public abstract Task<object?> InvokeAsync(OperationCall call);
 
     public async Task<TResult> CallAsync<TRequest, TResult>(
@@ -89,6 +93,26 @@ internal abstract class OperationTarget : IBackupNode, ILiveData
     {
         var rows = new StateRows([.. changes.Select(StateRow.Of)], null, 0);
         return CallAsync(isDryRun ? DataOperations.CheckRevert : DataOperations.Revert, new(rows), token).WaitAsync(token);
+    }
+
+    /// <summary>A node of 0.7 gets a request for each state. So does a state that comes alone: such a node would drop the connection if a
+    /// route that it lacks got a large body.</summary>
+    public async Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken token)
+    {
+        if (changes.Count > 1 && !_lacksImport)
+            try
+            {
+                var rows = new StateRows([.. changes.Select(StateRow.Of)], null, 0);
+                return await CallAsync(changes[0].IsDryRun ? DataOperations.CheckImport : DataOperations.Import, new(rows), token);
+            }
+            catch (RefusedException refusal) when (refusal.IsNotFound)
+            {
+                _lacksImport = true;
+            }
+        var results = new StateChangeResult[changes.Count];
+        var options = new ParallelOptions { MaxDegreeOfParallelism = ChangesAtOnce, CancellationToken = token };
+        await Parallel.ForAsync(0, changes.Count, options, async (at, ended) => results[at] = await ChangeStateAsync(changes[at], ended));
+        return results;
     }
 
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken token) =>

@@ -203,6 +203,6 @@ internal sealed partial class OperatorClient(HttpClient http) : OperationTarget,
             ({ Failures: FailureStyle.Data }, { Status: 503 }) => new UnreachableException(refusal.Reason),
             ({ IsAudited: true }, { Status: 504 }) => new UnknownOutcomeException(refusal.Reason, MayTakeEffect),
             ({ IsAudited: true }, { Type: "no-quorum" }) => new NoQuorumException(refusal.Reason, MayTakeEffect),
-            _ => new RefusedException(refusal.Reason),
+            _ => new RefusedException(refusal.Reason) { IsNotFound = refusal.Status is 404 or 405 },
         };
 }

@@ -25,6 +25,12 @@ internal static class DataHandlers
         handlers.On(DataOperations.ChangeState, (edit, silo) => Data(silo).ChangeStateAsync(edit.ToChange(isDryRun: false), ToTheEnd));
         handlers.On(DataOperations.CheckRevert, (batch, silo) => Data(silo).RevertAsync(batch.ToChanges(), isDryRun: true, silo.Ended));
         handlers.On(DataOperations.Revert, (batch, silo) => Data(silo).RevertAsync(batch.ToChanges(), isDryRun: false, ToTheEnd));
+        handlers.On(DataOperations.CheckImport, (batch, silo) =>
+            Data(silo).ImportAsync(batch.ToImports().ConvertAll(edit => edit.ToChange(isDryRun: true)), silo.Ended)
+        );
+        handlers.On(DataOperations.Import, (batch, silo) =>
+            Data(silo).ImportAsync(batch.ToImports().ConvertAll(edit => edit.ToChange(isDryRun: false)), ToTheEnd)
+        );
         handlers.On(DataOperations.CheckRename, (step, silo) =>
             Data(silo).RenameAsync(step.ToRename(), step.After, isDryRun: true, silo.Ended)
         );

@@ -21,44 +21,41 @@ internal sealed class OperationPipeline(ILoggerFactory loggers, [OwnClock] TimeP
 
     private async Task<object?> RunAsync(OperationCaller caller, OperationTarget target, OperationCall call)
     {
-        var (operation, subject) = (call.Operation, (string?)null);
+        var (operation, subjects) = (call.Operation, new string?[1]);
         if (caller.Role < operation.Role)
             throw ProblemException.Forbidden($"{operation} needs the role {operation.Role}, and the caller has the role {caller.Role}.");
         try
         {
-            subject = operation.SubjectOf(call.Request);
+            subjects = operation.SubjectsOf(call.Request);
             var result = await target.InvokeAsync(call);
-            Audit(
-                OperationAnswers.StatusOf(result),
-                result is Refusal ? "refused"
-                    : result is null ? null
-                    : operation.OutcomeOf(result)
-            );
+            Audit(OperationAnswers.StatusOf(result), at => result is Refusal ? "refused"
+                : result is null ? null
+                : operation.OutcomeOf(result, at));
             return result;
         }
         catch (Exception exception)
         {
             var status = OperationAnswers.ProblemOf(operation, exception)?.Status ?? StatusCodes.Status500InternalServerError;
             Bugs.Note($"{operation}", exception, mayBeInput: status < 500);
-            Audit(
-                status,
-                status < 500 ? "refused"
-                    : call.Ended.IsCancellationRequested ? "interrupted"
-                    : "unknown"
-            );
+            Audit(status, _ => status < 500 ? "refused"
+                : call.Ended.IsCancellationRequested ? "interrupted"
+                : "unknown");
             throw;
         }
 
         // The message of a failure may quote a value, so the line has only a word for the outcome.
-        void Audit(int status, string? outcome)
+        void Audit(int status, Func<int, string?> outcomeOf)
         {
             if (!operation.IsAudited)
                 return;
-            var line = new AuditLine(time.GetUtcNow(), "done", caller.Name, caller.Address, caller.Method, caller.Path, status)
+            foreach (var (at, subject) in subjects.Index())
             {
-                Subject = subject is null || outcome is null ? subject : $"{subject}: {outcome}",
-            };
-            AuditLog.Write(_audit, LogLevel.Information, line);
+                var line = new AuditLine(time.GetUtcNow(), "done", caller.Name, caller.Address, caller.Method, caller.Path, status)
+                {
+                    Subject = subject is null || outcomeOf(at) is not { } outcome ? subject : $"{subject}: {outcome}",
+                };
+                AuditLog.Write(_audit, LogLevel.Information, line);
+            }
         }
     }
 

@@ -32,14 +32,15 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
         if (change.IsDryRun)
             return await AskAsync((node, _) => node.ChangeStateAsync(change, token), token);
         var (result, isRepeated) = await ChangeAsync(async (node, again) => (await node.ChangeStateAsync(change, token), again), token);
-        return (result.Outcome, isRepeated) switch
-        {
-            (StateChangeOutcome.Conflict or StateChangeOutcome.Refused, true) => throw new UnknownOutcomeException(
-                $"A change of the {change.Id} got no answer, and may have been made. The retry was refused: {result.Refusal}"
-            ),
-            (StateChangeOutcome.Unchanged, true) when result.ETag != change.ETag => result with { Outcome = change.Effect },
-            _ => result,
-        };
+        return isRepeated ? AfterRetry(change, result) : result;
+    }
+
+    public async Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken token)
+    {
+        if (changes[0].IsDryRun)
+            return await AskAsync((node, _) => node.ImportAsync(changes, token), token);
+        var (results, isRepeated) = await ChangeAsync(async (node, again) => (await node.ImportAsync(changes, token), again), token);
+        return isRepeated ? [.. changes.Zip(results, AfterRetry)] : results;
     }
 
     /// <summary>If a state has its new value after an attempt without an answer, that attempt may have written it.</summary>
@@ -54,6 +55,16 @@ internal sealed class FailoverData(Lazy<Task<IReadOnlyList<ILiveData>>> nodes, T
 
     public Task<RenameStep> RenameAsync(TypeRename rename, string? after, bool isDryRun, CancellationToken token) =>
         AskAsync((node, _) => node.RenameAsync(rename, after, isDryRun, token), token);
+
+    private static StateChangeResult AfterRetry(StateChange change, StateChangeResult result) =>
+        result.Outcome switch
+        {
+            StateChangeOutcome.Conflict or StateChangeOutcome.Refused => throw new UnknownOutcomeException(
+                $"A change of the {change.Id} got no answer, and may have been made. The retry was refused: {result.Refusal}"
+            ),
+            StateChangeOutcome.Unchanged when result.ETag != change.ETag => result with { Outcome = change.Effect },
+            _ => result,
+        };
 
     private async Task<T> ChangeAsync<T>(Func<ILiveData, bool, Task<T>> call, CancellationToken cancellationToken)
     {

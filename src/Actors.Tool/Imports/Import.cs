@@ -10,8 +10,7 @@ namespace Actors.Tool;
 internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, bool createsUncertain) : IDisposable
 {
     private const int AtOnce = 64,
-        BatchMax = 1024,
-        BatchBytesMax = 8 * 1024 * 1024;
+        BatchBytesMax = 2 * 1024 * 1024;
 
     private readonly Spool<ImportedState> _plan = new(ImportedState.Write, ImportedState.Read);
     private readonly long[] _steps = new long[Enum.GetValues<ImportStep>().Length];
@@ -63,7 +62,12 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
         var done = 0L;
         foreach (var batch in Batches(states.Read()))
         {
-            foreach (var (state, result) in await ForEachAsync(batch, CheckAsync, cancellationToken))
+            var results = batch.Zip(await SendAsync(batch, isDryRun: true, cancellationToken)).ToArray();
+            var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
+            await Parallel.ForAsync(0, batch.Count, options, async (at, token) =>
+                results[at] = await RestoreDigitsAsync(batch[at], results[at].Second, token)
+            );
+            foreach (var (state, result) in results)
                 Note(state, result);
             tell($"Checked {done += batch.Count:N0} of {Amounts.Of(states.Count, "state")}.");
         }
@@ -74,11 +78,7 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
         var (done, total) = (0L, _plan.Count - CountOf(ImportStep.Leave));
         foreach (var batch in Batches(Plan.Where(state => state.Step != ImportStep.Leave)))
         {
-            foreach (
-                var (state, result) in batch.Zip(
-                    await ForEachAsync(batch, (state, token) => SendAsync(state, isDryRun: false, token), cancellationToken)
-                )
-            )
+            foreach (var (state, result) in batch.Zip(await SendAsync(batch, isDryRun: false, cancellationToken)))
             {
                 Active += result.WasActive ? 1 : 0;
                 if (result.Outcome is StateChangeOutcome.Created or StateChangeOutcome.Replaced)
@@ -100,11 +100,14 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
         var (batch, bytes) = (new List<ImportedState>(), 0L);
         foreach (var state in states)
         {
+            var size = state.Bytes.Length + state.Id.Grain.Key.Value.Length;
+            if (batch.Count == DataOperations.BatchMax || (batch.Count > 0 && bytes + size > BatchBytesMax))
+            {
+                yield return batch;
+                (batch, bytes) = ([], 0);
+            }
             batch.Add(state);
-            if ((bytes += state.Bytes.Length) < BatchBytesMax && batch.Count < BatchMax)
-                continue;
-            yield return batch;
-            (batch, bytes) = ([], 0);
+            bytes += size;
         }
         if (batch.Count > 0)
             yield return batch;
@@ -144,9 +147,12 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
     }
 
     /// <summary>A line may lack the exact bytes. If the stored version is the exported one, that has them.</summary>
-    private async Task<(ImportedState, StateChangeResult)> CheckAsync(ImportedState state, CancellationToken cancellationToken)
+    private async Task<(ImportedState, StateChangeResult)> RestoreDigitsAsync(
+        ImportedState state,
+        StateChangeResult result,
+        CancellationToken cancellationToken
+    )
     {
-        var result = await SendAsync(state, isDryRun: true, cancellationToken);
         if (result.Outcome is not StateChangeOutcome.Replaced || result.ETag != state.ETag || state.WasRounded)
             return (state, result);
         if (!JsonBytes.IsJson(state.Bytes) || !RoundedNumbers.MayBeIn(state.Bytes))
@@ -164,25 +170,12 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
         {
             return (state, new(StateChangeOutcome.Refused, result.ETag, exception.Message));
         }
-        return (state, await SendAsync(state, isDryRun: true, cancellationToken));
+        return (state, (await SendAsync([state], isDryRun: true, cancellationToken))[0]);
     }
 
-    private Task<StateChangeResult> SendAsync(ImportedState state, bool isDryRun, CancellationToken cancellationToken) =>
-        data.ChangeStateAsync(new(state.Id, state.Bytes, state.ETag, isDryRun) { MayHaveMore = true }, cancellationToken);
-
-    private static async Task<T[]> ForEachAsync<T>(
-        List<ImportedState> batch,
-        Func<ImportedState, CancellationToken, Task<T>> call,
-        CancellationToken cancellationToken
-    )
-    {
-        var results = new T[batch.Count];
-        await Parallel.ForAsync(
-            0,
-            batch.Count,
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken },
-            async (at, token) => results[at] = await call(batch[at], token)
+    private Task<StateChangeResult[]> SendAsync(List<ImportedState> states, bool isDryRun, CancellationToken cancellationToken) =>
+        data.ImportAsync(
+            states.ConvertAll(state => new StateChange(state.Id, state.Bytes, state.ETag, isDryRun) { MayHaveMore = true }),
+            cancellationToken
         );
-        return results;
-    }
 }

@@ -114,6 +114,9 @@ internal sealed class FakeData : ILiveData
         }
     }
 
+    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) =>
+        Task.WhenAll(changes.Select(change => ChangeStateAsync(change, cancellationToken)));
+
     public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 

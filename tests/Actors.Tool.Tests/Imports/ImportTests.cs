@@ -223,6 +223,21 @@ public sealed class ImportTests : DataTests
         Assert.Equal(value, Data.TextOf("cart/k2999"));
     }
 
+    [Theory, InlineData(true, 1, 600, 4), InlineData(true, 800_000, 4, 4), InlineData(false, 1, 600, 1201)]
+    public async Task States_travel_in_bounded_batches_unless_the_node_is_of_an_earlier_release(
+        bool hasBatches,
+        int bytes,
+        int count,
+        int requests
+    )
+    {
+        var (node, value) = (new CountingNode(Data, hasBatches), new string('x', bytes));
+        Tool.Nodes = [node];
+        var lines = Enumerable.Range(0, count).Select(at => $$"""{"grain":"cart/k{{at}}","state":"cart","value":"{{value}}"}""");
+        await ImportAsync(0, string.Join('\n', lines));
+        Assert.Equal((count, requests), (Data.Writes, node.Requests));
+    }
+
     [Fact]
     public void A_name_is_found_twice_among_more_than_are_compared_at_once()
     {
@@ -266,5 +281,26 @@ public sealed class ImportTests : DataTests
     {
         Tool.Input = Encoding.UTF8.GetBytes(file);
         return ExpectAsync(exitCode, $"state import{options}", errors);
+    }
+
+    private sealed class CountingNode(FakeData data, bool hasBatches) : OperationTarget
+    {
+        private int _requests;
+
+        public int Requests => _requests;
+
+        public override async Task<object?> InvokeAsync(OperationCall call)
+        {
+            Interlocked.Increment(ref _requests);
+            return call.Request switch
+            {
+                DataOperations.Edit edit => await ChangeAsync(edit),
+                DataOperations.Batch batch when hasBatches => await Task.WhenAll(batch.ToImports().Select(ChangeAsync)),
+                _ => throw new RefusedException("No such route.") { IsNotFound = true },
+            };
+
+            Task<StateChangeResult> ChangeAsync(DataOperations.Edit edit) =>
+                data.ChangeStateAsync(edit.ToChange(isDryRun: !call.Operation.IsAudited), call.Ended);
+        }
     }
 }

@@ -24,7 +24,7 @@ public sealed class EntranceTests(OperatedApplication application)
             select $"{member.GetValue(null)}";
         Assert.Equal(declared.Order(), SiloTarget.Operations.Select(operation => $"{operation}").Order());
         Assert.Equal<Operation>(
-            [BackupOperations.RestorePart, DataOperations.CheckState, DataOperations.CheckRevert],
+            [BackupOperations.RestorePart, DataOperations.CheckState, DataOperations.CheckRevert, DataOperations.CheckImport],
             SiloTarget.Operations.Where(operation => operation is { Method: not "GET", IsAudited: false })
         );
     }
@@ -63,7 +63,7 @@ public sealed class EntranceTests(OperatedApplication application)
         Task<HttpResponseMessage> SendAsync(HttpClient http) => http.SendAsync(http.RequestOf(operation, request));
 
         async Task AuditedAsync(Func<Task> call) =>
-            Assert.StartsWith($"ada: {operation.SubjectOf(request)}", Assert.Single(await application.AuditOfAsync(call)));
+            Assert.StartsWith($"ada: {operation.SubjectsOf(request).Single()}", Assert.Single(await application.AuditOfAsync(call)));
 
         async Task ForbiddenAsync(Func<Task<HttpResponseMessage>> call) =>
             Assert.Empty(await application.AuditOfAsync(async () => Assert.Equal(HttpStatusCode.Forbidden, (await call()).StatusCode)));

@@ -35,24 +35,28 @@ internal sealed partial class ActiveGrains(
     }
 
     /// <summary>Does the same for many grains, with one message to a silo for those of one type.</summary>
-    public Task DeactivateAsync(IEnumerable<GrainId> ids) =>
+    /// <returns>The ids of the grains that were active, or may have been.</returns>
+    public async Task<HashSet<string>> DeactivateAsync(IEnumerable<GrainId> ids)
+    {
         // A type may have slashes.
-        Task.WhenAll(ids.Select(id => id.ToString()).GroupBy(id => id[..id.LastIndexOf('/')], (_, alike) => AskAllAsync([.. alike])));
+        var types = ids.Select(id => id.ToString()).GroupBy(id => id[..id.LastIndexOf('/')], (_, alike) => AskAllAsync([.. alike]));
+        return [.. (await Task.WhenAll(types)).SelectMany(active => active)];
+    }
 
-    private async Task AskAllAsync(string[] alike)
+    private async Task<IEnumerable<string>> AskAllAsync(string[] alike)
     {
         try
         {
-            var hosts = (await services.HostsOfAsync(alike[0], Patience / 2, CancellationToken.None)).ConvertAll(services.Of);
-            await (
-                hosts.Contains(null)
-                    ? Task.WhenAll(alike.Select(grain => DeactivateAsync(GrainId.Parse(grain))))
-                    : Task.WhenAll(hosts.Select(silo => silo!.DeactivateAllAsync(alike))).WaitAsync(Patience, time)
-            );
+            var hosts = (await services.HostsOfAsync(alike[0], Patience / 2, CancellationToken.None)).ConvertAll(services.OfSameRelease);
+            var answers = hosts.Contains(null)
+                ? [await Task.WhenAll(alike.Select(grain => DeactivateAsync(GrainId.Parse(grain))))]
+                : await Task.WhenAll(hosts.Select(silo => silo!.DeactivateEachAsync(alike))).WaitForAnswerAsync(Patience, time);
+            return alike.Where((_, at) => answers.Any(wereActive => wereActive[at]));
         }
         catch (Exception exception)
         {
             LogNotDeactivated(GrainId.Parse(alike[0]), $"{exception.Message} That concerns the changed grains up to {alike[^1]}.");
+            return alike;
         }
     }
 

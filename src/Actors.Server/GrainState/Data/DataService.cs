@@ -28,6 +28,10 @@ internal interface IDataService : IGrainService
     Task<bool> DeactivateAsync(string grain);
 
     /// <summary>Does the same as <see cref="DeactivateAsync"/> for many grains.</summary>
+    [Alias("deactivate-each")]
+    Task<bool[]> DeactivateEachAsync(string[] grains);
+
+    /// <summary>The same for callers of 0.6 and 0.7.</summary>
     [Alias("deactivate-all")]
     Task DeactivateAllAsync(string[] grains);
 
@@ -71,7 +75,9 @@ internal sealed class DataService(GrainId id, Silo silo, ILoggerFactory loggers,
         return Task.FromResult(active.Count > 0);
     }
 
-    public Task DeactivateAllAsync(string[] grains) => Task.WhenAll(grains.Select(DeactivateAsync));
+    public Task<bool[]> DeactivateEachAsync(string[] grains) => Task.WhenAll(grains.Select(DeactivateAsync));
+
+    public Task DeactivateAllAsync(string[] grains) => DeactivateEachAsync(grains);
 
     public async Task<byte[]> ListRemindersAsync(string prefix, string? after, int limit) =>
         JsonSerializer.SerializeToUtf8Bytes(
@@ -121,6 +127,9 @@ internal sealed class DataServices(
 {
     /// <summary>Null if the silo runs 0.5, or has no registers.</summary>
     public IDataService? Of(RunningSilo silo) => silo.Declaration?.Find(FeatureKinds.Registers) is null ? null : service.At(silo.Address);
+
+    /// <summary>Null also if the silo runs another release, whose service may lack a method.</summary>
+    public IDataService? OfSameRelease(RunningSilo silo) => silo.Declaration?.Release == silos.Own.Release ? Of(silo) : null;
 
     /// <summary>The active silos with the class. One that has not answered may have it.</summary>
     /// <param name="grain">The id of a grain, as it is stored.</param>

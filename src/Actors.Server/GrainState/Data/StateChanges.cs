@@ -46,23 +46,31 @@ internal sealed class StateChanges(
     }
 
     /// <inheritdoc cref="Operations.ILiveData.RevertAsync"/>
-    public async Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun)
+    public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun) =>
+        MakeAllAsync([.. changes.Select(change => change with { IsRevert = true, IsDryRun = isDryRun, MayHaveMore = true })], MakeAsync);
+
+    /// <inheritdoc cref="Operations.ILiveData.ImportAsync"/>
+    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes) => MakeAllAsync(changes, MakeAndWarnAsync);
+
+    private async Task<StateChangeResult[]> MakeAllAsync(
+        IReadOnlyList<StateChange> changes,
+        Func<StateChange, CancellationToken, Task<StateChangeResult>> make
+    )
     {
-        var all = changes
-            .Select(change => change with { IsRevert = true, IsDryRun = isDryRun, MayHaveMore = true })
-            .Select(change => MakeAsync(change, CancellationToken.None))
-            .ToList();
-        try
-        {
-            return await Task.WhenAll(all);
-        }
-        finally
-        {
-            // Also after an unknown outcome, and for a repeated change that finds its own version.
-            var made = changes.Where((_, at) => all[at] is not { IsCompletedSuccessfully: true, Result.Refusal: not null });
-            if (!isDryRun)
-                await active.DeactivateAsync(made.Select(change => change.Id.Grain));
-        }
+        var all = changes.Select(change => make(change with { IsBatched = true }, CancellationToken.None)).ToList();
+        var results = Task.WhenAll(all);
+        await Task.WhenAny(results);
+        // Also after an unknown outcome, and for a repeated change that finds its own version.
+        var made = changes.Where(
+            (change, at) => !change.IsDryRun && all[at] is not { IsCompletedSuccessfully: true, Result.Refusal: not null }
+        );
+        var ended = await active.DeactivateAsync(made.Select(change => change.Id.Grain));
+        return
+        [
+            .. (await results).Zip(changes, (result, change) =>
+                result.Refusal is null && ended.Contains(change.Id.Grain.ToString()) ? result with { WasActive = true } : result
+            ),
+        ];
     }
 
     /// <summary>If the application does not run, the roster tells what its silos have declared.</summary>

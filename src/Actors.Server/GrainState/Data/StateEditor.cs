@@ -107,7 +107,7 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
 
     /// <summary>A change that is repeated after an unknown outcome finds its own version.</summary>
     private async Task<StateChangeResult> DeactivateAsync(StateChange change, StateChangeResult result) =>
-        change.IsDryRun || change.IsRevert || result.Refusal is not null || result.ETag == change.ETag
+        change.IsDryRun || change.IsRevert || change.IsBatched || result.Refusal is not null || result.ETag == change.ETag
             ? result
             : result with
             {

@@ -95,6 +95,10 @@ internal sealed class StoredData(
         editors.MakeAndWarnAsync(change, cancellationToken);
 
     /// <inheritdoc/>
+    public Task<StateChangeResult[]> ImportAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) =>
+        editors.ImportAsync(changes).WaitAsync(cancellationToken);
+
+    /// <inheritdoc/>
     public Task<StateChangeResult[]> RevertAsync(IReadOnlyList<StateChange> changes, bool isDryRun, CancellationToken cancellationToken) =>
         editors.RevertAsync(changes, isDryRun).WaitAsync(cancellationToken);
 

@@ -160,6 +160,26 @@ public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
     }
 
     [Fact]
+    public async Task Each_state_of_an_import_has_its_own_outcome_deactivation_and_audit_line()
+    {
+        await Shopper("import-active").GetAsync();
+        StateChange[] changes = [Change("import-idle", null), Change("import-stale", "1-ab"), Change("import-active", null)];
+
+        var results = await shop.Operator.ImportAsync(changes, End);
+
+        Assert.Equal(
+            [(StateChangeOutcome.Created, false), (StateChangeOutcome.Conflict, false), (StateChangeOutcome.Created, true)],
+            results.Select(result => (result.Outcome, result.WasActive))
+        );
+        foreach (var (change, outcome) in changes.Zip(["created", "conflict", "created"]))
+            await Eventually.IsAsync($"{change.Id} is logged", () =>
+                Task.FromResult(shop.Log.All.Any(line => new[] { "/states/import", $"{change.Id.Grain}", outcome }.All(line.Text.Contains)))
+            );
+
+        StateChange Change(string key, string? etag) => new(WishesOf(key), """{"Note":"tea"}"""u8.ToArray(), etag) { MayHaveMore = true };
+    }
+
+    [Fact]
     public async Task The_audit_log_has_the_operator_and_the_state_but_not_the_value()
     {
         await Shopper("audited").GetAsync();
