@@ -6,7 +6,7 @@ namespace Actors.Operations;
 /// <summary>The progress of a node that inherits registers from the other nodes.</summary>
 public sealed record InheritanceProgress
 {
-    /// <summary>How many registers it has inherited since it began, or since its last start.</summary>
+    /// <summary>How many registers it has inherited since it began, or since its last start. The floor of a log counts as one.</summary>
     public long Registers { get; init; }
 
     /// <summary>About how many there are in all; 0 if that is not known yet.</summary>

@@ -33,10 +33,15 @@ internal sealed partial class PaxosNode
     /// <exception cref="StoreException">It may have forgotten them or not.</exception>
     public Task ForgetAsync(SlotKey below) => ProcessOwnAsync(null, RegisterMessage.Trim(below));
 
-    /// <summary>See <see cref="StoreInheritance.Take"/>. The acceptors answer others in between.</summary>
+    /// <summary>See <see cref="StoreInheritance.Take"/>. The acceptors of a store in use answer others in between.</summary>
     /// <exception cref="StoreException">It is unknown what was written.</exception>
     public async Task InheritAsync(InheritanceStep step)
     {
+        if (step.IsForNewStore)
+        {
+            await DoAsync(acceptors => acceptors.Inheritance.Take(step)).ConfigureAwait(false);
+            return;
+        }
         foreach (var part in step.InParts(InheritedAtOnceMax))
         {
             await _acceptors.LoadAsync(part).ConfigureAwait(false);

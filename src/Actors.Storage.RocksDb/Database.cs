@@ -22,6 +22,7 @@ internal sealed partial class Database : IDisposable
         _reading = rocksdb_readoptions_create(),
         _cached = rocksdb_readoptions_create(),
         _durable = rocksdb_writeoptions_create(),
+        _unlogged = rocksdb_writeoptions_create(),
         _lazy = rocksdb_writeoptions_create();
     private nint _handle;
 
@@ -34,6 +35,7 @@ internal sealed partial class Database : IDisposable
     {
         _options = options;
         rocksdb_writeoptions_set_sync(_durable, 1);
+        rocksdb_writeoptions_disable_WAL(_unlogged, 1);
         rocksdb_readoptions_set_read_tier(_cached, CacheTier);
         var handles = new nint[2];
         nint error = 0;
@@ -99,10 +101,16 @@ internal sealed partial class Database : IDisposable
         rocksdb_key_may_exist_cf(_handle, _reading, Registers.Handle, key, key.Length, 0, 0, 0, 0, 0) != 0;
 
     /// <exception cref="IOException">It is unknown what is on disk.</exception>
-    public void Write(WriteBatch batch, bool durable)
+    public void Write(WriteBatch batch, bool durable) => Write(batch, durable ? _durable : _lazy);
+
+    /// <summary>Writes to the buffer only. A crash before the next flush loses the batch.</summary>
+    /// <exception cref="IOException">It is unknown what is on disk.</exception>
+    public void WriteUnlogged(WriteBatch batch) => Write(batch, _unlogged);
+
+    private void Write(WriteBatch batch, nint options)
     {
         nint error = 0;
-        rocksdb_write(_handle, durable ? _durable : _lazy, batch.Handle, ref error);
+        rocksdb_write(_handle, options, batch.Handle, ref error);
         Require(error);
     }
 
@@ -191,6 +199,7 @@ internal sealed partial class Database : IDisposable
         rocksdb_readoptions_destroy(_reading);
         rocksdb_readoptions_destroy(_cached);
         rocksdb_writeoptions_destroy(_durable);
+        rocksdb_writeoptions_destroy(_unlogged);
         rocksdb_writeoptions_destroy(_lazy);
     }
 }

@@ -14,16 +14,22 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
     private readonly Dictionary<string, StateChange> _states = [];
     private readonly List<(SlotKey First, SlotKey Below)> _unswept = [];
 
-    // The new floors of the logs without a row.
+    // The new floors of the logs without a row; in a fill, also the stored ones.
     private Dictionary<string, long>? _floors;
 
     /// <summary>The records so far. The caller may add those of another family.</summary>
     public WriteBatch Records { get; } = new();
 
+    /// <summary>Whether this is a batch of <see cref="IRegisterStore.Fill"/>. Set it before the first change.</summary>
+    public bool IsFill { get; set; }
+
     /// <summary>Raises the floor of a log, and deletes the slots below it. Call it before <see cref="Put"/>, once for a log.</summary>
     /// <exception cref="StoreException">The log cannot be read.</exception>
     public void Trim(SlotKey below)
     {
+        // An heir gets most floors twice. Their own records are much smaller than the rows.
+        if (IsFill && TrimmedSlot.FloorOf(database.ReadOwn(below.FloorKey)) >= below.Slot)
+            return;
         if (database.HasRows && PurgeList.IsOfState(below.Log))
             ChangeOf(below.Log).Below = below.Slot;
         else if (TrimmedSlot.FloorOf(database.Read(below.FloorKey)) is var floor && floor < below.Slot)
@@ -37,7 +43,11 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
     /// <summary>Writes a register, unless this batch trims it.</summary>
     public void Put(RegisterKey key, AcceptorState state)
     {
-        if (!TryAddToRow(key, state) && (_floors is null || !SlotKey.IsBelow(_floors, key)))
+        if (TryAddToRow(key, state))
+            return;
+        if (IsFill && SlotKey.TryParse(key, out var slot) && !(_floors ??= []).ContainsKey(slot.Log))
+            _floors[slot.Log] = TrimmedSlot.FloorOf(database.Read(slot.FloorKey));
+        if (_floors is null || !SlotKey.IsBelow(_floors, key))
             PutOwn(key, state);
     }
 
@@ -81,6 +91,8 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
                 Rewrite(log, change, buffers.Row);
             if (_unswept.Count > 0)
                 sweep.Write(_unswept, Records, durable);
+            else if (IsFill)
+                database.WriteUnlogged(Records);
             else if (Records.Count > 0 || durable)
                 database.Write(Records, durable);
             database.BusyRows.OnWritten();
@@ -109,7 +121,8 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
 
     private void Rewrite(string log, StateChange change, StateRowBuilder row)
     {
-        if (!database.TryLoadRow(log, row))
+        var hasRow = database.TryLoadRow(log, row);
+        if (!hasRow)
             BeginRow(log, row);
         var (floor, wasBusy, below) = (row.Floor, row.IsBusy, change.Below > row.Floor ? change.Below : 0);
         if (below > 0)
@@ -122,15 +135,25 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
                 row.SetFloor(TrimmedSlot.FloorOf(state ?? AcceptorState.Initial));
             else if (state is null && !row.Remove(slot.Value))
                 DeleteOwn(key);
-            else if (state is not null && slot >= below && !row.TryPut(slot.Value, state))
+            else if (state is not null && slot >= (IsFill ? row.Floor : below) && !row.TryPut(slot.Value, state))
                 PutOwn(key, state);
         if (row.IsBusy ? !wasBusy : wasBusy || row.Floor != floor)
             WriteFloor(log, row);
+        if (!hasRow && DefersRow(row, wasBare: floor > 0))
+            return;
         // The row has the name of its grain, so it leaves with the last slot.
         if (row.IsEmpty && change.Registers.Exists(each => each.State is null) && !HasOtherSlots(log, change))
             DeleteRow(log);
         else if (row.IsChanged)
             PutRow(log, row, staysBusy: wasBusy && row.IsBusy);
+    }
+
+    /// <summary>Whether a state without a row stays so. Keeps the count of <see cref="RegisterDatabase.BareFloors"/>.</summary>
+    private bool DefersRow(StateRowBuilder row, bool wasBare)
+    {
+        var isBare = IsFill && database.BareFloors is not null && row.HasOnlyFloor;
+        database.BareFloors += (isBare ? 1 : 0) - (wasBare ? 1 : 0);
+        return isBare;
     }
 
     private void PutRow(string log, StateRowBuilder row, bool staysBusy)
@@ -160,7 +183,7 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
             return;
         var first = new SlotKey(log, 0);
         var floor = TrimmedSlot.FloorOf(database.ReadOwn(first.FloorKey));
-        var slots = database.ReadOwnSlots(first, StateRowBuilder.InlineMax + 1, decodes: true);
+        var slots = database.BareFloors is null ? database.ReadOwnSlots(first, StateRowBuilder.InlineMax + 1, decodes: true) : [];
         if (slots.Count > StateRowBuilder.InlineMax || slots.Exists(each => each.State.ValueBytes > StateRowBuilder.ValueBytesMax))
         {
             row.Begin(floor, ownEnd: slots[0].Slot + 1);

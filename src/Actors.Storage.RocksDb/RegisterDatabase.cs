@@ -16,7 +16,8 @@ internal sealed partial class RegisterDatabase : IDisposable
     private Exception? _failure;
     private ulong _synced,
         _log;
-    private bool _isBegun;
+    private bool _isBegun,
+        _isLogged = true;
     private long _version = LastRow.NextVersion();
 
     private RegisterDatabase(Database database, StoreDirectory directory) =>
@@ -84,6 +85,10 @@ internal sealed partial class RegisterDatabase : IDisposable
         set => Volatile.Write(ref field, value);
     }
 
+    /// <summary>While rows are deferred, at most so many states lack a row, and each has only a floor. Null at other times. Guarded by
+    /// <see cref="Changing"/>: see <see cref="RowConversion.Defer"/>.</summary>
+    internal long? BareFloors { get; set; }
+
     /// <exception cref="StoreException">The record is damaged.</exception>
     internal long ReadSequence() => GetMeta(StoreSequence.Key) is { } record ? StoreSequence.FromRecord(record, _directory.Path) : 0;
 
@@ -149,7 +154,12 @@ internal sealed partial class RegisterDatabase : IDisposable
 
     private void Fail(Exception failure) => Interlocked.CompareExchange(ref _failure, failure, null);
 
-    internal void Write(WriteBatch batch, bool durable)
+    internal void Write(WriteBatch batch, bool durable) => Write(batch, durable, isLogged: true);
+
+    /// <summary>Bypasses the write-ahead log. The batch must change registers only, because each family is flushed by itself.</summary>
+    internal void WriteUnlogged(WriteBatch batch) => Write(batch, durable: false, isLogged: false);
+
+    private void Write(WriteBatch batch, bool durable, bool isLogged)
     {
         // One write at a time: RocksDB would merge the batches of several callers, and only one sync mark would remain.
         lock (_writing)
@@ -157,9 +167,13 @@ internal sealed partial class RegisterDatabase : IDisposable
             SyncMark.Append(batch, _synced);
             try
             {
-                _database.Write(batch, durable);
+                UseLog(isLogged);
+                if (isLogged)
+                    _database.Write(batch, durable);
+                else
+                    _database.WriteUnlogged(batch);
                 Volatile.Write(ref _version, LastRow.NextVersion());
-                durable |= BeginLog(isSynced: durable);
+                durable |= isLogged && BeginLog(isSynced: durable);
             }
             catch (Exception exception)
             {
@@ -172,6 +186,21 @@ internal sealed partial class RegisterDatabase : IDisposable
             if (batch.Deleted is { } deleted)
                 Deletions.Add(deleted);
         }
+    }
+
+    /// <summary>Flushes both families between logged and unlogged writes, so that no write outlives an earlier one. That also ends the old
+    /// logs: <see cref="LogSearch"/> would take the gap in the sequence numbers for a power loss, and cut off synced writes.</summary>
+    private void UseLog(bool isLogged)
+    {
+        if (isLogged == _isLogged)
+            return;
+        _database.Flush(_database.Registers);
+        // A damaged last record of the manifest may pass for torn. It must not be that of a table whose writes are in no log.
+        using var filler = new WriteBatch();
+        filler.Delete("filler"u8, Meta);
+        _database.Write(filler, durable: false);
+        _database.Flush(Meta);
+        _isLogged = isLogged;
     }
 
     /// <summary>Makes sure that the first batch of each write-ahead log is synced before the second is written. The log before may be

@@ -61,7 +61,7 @@ public sealed class RocksDbRegisterStore : IRegisterStore
     /// <summary>Completes when all slots forgotten so far are deleted and their space is freed.</summary>
     internal Task Sweeping => _sweep!.Running;
 
-    /// <summary>Whether all states have rows; null before the format of rows, and while the store is closed.</summary>
+    /// <summary>Whether no conversion to rows is due; null before the format of rows, and while the store is closed.</summary>
     internal bool? IsConverted => Volatile.Read(ref _conversion)?.IsOver;
 
     /// <summary>Paces the work that the store begins by itself. A node replaces this budget with its own.</summary>
@@ -192,6 +192,22 @@ public sealed class RocksDbRegisterStore : IRegisterStore
 
     /// <inheritdoc/>
     public void Trim(SlotKey below) => Commit([], durable: false, counts: false, changes => changes.Trim(below));
+
+    void IRegisterStore.Fill(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, IReadOnlyCollection<SlotKey> floors) =>
+        Commit(batch, durable: false, counts: false, changes =>
+        {
+            _conversion?.Defer();
+            changes.IsFill = true;
+            foreach (var below in floors)
+                changes.Trim(below);
+        });
+
+    void IRegisterStore.EndFill() =>
+        Change(_ =>
+        {
+            _conversion?.Resume();
+            return _conversion;
+        });
 
     bool IRegisterStore.CanPurge => true;
 

@@ -29,22 +29,48 @@ internal sealed class RowConversion
     private readonly SlotSweep _sweep;
     private int _prefix;
     private byte[]? _next;
+    private volatile bool _isOver;
 
     /// <param name="database">An open database with <see cref="RegisterDatabase.HasRows"/>.</param>
     /// <param name="sweep">Its sweep.</param>
     public RowConversion(RegisterDatabase database, SlotSweep sweep)
     {
         (_database, _sweep) = (database, sweep);
-        database.HasAllRows = TimeMark.Converted.Read(database) is not null;
+        _isOver = database.HasAllRows = TimeMark.Converted.Read(database) is not null;
     }
 
-    /// <summary>Whether all states have rows.</summary>
-    public bool IsOver => _database.HasAllRows;
+    /// <summary>Whether all states have rows, or a fill still brings them.</summary>
+    public bool IsOver => _isOver;
+
+    /// <summary>Lets a fill store floors without rows, as before the conversion. All floors come before all slots, so each row would be
+    /// written twice, and RocksDB would rewrite all values to merge the two. Does nothing during a pass, which could miss such
+    /// a floor.</summary>
+    public void Defer()
+    {
+        using var alone = _database.Changing.EnterScope();
+        if (!_isOver || _database.BareFloors is not null)
+            return;
+        TimeMark.Converted.Write(_database, null);
+        (_database.HasAllRows, _database.BareFloors) = (false, 0);
+    }
+
+    /// <summary>Ends <see cref="Defer"/>. If a floor may have got no slot, a new pass begins.</summary>
+    public void Resume()
+    {
+        using var alone = _database.Changing.EnterScope();
+        (var left, _database.BareFloors) = (_database.BareFloors, null);
+        if (left == 0)
+            Finish();
+        else if (left is not null)
+            (_prefix, _next, _isOver) = (0, null, false);
+    }
 
     /// <summary>Converts the next piece, or repeats one that has failed.</summary>
     /// <returns>How many states the piece had.</returns>
     public int Step()
     {
+        if (_isOver)
+            return 0;
         if (_prefix == Prefixes.Length)
         {
             Finish();
@@ -69,7 +95,7 @@ internal sealed class RowConversion
     {
         // The write-ahead log keeps the order of writes, so this mark never outlives a conversion.
         TimeMark.Converted.Write(_database, TimeProvider.System.GetUtcNow());
-        _database.HasAllRows = true;
+        _isOver = _database.HasAllRows = true;
     }
 
     /// <summary>The next states without a row, and the key at which to continue; null at the end. This also loads their records into the

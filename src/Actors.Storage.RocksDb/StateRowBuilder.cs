@@ -37,6 +37,9 @@ internal sealed class StateRowBuilder
     /// <summary>Whether the row has neither a floor nor an inline slot.</summary>
     public bool IsEmpty => Floor == 0 && _inline.Count == 0;
 
+    /// <summary>Whether the record of the floor says all that the row does.</summary>
+    public bool HasOnlyFloor => Floor > 0 && !IsBusy && OwnEnd == 0 && _inline.Count == 0;
+
     /// <summary>Begins a row that is not stored yet.</summary>
     public void Begin(long floor = 0, long ownEnd = 0)
     {

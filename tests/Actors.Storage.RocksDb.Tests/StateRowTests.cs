@@ -43,7 +43,7 @@ public sealed class StateRowTests : IDisposable
                 _store.Reopen();
             if (step % 4 == 0 && _store.IsConverted == false)
                 _store.ConvertPiece();
-            var change = DrawChange(random, next, plain);
+            var change = DrawChange(random, next, plain, mayFill: step % 200 < 20);
             change(plain);
             change(_store);
             await Task.WhenAll(plain.Sweeping, _store.Sweeping);
@@ -179,7 +179,7 @@ public sealed class StateRowTests : IDisposable
 
     private static RegisterKey Slot(long slot) => new SlotKey(Cart, slot).Key;
 
-    private static Action<IRegisterStore> DrawChange(Random random, Dictionary<string, long> next, IRegisterStore plain)
+    private static Action<IRegisterStore> DrawChange(Random random, Dictionary<string, long> next, IRegisterStore plain, bool mayFill)
     {
         var log = random.GetItems(Logs, 1)[0];
         var floor = TrimmedSlot.FloorOf(plain.Read(new SlotKey(log, 0).FloorKey));
@@ -199,13 +199,16 @@ public sealed class StateRowTests : IDisposable
                 .Where(key => key == below.FloorKey || (SlotKey.TryParse(key, out var slot) && slot.Log == log))
                 .Take(random.Next(1, 6)),
         ];
-        return random.Next(20) switch
+        return random.Next(mayFill ? 50 : 20) switch
         {
             < 8 => store => store.Write(rows, durable: false),
             < 14 => store => store.WriteAndTrim(rows, durable: false, [below]),
             < 17 => store => store.Trim(below),
             < 19 => store => store.Delete(stale, new(Key(1), Accepted(1))),
-            _ => store => store.Purge([log], []),
+            < 20 => store => store.Purge([log], []),
+            < 35 => store => store.Fill([], [below]),
+            < 46 => store => store.Fill(rows, [below]),
+            _ => store => store.EndFill(),
         };
     }
 

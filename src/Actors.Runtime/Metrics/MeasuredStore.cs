@@ -63,6 +63,11 @@ internal sealed class MeasuredStore(IRegisterStore store, TimeProvider time, Act
 
     public void Trim(SlotKey below) => store.Trim(below);
 
+    void IRegisterStore.Fill(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, IReadOnlyCollection<SlotKey> floors) =>
+        store.Fill(batch, floors);
+
+    void IRegisterStore.EndFill() => store.EndFill();
+
     void IRegisterStore.UseRows() => store.UseRows();
 
     bool IRegisterStore.CanPurge => store.CanPurge;

@@ -36,7 +36,8 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
                 break;
             case Wire.RestorePage:
                 var (attempt, page) = (new Guid(asked.AsSpan(0, IdBytes)), PageCodec.Decode(asked.AsSpan(IdBytes)));
-                var kept = page.Registers.Where(register => IsKept(store, register.Key)).ToList();
+                var (layout, own) = (store.Layout, store.Layout.IndexOf(store.Name));
+                var kept = page.Registers.Where(register => layout.Keeps(own, register.Key)).ToList();
                 await store.DoAsync(acceptors => acceptors.Restore.Take(attempt, kept));
                 break;
             case Wire.EndRestore:
@@ -48,12 +49,6 @@ internal sealed class RestoreNode(Func<PaxosNode> registers)
         }
         return [];
     }
-
-    /// <summary>The node that leads the restore knows only its own floors, so it may send the trimmed slots of a colocated state.</summary>
-    private static bool IsKept(PaxosNode store, RegisterKey key) =>
-        store.Layout is var layout
-        && layout.Keeps(layout.IndexOf(store.Name), key)
-        && !(layout.IsColocated(key) && SlotKey.TryParse(key, out var slot) && slot.Slot < store.FloorOf(slot));
 
     private static Guid IdOf(byte[] asked) => JsonSerializer.Deserialize(asked, WireJson.Default.Guid);
 }

@@ -123,7 +123,7 @@ internal sealed partial class InheritanceLoop(
                 }
                 _waitsFor = null;
                 Interlocked.Exchange(ref _total, before + (long)(share * pages.Values.Max(page => page.Total)));
-                Interlocked.Add(ref _registers, step.Registers.Count);
+                Interlocked.Add(ref _registers, step.Progress);
                 Interlocked.Add(ref _bytes, step.Bytes);
                 onProgress(Progress);
                 storing = StoreAsync(store, step, job, cancellationToken);

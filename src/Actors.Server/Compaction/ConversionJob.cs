@@ -6,7 +6,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Compaction;
 
-/// <summary>Converts the grain states in a store of 0.6 to rows, once the cluster has reached their format.</summary>
+/// <summary>Converts the grain states in a store of 0.6 to rows, once the cluster has reached their format. After a restore or an
+/// inheritance, it converts the floors that have got no slot.</summary>
 internal sealed partial class ConversionJob(NodeStore store, Scheduler scheduler, JobHost host, ILoggerFactory loggers)
     : ServingWork(host, Subject)
 {
@@ -30,7 +31,7 @@ internal sealed partial class ConversionJob(NodeStore store, Scheduler scheduler
         );
         var routine = new Routine(Subject, failures, token => ConvertAsync(failures, token))
         {
-            IsDue = (_, _) => store.Files!.IsConverted is not null,
+            IsDue = (_, _) => store.Files!.IsConverted == false,
         };
         return store.Files is null ? Task.CompletedTask : scheduler.Until(stoppingToken).RunAsync(routine);
     }
@@ -53,7 +54,7 @@ internal sealed partial class ConversionJob(NodeStore store, Scheduler scheduler
         }
         if (_converted > 0)
             LogEnd(_logger, _converted);
-        return new PassResult.Finished();
+        return new PassResult.Done();
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The conversion of the store is running: {States} grain states so far.")]

@@ -40,6 +40,11 @@ public sealed class ConversionJobTests
 
         await AdvanceUntilAsync("the job has finished", () => store.IsConverted == true && scheduler.List() is []);
         Assert.All(keys, key => Assert.Equal(state, store.Read(key)));
+
+        // A restore may come later, with a floor that gets no slot.
+        ((IRegisterStore)store).Fill([], [new("grains/Default/state/bare", 3)]);
+        ((IRegisterStore)store).EndFill();
+        await AdvanceUntilAsync("the job has run again", () => store.IsConverted == true);
     }
 
     private Task AdvanceUntilAsync(string what, Func<bool> holds) => Eventually.IsAsync(what, () =>

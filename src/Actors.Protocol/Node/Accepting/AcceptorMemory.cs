@@ -185,6 +185,14 @@ internal sealed class AcceptorMemory(IRegisterStore store)
             _floors[log] = floor.Slot;
     }
 
+    /// <inheritdoc cref="IRegisterStore.Fill"/>
+    public void Fill(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, IReadOnlyCollection<SlotKey> floors)
+    {
+        Clear();
+        _isUnsynced = true;
+        Keep(_ => store.Fill(Notes.With(batch, durable: false, floors), floors));
+    }
+
     /// <inheritdoc cref="IRegisterStore.Sync"/>
     public void Sync()
     {

@@ -20,19 +20,39 @@ internal sealed record InheritanceStep(
     /// <summary>The generation of its registers and floors.</summary>
     public StoreGeneration Generation { get; init; } = new(0, null);
 
+    /// <summary>Whether the store votes on nothing before it has everything.</summary>
+    public bool IsForNewStore { get; init; }
+
+    /// <summary>How many registers and floors the heir meets for the first time. <see cref="StorePage.Total"/> counts both.</summary>
+    public int Progress { get; init; }
+
     /// <summary>The same in smaller steps, so that the acceptors answer others in between.</summary>
-    /// <param name="rowsMax">The most registers or floors in a step, which never has both.</param>
+    /// <param name="rowsMax">The most registers or floors in a step. Floors that come with registers stay in the first.</param>
     public IEnumerable<InheritanceStep> InParts(int rowsMax)
     {
         var registers = Registers
             .OrderBy(register => register.Key)
             .Chunk(rowsMax)
-            .Select(part => this with { Registers = part, Record = Record with { After = part[^1].Key.Value, HasRegisters = false } });
+            .Select(
+                (part, at) =>
+                    this with
+                    {
+                        Registers = part,
+                        Floors = at == 0 ? Floors : [],
+                        Record = Record with { After = part[^1].Key.Value, HasRegisters = false },
+                    }
+            );
         var floors = Floors
             .OrderBy(floor => floor.FloorKey)
             .Chunk(rowsMax)
-            .Select(part => this with { Floors = part, Record = Record with { After = part[^1].FloorKey.Value, IsWhole = false } });
-        var (parts, last) = (registers.Concat(floors).ToList(), Last);
+            .Select(part =>
+                this with
+                {
+                    Floors = part,
+                    Record = Record with { After = part[^1].FloorKey.Value, HasRegisters = Last?.HasRegisters == true, IsWhole = false },
+                }
+            );
+        var (parts, last) = ((Registers.Count > 0 ? registers : floors).ToList(), Last);
         foreach (var part in parts.SkipLast(1))
         {
             yield return part with

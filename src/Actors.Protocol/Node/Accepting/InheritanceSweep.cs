@@ -88,7 +88,12 @@ internal sealed class InheritanceSweep
         _missing = 0;
         var upto = StorePage.EndOf(pages.Values);
         var last = After is null ? null : _record;
-        return (_record.HasRegisters ? TakeFloors(pages, upto) : TakeRegisters(pages, upto)) with { Last = last, Generation = generation };
+        return (_record.HasRegisters ? TakeFloors(pages, upto) : TakeRegisters(pages, upto)) with
+        {
+            Last = last,
+            Generation = generation,
+            IsForNewStore = _succession.IsNew(_node),
+        };
     }
 
     private InheritanceStep TakeRegisters(IReadOnlyDictionary<string, StorePage> pages, RegisterKey? upto)
@@ -124,7 +129,12 @@ internal sealed class InheritanceSweep
                     old.Add(areAsMany && present.Contains(now[i]) ? states[i] ?? AcceptorState.Initial : AsEvidence(states[i]));
             registers.Add(new(key, _merge(_succession.Quorums, old)));
         }
-        return new InheritanceStep(registers, [], _record, _succession.IsNarrowing);
+        // A new store takes the floors now too: a floor that comes after its state makes the store write the value again.
+        var floors = FloorsIn(pages, upto);
+        return new InheritanceStep(registers, _succession.IsNew(_node) ? floors : [], _record, _succession.IsNarrowing)
+        {
+            Progress = registers.Count + floors.Count,
+        };
     }
 
     /// <summary>
@@ -143,6 +153,11 @@ internal sealed class InheritanceSweep
         // The floors are beside each other.
         var isLast = upto is not { } end || !SlotKey.IsFloor(end);
         _record = _record with { After = isLast ? null : upto?.Value, IsWhole = isLast };
+        return new InheritanceStep([], FloorsIn(pages, upto), _record);
+    }
+
+    private List<SlotKey> FloorsIn(IReadOnlyDictionary<string, StorePage> pages, RegisterKey? upto)
+    {
         var floors = new Dictionary<string, long>();
         foreach (var page in pages.Values)
         foreach (var (key, state) in page.Until(upto))
@@ -151,6 +166,6 @@ internal sealed class InheritanceSweep
                 var log = key.Value[KeySpace.LogFloor.Length..];
                 floors[log] = Math.Max(floors.GetValueOrDefault(log), TrimmedSlot.FloorOf(state));
             }
-        return new InheritanceStep([], [.. floors.Select(floor => new SlotKey(floor.Key, floor.Value))], _record);
+        return [.. floors.Select(floor => new SlotKey(floor.Key, floor.Value))];
     }
 }

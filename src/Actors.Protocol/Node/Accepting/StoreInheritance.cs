@@ -54,23 +54,34 @@ internal sealed class StoreInheritance
             throw new StoreException("The store has lost a part of what it had inherited, and takes it again.");
         step = Meet(step);
         var record = AcceptorState.Initial with { Chosen = step.Record.ToProposal() };
-        var registers =
-            step.WhileVoting ? Join(step.Registers)
-            // A decision that it has learned meanwhile, or long ago, says more than what the old acceptors held.
-            : _awaited is not null ? [.. step.Registers.Where(register => _memory.Read(register.Key).Chosen is null)]
-            // After a new beginning, a source that has missed a trim gives slots again. No later trim would delete them.
-            : [.. step.Registers.Where(register => !_memory.IsTrimmed(register.Key))];
+        KeyValuePair<RegisterKey, AcceptorState>[] progress = step.Record.IsWhole ? [] : [new(NodeKeys.OwnInheritance, record)];
+        if (step.IsForNewStore)
+            _memory.Fill([.. step.Registers, .. progress], step.Floors);
+        else
+            Add(step, progress);
+        if (!step.Record.IsWhole)
+            return;
         _memory.Keep(store =>
         {
+            store.EndFill();
+            store.Note(NodeKeys.OwnInheritance, record);
+        });
+        _awaited = null;
+    }
+
+    /// <summary>Writes a part to a store that is in use.</summary>
+    private void Add(InheritanceStep step, KeyValuePair<RegisterKey, AcceptorState>[] progress)
+    {
+        var registers = step.WhileVoting
+            ? Join(step.Registers)
+            // A decision that it has learned meanwhile, or long ago, says more than what the old acceptors held.
+            : [.. step.Registers.Where(register => _memory.Read(register.Key).Chosen is null)];
+        _memory.Keep(_ =>
+        {
             _memory.Write([], durable: false, [.. step.Floors]);
-            if (step.Record.IsWhole)
-                store.Note(NodeKeys.OwnInheritance, record);
-            else
-                _memory.Write([.. registers, new(NodeKeys.OwnInheritance, record)], durable: step.WhileVoting, []);
+            _memory.Write([.. registers, .. progress], durable: step.WhileVoting, []);
         });
         _memory.Adopt(registers);
-        if (step.Record.IsWhole)
-            _awaited = null;
     }
 
     /// <summary>Brings the store and a part to one generation. Otherwise the store would hold slots of two lives of a log.</summary>

@@ -62,13 +62,13 @@ internal sealed class StoreRestore
 
     /// <summary>Stores a part of a backup. It is durable with <see cref="End"/>.</summary>
     /// <param name="attempt">See <see cref="Begin"/>.</param>
-    /// <param name="registers">Decisions, and floors of logs.</param>
+    /// <param name="registers">Decisions, and floors of logs. Slots below the floors of earlier parts are left out.</param>
     /// <exception cref="StoreException">It is unknown what was stored.</exception>
     /// <exception cref="InvalidOperationException">The attempt is over, or the node was restarted since.</exception>
     public void Take(Guid attempt, IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> registers)
     {
         RequireAttempt(attempt);
-        _memory.Keep(_ => _memory.Write(registers, durable: false, []));
+        _memory.Fill(registers, []);
     }
 
     /// <summary>The store has all of a backup. It goes on to answer nothing, because other stores may not have it.</summary>
@@ -77,6 +77,7 @@ internal sealed class StoreRestore
     {
         RequireAttempt(attempt);
         _memory.Clear();
+        _memory.Keep(store => store.EndFill());
         Note(RestoreRecord.Of(_memory.Store.Read)! with { Stage = RestoreStage.Whole });
         _attempt = null;
     }

@@ -99,6 +99,24 @@ public interface IRegisterStore : IDisposable
             Trim(below);
     }
 
+    /// <summary>Trims logs, each at most once, and then writes those registers of a batch that are not trimmed. A crash may lose the last
+    /// calls, as with any write that is not durable. Meant for a store that does not vote, and gets many registers in the order of their
+    /// keys: any other write in between may be slow.</summary>
+    /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
+    internal void Fill(IReadOnlyCollection<KeyValuePair<RegisterKey, AcceptorState>> batch, IReadOnlyCollection<SlotKey> floors)
+    {
+        if (floors.Where(below => below.Slot > FloorOf(below)).ToList() is [_, ..] raised)
+            WriteAndTrim([], durable: false, raised);
+        if (batch.Where(row => !SlotKey.TryParse(row.Key, out var slot) || slot.Slot >= FloorOf(slot)).ToList() is [_, ..] kept)
+            WriteAndTrim(kept, durable: false, []);
+
+        long FloorOf(SlotKey log) => TrimmedSlot.FloorOf(Read(log.FloorKey));
+    }
+
+    /// <summary>Tells the store that no further <see cref="Fill"/> follows.</summary>
+    /// <exception cref="StoreException">The outcome is unknown. Call <see cref="Reopen"/> before the next call.</exception>
+    internal void EndFill() { }
+
     /// <summary>The last slot of a log in which a proposal is accepted or chosen, with its record. Any thread may call this at any
     /// time.</summary>
     /// <param name="floor">The first slot to look at.</param>

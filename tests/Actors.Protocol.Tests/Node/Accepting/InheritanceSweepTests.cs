@@ -80,6 +80,23 @@ public sealed class InheritanceSweepTests
         Assert.Equal(new Chosen(TrimmedSlot.Proposal), reply);
     }
 
+    [Theory, InlineData(0), InlineData(10)]
+    public void A_new_store_has_the_floors_before_the_slots_and_both_count_as_progress(int slots)
+    {
+        SlotKey[] floors = [.. Enumerable.Range(0, 10).Select(i => new SlotKey($"grains/{i}", 7))];
+        foreach (var floor in floors)
+            _others["n1"].Trim(floor);
+        foreach (var floor in floors[..slots])
+            Accept("n1", floor.Key, Proposal());
+        var sweep = new InheritanceSweep(Replacing("n3", Three), "n3", null);
+        var step = sweep.Take(Pages(null, 100, "n1", "n2"))!;
+
+        _acceptors.Inheritance.Take(step.InParts(4).First());
+
+        Assert.Equal((7, false), (TrimmedSlot.FloorOf(_new.Read(floors[3].FloorKey)), InheritanceRecord.Of(_new.Read)!.HasRegisters));
+        Assert.Equal((floors.Length + slots, 0), (step.Progress, sweep.Take(Pages(sweep.After, 100, "n1", "n2"))!.Progress));
+    }
+
     /// <summary>It has the floor from an earlier attempt, and n2 has missed the trim.</summary>
     [Fact]
     public void It_inherits_no_slot_below_a_floor_that_it_has()
