@@ -28,8 +28,9 @@ internal sealed class NodeChecks(ClusterMembers members, IReadOnlyList<NodeDescr
             return $"{node} votes: its stores are not lost.";
         return found.IsFresh
             ? _kinds.ProblemOfHeir(node, found.KnownStores)
-            : $"The stores of {node} are not new. To replace them, stop the node, move its data directory aside, start the node, and "
-                + $"retry. {node} does not vote: {found.NotVotingReason}";
+            : $"The stores of {node} are not new. If the node is starting or waits for other nodes, keep its data and wait. Only if its "
+                + "stores are damaged, incomplete or outdated, stop the node, move its data directory aside, start the node, and retry. "
+                + $"{node} does not vote: {found.NotVotingReason}";
     }
 
     /// <summary>Why a node cannot be added to a cluster that works in a format; null if it can.</summary>
