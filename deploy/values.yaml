@@ -32,10 +32,11 @@ rollout:
   # How long a started or stopping pod waits for all nodes to be in sync.
   waitSeconds: 300
 
-# Of each node. An empty class is the default class.
+# Of each node. An empty class is the default class. Kubernetes refuses a later change: enlarge the claims data-RELEASE-N instead.
 storage: { size: 10Gi, class: "" }
 # Changes to the requests and limits of kubernetes/nodes/set/nodes.yaml.
 resources: {}
+# Of the nodes only, not of the follower and the jobs.
 nodeSelector: {}
 tolerations: []
 # Environment variables of the nodes, such as Orleans__Clustering__BlockCacheBytes.

@@ -25,7 +25,7 @@
       {{- $_ := unset $target $key }}
     {{- else if and $old (kindIs "map" $new) }}
       {{- include "actors.merge" (list $old $new) }}
-    {{- else if and $old (has $key (list "containers" "env" "volumes" "volumeMounts")) }}
+    {{- else if and $old (has $key (list "containers" "env" "variables" "volumes" "volumeMounts")) }}
       {{- range $item := $new }}
         {{- $same := dict }}
         {{- range $old }}{{ if eq .name $item.name }}{{ $same = . }}{{ end }}{{ end }}

@@ -28,38 +28,3 @@ spec:
   template:
     {{- include "actors.commands" (list $ (list (list "remove" .))) | nindent 4 }}
 {{- end }}
-{{- if .Values.admissionPolicy }}
-{{- $name := print .Release.Name "." .Release.Namespace ".actors" }}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: {{ $name }}
-spec:
-  matchConstraints:
-    namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: {{ quote .Release.Namespace }} } }
-    resourceRules:
-      - apiGroups: [apps]
-        apiVersions: [v1]
-        operations: [UPDATE]
-        resources: [statefulsets, statefulsets/scale]
-        resourceNames: [{{ .Release.Name }}]
-  variables:
-    - { name: after, expression: "object.?spec.?replicas.orValue(0)" }
-    - { name: before, expression: "oldObject.?spec.?replicas.orValue(0) == 0 ? {{ .Values.replicas }} : oldObject.spec.replicas" }
-    - { name: removed, expression: "object.metadata.?annotations[?'actors/removed'].orValue('')" }
-  validations:
-    # Zero stops the whole cluster, which does not go unnoticed.
-    - expression: >-
-        variables.after == 0 || variables.after >= variables.before ||
-        (variables.after == variables.before - 1 && variables.removed == '{{ .Release.Name }}-' + string(variables.after))
-      message: Fewer replicas would take a voter away. Remove one node at a time with helm upgrade --set replicas=N,remove={{ .Release.Name }}-N
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: {{ $name }}
-spec:
-  policyName: {{ $name }}
-  validationActions: [Deny]
-{{- end }}
