@@ -97,7 +97,8 @@ grow() {
 shrink() {
   check "helm upgrade refuses fewer replicas" refuses "take a voter" change --set replicas=3
   check "kubectl scale refuses them" refuses "take a voter" k scale statefulset db --replicas 4
-  check "helm rollback refuses them" refuses "take a voter" helm -n shop rollback db
+  check "the whole cluster may stop" k scale statefulset db --replicas 0 --dry-run=server
+  check "helm rollback refuses fewer replicas" refuses "take a voter" helm -n shop rollback db
   follow remove=db-4
   healthy 3
   no_write_failed

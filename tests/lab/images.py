@@ -11,6 +11,7 @@ LAB = Path(sys.argv[1])
 IMAGES = {
     "actors-node:1": ("node", "/app/Actors.Node"),
     "actors-node:released": ("node-released", "/app/Actors.Node"),
+    "actors-silo:1": ("silo", "/app/Silo"),
     "actors-tool:1": ("tool", "/app/Actors.Tool"),
     "shop:1": ("shop", "/app/Shop"),
     "shop:released": ("shop-released", "/app/Shop"),
@@ -19,6 +20,8 @@ IMAGES = {
 }
 LIBRARIES = "c m dl rt pthread resolv gcc_s stdc++ ssl crypto z".split()
 ENVIRONMENT = "PATH=/bin ASPNETCORE_HTTP_PORTS=8080 DOTNET_RUNNING_IN_CONTAINER=true DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0".split()
+# All machines share the host's processors: recompiling and spinning only take them from the other nodes.
+ENVIRONMENT += ["DOTNET_TC_CallCountThreshold=0x4000", "DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0"]
 
 
 def add_file(tar, name, content):

@@ -18,6 +18,8 @@ descend() {
   for parent in $(own_cgroups); do
     mkdir -p "$parent/$1" || return
     [ ! -e "$parent/cpuset.cpus" ] || cp "$parent"/cpuset.{cpus,mems} "$parent/$1"
+    # By default, a whole cgroup gets as much of a busy host as one thread does, and its calls time out.
+    [ ! -e "$parent/cpu.shares" ] || echo $((16 * 1024)) > "$parent/$1/cpu.shares"
     echo $shell > "$parent/$1/cgroup.procs" || return
   done
 }

@@ -1,4 +1,4 @@
-# A Kubernetes cluster, for helm.sh.
+# A Kubernetes cluster, for helm.sh and kustomize.sh.
 export KUBECONFIG=/state/kubeconfig
 
 k() { kubectl -n "$namespace" "$@"; }
@@ -37,7 +37,7 @@ machine() {
 
 # Directories that every machine can mount. Each is used once.
 volumes() {
-  for n in $(seq 24); do
+  for n in $(seq 40); do
     mkdir -p "volumes/v$n"
     jq -n --arg name "v$n" '{ apiVersion: "v1", kind: "PersistentVolume", metadata: { $name }, spec: {
       accessModes: ["ReadWriteOnce"], capacity: { storage: "50Gi" }, local: { path: "/state/volumes/\($name)" },

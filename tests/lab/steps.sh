@@ -13,6 +13,7 @@ await() {
   local deadline=$((SECONDS + ${PATIENCE:-240}))
   until "${@:2}" &> /run/attempt; do
     [ $SECONDS -lt $deadline ] || { tail /run/attempt; fail "$1"; }
+    { say "not yet: $1"; tail /run/attempt; } >> /state/attempts.log
     sleep 2
   done
   say "  $1"

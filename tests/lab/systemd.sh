@@ -6,6 +6,8 @@ export ACTORS_NODE=10.0.0.1:7100 ACTORS_TLS_CA=$certificates/ca.pem ACTORS_TLS_C
 # "prepare" has run the manual's "dotnet publish".
 as_ada() { runuser -u ada -- bash -ec "cd; dotnet() { :; }; $1"; }
 on() { runuser -u ada -- ssh "root@10.0.0.$1" "${@:2}"; }
+# On a busy host, the default of 3 s is too short.
+actors() { command actors "$@" --connect-timeout 30; }
 is_ready() { curl -sf -m 5 --cacert $ACTORS_TLS_CA "https://10.0.0.$1:5080/health/ready"; }
 all_ready() { for n in 1 2 3; do await "n$n is ready" is_ready $n; done; }
 

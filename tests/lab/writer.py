@@ -6,6 +6,7 @@ tally SINCE     fails if a write has failed since this Unix time, or if there wa
 verify [UNTIL]  fails unless each write that was confirmed, up to this Unix time, can be read
 """
 import json
+import ssl
 import sys
 import threading
 import time
@@ -14,14 +15,20 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from http.client import HTTPException
 from pathlib import Path
-from urllib.request import Request, urlopen
+from urllib.request import HTTPSHandler, Request, build_opener
 
 TARGET, RECORD = Path("/state/target"), Path("/state/writes")
 
 
 def call(method, key, body=None):
-    request = Request(f"{TARGET.read_text().strip()}/{key}", body, {"Content-Type": "text/plain"}, method=method)
-    with urlopen(request, timeout=35) as answer:
+    url, tls = TARGET.read_text().strip(), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    if url.startswith("https"):
+        # The writer calls a service by its address, which no certificate names.
+        tls.check_hostname = False
+        tls.load_verify_locations("/state/certificates/ca.pem")
+        tls.load_cert_chain("/state/certificates/backup.pem", "/state/certificates/backup.key")
+    request = Request(f"{url}/{key}", body, {"Content-Type": "text/plain"}, method=method)
+    with build_opener(HTTPSHandler(context=tls)).open(request, timeout=35) as answer:
         return answer.read().decode()
 
 
