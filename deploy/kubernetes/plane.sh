@@ -1,4 +1,4 @@
-# Starts a control plane of Kubernetes with its scheduler, on loopback at $port and the two ports above it, with files in $work. Sourced by scripts.
+# Starts a control plane of Kubernetes with its scheduler, on loopback at $port and the two ports above it, with files in $work. Sourced by check.
 # Takes Kubernetes and etcd from PATH, or else from conda-forge with micromamba. Machines and volumes are only entries: no kubelet runs.
 if ! command -v kube-apiserver > /dev/null || ! command -v etcd > /dev/null; then
   tools=$(realpath -m "$(dirname "${BASH_SOURCE[0]}")/../../artifacts/kubernetes")
