@@ -8,7 +8,6 @@ using Actors.Bench.Feeds;
 using Actors.Bench.Grains;
 using Actors.Bench.Growth;
 using Actors.Bench.Heavy;
-using Actors.Bench.Inheritance;
 using Actors.Bench.Maps;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
@@ -54,7 +53,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Compared(StartComparison.Comparison, "--start"),
         Sized<GrowthResult>("grow", 10_000_000, result => Table(["what", "measured"], GrowthTable.Rows(result))),
         Sized<RecoveryResult>("recover", 1_000_000, result => Table(RecoveryTable.Figures, RecoveryTable.Rows(result))),
-        Sized<InheritanceResult>("inherit", 1_000_000, result => $"{result}"),
+        Sized<ChainResult>("inherit", 200_000, result => Table(ChainResult.Columns, result.Rows())),
         Sized<BackupResult>("backup", 1_000_000, result => $"{result}"),
         Sized<ChainResult>("chains", 1_000_000, result => Table(ChainResult.Columns, result.Rows())),
         States(1_000_000),
