@@ -34,6 +34,10 @@ public sealed class UnknownOutcomeException(string fact, string advice = "", Exc
     [Id(0)]
     public bool IsOverloaded { get; private init; }
 
+    /// <summary>Whether later writes hide the outcome. This write cannot take effect any more.</summary>
+    [Id(1)]
+    internal bool IsSuperseded { get; init; }
+
     internal static UnknownOutcomeException Overloaded(string subject) =>
         new($"{subject}: the cluster is overloaded, so this attempt was not sent.", "Retry after a pause, or reduce the load.")
         {

@@ -37,11 +37,15 @@ internal static class StateReplacement
             await WriteAsync(log, position, change).ConfigureAwait(false);
             return new(outcome, position.ETag);
         }
-        catch (InconsistentStateException)
+        catch (Exception failure) when (failure is InconsistentStateException or UnknownOutcomeException { IsSuperseded: true })
         {
             // An attempt that has timed out may still run, and win the race against its own repetition.
             (latest, isSame) = await CompareAsync(log, change, Math.Max(0, latest.Slot)).ConfigureAwait(false);
-            return isSame && !change.IsStrict ? new(StateChangeOutcome.Unchanged, latest.ETag) : Conflict(change, latest.ETag);
+            if (isSame && !change.IsStrict)
+                return new(StateChangeOutcome.Unchanged, latest.ETag);
+            if (failure is UnknownOutcomeException)
+                throw;
+            return Conflict(change, latest.ETag);
         }
     }
 

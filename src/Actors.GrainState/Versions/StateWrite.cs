@@ -223,5 +223,5 @@ internal sealed class StateWrite(StateLog log, StatePosition position, ReadOnlyM
         : LatestVersion.Other;
 
     private UnknownOutcomeException Unknown(string what) =>
-        new($"{log.Name}: another activation of the grain {what}", "Read the state again.");
+        new($"{log.Name}: another activation of the grain {what}", "Read the state again.") { IsSuperseded = true };
 }

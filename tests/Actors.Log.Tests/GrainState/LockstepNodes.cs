@@ -65,13 +65,21 @@ internal sealed class LockstepNodes
             _acceptors[node].Process([message], default);
     }
 
-    /// <summary>Pauses a process that has begun a call. Its messages reach all nodes but one, and their replies are lost.</summary>
+    /// <summary>Pauses a process at the first accepts of its call. They reach all nodes but one, and their replies are lost.</summary>
     /// <returns>Lets it go on. Then that node gets its messages.</returns>
     public Action Pause(ILogRegisters process, string late)
     {
         var silo = (Silo)process;
         _silos.Remove(silo);
-        var batches = silo.Engine.TakeEffects()!.Batches.ToLookup(batch => batch.Node == late);
+        var effects = silo.Engine.TakeEffects()!;
+        for (; !effects.Batches.Any(batch => batch.Messages.Any(sent => sent.Message is Accept)); effects = silo.Engine.TakeEffects()!)
+        {
+            foreach (var batch in effects.Batches)
+                Deliver(silo, batch, new Cost());
+            foreach (var (caller, outcome) in effects.Completions)
+                caller.Complete(outcome);
+        }
+        var batches = effects.Batches.ToLookup(batch => batch.Node == late);
         foreach (var batch in batches[false])
             _acceptors[batch.NodeIndex].Process(batch.Messages, default);
         return () =>

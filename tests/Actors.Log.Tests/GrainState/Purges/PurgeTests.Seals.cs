@@ -105,6 +105,28 @@ public sealed partial class PurgeTests
         Assert.Equal(["log-floor/system/purges", "node//purges"], _nodes.Keys.Distinct().Order());
     }
 
+    /// <summary>The last seal trims the tombstone, so its writer cannot tell who has won.</summary>
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_clear_whose_slot_is_trimmed_meanwhile_is_done_unless_the_state_exists(bool exists)
+    {
+        var (etag, id) = ((await ChangeAsync([1])).ETag, new GrainStateId(_grain, "cart", "registers"));
+        var process = _nodes.Start("guest");
+        var clearing = StateReplacement.MakeAsync(new CartStorage(process, _time).Logs.StateOf(id), new(id, null, etag));
+        var goOn = await Task.Run(() => _nodes.Pause(process, late: "n3"));
+        for (var seal = 0; seal < 3; seal++)
+            await ChangeAsync(null);
+        if (exists)
+            await ChangeAsync([2]);
+
+        goOn();
+
+        var failure = await Record.ExceptionAsync(() => _nodes.RunAsync(() => clearing));
+        if (exists)
+            Assert.IsType<UnknownOutcomeException>(failure);
+        else
+            Assert.Equal(StateChangeOutcome.Unchanged, (await clearing).Outcome);
+    }
+
     /// <summary>The lowest id wins every tie.</summary>
     private void VoteAlone(long slot)
     {
