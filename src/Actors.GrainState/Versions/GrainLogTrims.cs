@@ -21,6 +21,9 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
+    /// <summary>A writer whose writes are less far apart will probably write again, and that write trims at no cost.</summary>
+    private static readonly TimeSpan GapMax = TimeSpan.FromSeconds(15);
+
     private readonly Lock _lock = new();
 
     // The slot that this writer has won last, the first one that it needs, and what it has trimmed.
@@ -30,6 +33,9 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     private long? _trimmedAt;
     private long _writtenAt;
     private bool _waits;
+
+    // After this time without a write, the writer trims: a few of its recent gaps, and so less than a minute.
+    private TimeSpan _pause = Interval;
 
     /// <summary>The writer has won a slot with a version of a state. Parts are forgotten with their version.</summary>
     public void OnVersion(long before, long latest, RegisterValue record, long? replacedFrom = null, bool hasRidden = false) =>
@@ -56,8 +62,10 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         lock (_lock)
         {
             var (isOwn, now) = (before == _latest, time.GetTimestamp());
+            var gap = time.GetElapsedTime(_writtenAt, now);
+            _pause = hasRidden && gap < GapMax ? new(Math.Max(Interval.Ticks, Math.Max(4 * gap.Ticks, _pause.Ticks / 2))) : Interval;
             var mayWait = hasRidden
-                ? time.GetElapsedTime(_writtenAt, now) < Interval
+                ? gap < GapMax
                 : !isDue && bytes <= SmallBytesMax && _trimmedAt is { } at && time.GetElapsedTime(at, now) < Interval;
             (_latest, _needed, _writtenAt) = (latest, needed, now);
             if (hasRidden)
@@ -65,7 +73,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
             if (isOwn && needed == latest && mayWait)
             {
                 if (!_waits)
-                    _ = TrimLaterAsync();
+                    _ = TrimLaterAsync(_pause);
                 _waits = true;
                 return;
             }
@@ -132,10 +140,10 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     }
 
     /// <summary>Waits until the writes pause. Until then they trim by themselves, which takes a guest no read.</summary>
-    private async Task TrimLaterAsync()
+    private async Task TrimLaterAsync(TimeSpan pause)
     {
         await Detached.FromCaller();
-        for (TimeSpan? wait = Interval; wait is not null; wait = WaitForPause())
+        for (TimeSpan? wait = pause; wait is not null; wait = WaitForPause())
             await Task.Delay(wait.Value, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         await TrimRestAsync().ConfigureAwait(false);
     }
@@ -145,7 +153,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
     {
         lock (_lock)
         {
-            var left = Interval - time.GetElapsedTime(_writtenAt);
+            var left = _pause - time.GetElapsedTime(_writtenAt);
             _waits = left > TimeSpan.Zero;
             return _waits ? TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds)) : null;
         }

@@ -18,13 +18,7 @@ public sealed class GrainLogTrimsTests
     [InlineData(5000, new long[] { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19 })]
     public async Task A_small_state_is_trimmed_every_16_writes_and_a_second_later_and_a_large_one_at_once(int bytes, long[] atOnce)
     {
-        _registers.Fault = (call, next) =>
-        {
-            if (call.Kind == RegisterCallKind.Trim && SlotKey.TryParse(call.Key, out var floor))
-                lock (_floors)
-                    _floors.Add(floor.Slot);
-            return next();
-        };
+        RecordFloors();
         var registers = new SiloRegisters { Registers = _registers, ReadsLast = true };
         var log = new CartStorage(registers, _time).Logs.StateOf("grains/cart");
         var position = log.PositionAt(await log.FindAsync(0), etag: null);
@@ -66,6 +60,31 @@ public sealed class GrainLogTrimsTests
         Assert.DoesNotContain(readsAt, at => at <= ended);
     }
 
+    [Theory, InlineData(2, 0), InlineData(14, 0), InlineData(15, 9)]
+    public async Task A_writer_that_pauses_for_seconds_leaves_each_trim_to_its_next_write(int gapSeconds, int separateTrims)
+    {
+        RecordFloors();
+        var registers = new SiloRegisters
+        {
+            Registers = _registers,
+            ReadsLast = true,
+            Peers = new Alone(),
+        };
+        var trims = new CartStorage(registers, _time).Logs.Of("grains/cart").Trims;
+        for (var slot = 0; slot < 10; slot++)
+        {
+            _time.Advance(TimeSpan.FromSeconds(gapSeconds));
+            trims.OnWritten(slot - 1, slot, slot, bytes: 100, hasRidden: slot > 0);
+        }
+
+        await Eventually.IsAsync("the last version is alone", () =>
+        {
+            _time.Advance(TimeSpan.FromMinutes(1));
+            return Task.FromResult(Floors() is [.., 9] floors && floors.Length >= separateTrims);
+        });
+        Assert.Equal(Math.Max(1, separateTrims), Floors().Length);
+    }
+
     /// <summary>A silo that stops does this for each of its grains. Only a guest can be in a restored cluster by then.</summary>
     [Theory]
     [InlineData(true, 0)]
@@ -95,6 +114,15 @@ public sealed class GrainLogTrimsTests
         Assert.Equal(reads, calls.Count(kind => kind == RegisterCallKind.Read));
         Assert.Contains(RegisterCallKind.Trim, calls);
     }
+
+    private void RecordFloors() =>
+        _registers.Fault = (call, next) =>
+        {
+            if (call.Kind == RegisterCallKind.Trim && SlotKey.TryParse(call.Key, out var floor))
+                lock (_floors)
+                    _floors.Add(floor.Slot);
+            return next();
+        };
 
     private long[] Floors()
     {
