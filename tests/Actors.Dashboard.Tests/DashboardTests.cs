@@ -36,6 +36,14 @@ public sealed partial class DashboardTests(Application application)
     }
 
     [Fact]
+    public async Task The_card_of_a_node_that_its_peers_cannot_reach_is_not_green()
+    {
+        application.Cluster.Nodes = [("n1", MadeUpCluster.Unreachable), ("n2", null), ("n3", null)];
+        var page = await UntilAsync("/cluster", "of 3 nodes answer</dt><dd>3<", "data-status=\"n1-Refusing\"");
+        Assert.Contains("data-node=\"n1\" data-how=\"does not vote\"", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Fifty_nodes_have_a_row_each_and_a_chosen_one_its_plots()
     {
         application.Cluster.Nodes = [.. Enumerable.Range(1, 50).Select(i => ($"n{i}", (string?)null))];

@@ -14,6 +14,9 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
     /// <summary>The nodes; those with a problem do not answer.</summary>
     public IReadOnlyList<(string Node, string? Problem)> Nodes { get; set; } = [("n1", null), ("n2", null), ("n3", null)];
 
+    /// <summary>A node with this problem answers, and does not know of the problem.</summary>
+    public const string Unreachable = "Its peers cannot reach its silo port.";
+
     public ConcurrentDictionary<string, IReadOnlyList<AcceptorView>> Acceptors { get; } = [];
 
     public IReadOnlyList<string> Guests => ["g1"];
@@ -22,7 +25,9 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
     {
         var look = Interlocked.Increment(ref _looks);
         return Task.FromResult<IReadOnlyList<NodeReport>>([
-            .. Nodes.Select(node => new NodeReport(node.Node, node.Problem, node.Problem is null ? Figures(look) : null)),
+            .. Nodes.Select(node =>
+                node.Problem is null or Unreachable ? new NodeReport(node.Node, null, Figures(look)) : new(node.Node, node.Problem, null)
+            ),
         ]);
     }
 
@@ -74,7 +79,10 @@ internal sealed class MadeUpCluster : IClusterFigures, IClusterInspector, IClust
                                     LastError = node.Problem,
                                 },
                             ],
-                        State = node.Problem is null ? NodeState.Voting : NodeState.Silent,
+                        State =
+                            node.Problem is null ? NodeState.Voting
+                            : node.Problem is Unreachable ? NodeState.Refusing
+                            : NodeState.Silent,
                         Problem = node.Problem,
                     }),
                 ],

@@ -1,3 +1,4 @@
+using Actors.Operations;
 using Actors.Server.Diagnostics;
 
 namespace Actors.Dashboard.Cluster;
@@ -41,6 +42,13 @@ public sealed class NodeHistory(string name)
         if (_looks.Count > Length)
             _looks.Dequeue();
         Latest = report;
+    }
+
+    /// <summary>A node does not know that its peers cannot reach it, so the status overrules its report until the next look.</summary>
+    internal void Overrule(ClusterStatus status)
+    {
+        if (Latest.Problem is null && status.Nodes.FirstOrDefault(node => node.Name == name) is { State: NodeState.Refusing } refusing)
+            Latest = Latest with { Problem = refusing.Problem };
     }
 
     /// <summary>One figure over all looks, earliest first; null where there was none.</summary>
