@@ -62,11 +62,16 @@ public sealed class UpgradeTests
         var release = Build.Unpack(Release.Last, program.Path);
         await using var nodes = await UpgradeCluster.StartAsync(Build.Present);
         await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
+        const string Sealed = "/states/Default/absent";
+        await nodes.AskAsync("n1", HttpMethod.Delete, Sealed);
 
         await Task.WhenAll(UpgradeCluster.Names.Select(nodes.StopAsync));
         await Task.WhenAll(UpgradeCluster.Names.Select(name => nodes.StartAsync(name, release)));
 
         await nodes.AskAsync("n2", HttpMethod.Get, "/stored");
+        Assert.Equal("false", await nodes.AskAsync("n2", HttpMethod.Get, Sealed));
+        await nodes.AskAsync("n2", HttpMethod.Put, $"{Sealed}/written");
+        Assert.Equal("true", await nodes.AskAsync("n3", HttpMethod.Get, Sealed));
     }
 
     [Theory(Explicit = true), InlineData("0.3"), InlineData("0.4")]
