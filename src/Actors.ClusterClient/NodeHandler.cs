@@ -5,6 +5,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
+using Actors.Runtime;
 
 namespace Actors.ClusterClient;
 

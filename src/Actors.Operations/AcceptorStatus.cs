@@ -16,10 +16,13 @@ internal sealed record AcceptorsStatus(string Key, IReadOnlyList<AcceptorStatus>
 /// <param name="Chosen">The id of the chosen proposal, if the acceptor knows it. It then answers every ballot with it.</param>
 internal sealed record AcceptorStatus(string Node, bool Answered, BallotStatus? Promised, AcceptedStatus? Accepted, Guid? Chosen)
 {
+    /// <summary>Why the acceptor did not answer; null if it did.</summary>
+    public string? Reason { get; init; }
+
     public static AcceptorStatus Of(AcceptorView view) =>
         view.State switch
         {
-            null => new(view.Node, false, null, null, null),
+            null => new(view.Node, false, null, null, null) { Reason = view.Reason },
             { Chosen: { } chosen } => new(view.Node, true, null, null, chosen.Id.Value),
             var state => new(
                 view.Node,

@@ -10,8 +10,11 @@ internal sealed partial class PaxosNode
 {
     private readonly ConcurrentDictionary<string, Exception> _failures = new();
 
-    /// <summary>Why the last batch or inquiry to a node has failed; null if that node has answered since.</summary>
-    public Exception? FailureOf(string node) => _failures.GetValueOrDefault(node);
+    /// <summary>Why a node does not answer. A call that has not failed yet is overdue.</summary>
+    public string WhySilent(string node) => Silence.ReasonOf(_failures.GetValueOrDefault(node) ?? new TimeoutException());
+
+    /// <summary>A silent node for a list, as in "n2 (Connection refused)".</summary>
+    public string WithReason(string node) => $"{node} ({WhySilent(node)})";
 
     /// <summary>Answers messages to this node's acceptors once all that the replies rest on is durable.</summary>
     /// <inheritdoc cref="AcceptorLoop.ProcessAsync" path="/param"/>

@@ -295,19 +295,21 @@ internal sealed class ProposerLoop : IDisposable
     {
         await Detached.FromCaller();
         AcceptorAnswer? answer = null;
+        Exception? failure = null;
         try
         {
             using var deadline = new CancellationTokenSource(_messageTimeout + batch.Travel, _time);
             var request = new AcceptorRequest(_node, batch.Seen, batch.Heard, batch.Messages) { Epoch = batch.Epoch };
             answer = await _send(batch.NodeIndex, request, deadline.Token).WaitAsync(deadline.Token).ConfigureAwait(false);
         }
-        catch (Exception)
+        catch (Exception exception)
         {
             // Whatever the cause, the node may have processed the batch: a missing vote, never a refusal.
+            failure = exception;
         }
         try
         {
-            OnDelivered(sender, batch, answer);
+            OnDelivered(sender, batch, answer, failure);
         }
         catch (Exception exception)
         {
@@ -316,11 +318,11 @@ internal sealed class ProposerLoop : IDisposable
         }
     }
 
-    private void OnDelivered(ProposerEngine sender, Batch batch, AcceptorAnswer? answer)
+    private void OnDelivered(ProposerEngine sender, Batch batch, AcceptorAnswer? answer, Exception? failure)
     {
         if (answer is { Replies: { Count: > 0 } replies, Mark: var mark } && replies.Count <= batch.Messages.Count)
             Run((engine, now) => engine.OnReplies(batch, replies, mark, now), sender);
         else
-            Run((engine, now) => engine.OnFailure(batch, now), sender);
+            Run((engine, now) => engine.OnFailure(batch, now, failure is null ? "Malformed answer" : Silence.ReasonOf(failure)), sender);
     }
 }

@@ -115,7 +115,9 @@ public sealed class MetricsTests
         using var nodes = await StartAsync(limit: TimeSpan.FromSeconds(1), measured: true);
         nodes.Remove("n2");
         nodes.Remove("n3");
-        Assert.Equal(OutcomeKind.NoQuorum, (await nodes["n1"].ProposeAsync(Key(), Proposal("ship"), default)).Kind);
+        var outcome = await nodes["n1"].ProposeAsync(Key(), Proposal("ship"), default);
+        Assert.Equal(OutcomeKind.NoQuorum, outcome.Kind);
+        Assert.Matches(@"n2, n3\. .*n2: .+\. n3: .+\.", outcome.Missing);
         Assert.Single(readings.Recorded(Duration, "node=n1,call=propose,outcome=no_quorum"));
         Assert.Equal(1, nodes["n1"].Metrics!.Counts.NoQuorum);
         Assert.Equal(0, readings.Observed(Decisions, "node=n1,round=classic"));

@@ -123,13 +123,13 @@ public sealed class CommandTests : IAsyncLifetime
                     [
                         new("n1", true, null, null, id),
                         new("n2", true, new(3, "n1/1.7"), new(new(0, null), id), null),
-                        new("n3", false, null, null, null),
+                        new("n3", false, null, null, null) { Reason = "Timeout" },
                     ]
                 ),
                 JsonSerializerOptions.Web
             );
         Assert.Equal(0, await _tool.RunAsync("register", "acceptors", "leader"));
-        foreach (var shown in new[] { "3@n1/1.7", $"{id} at fast", "did not answer" })
+        foreach (var shown in new[] { "3@n1/1.7", $"{id} at fast", "did not answer", "Timeout" })
             Assert.Contains(shown, _tool.Output, StringComparison.Ordinal);
     }
 

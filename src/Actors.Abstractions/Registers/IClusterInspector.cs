@@ -18,7 +18,18 @@ public interface IClusterInspector
 /// <param name="Node">Its node.</param>
 /// <param name="State">What it holds; null if it did not answer.</param>
 [GenerateSerializer, Immutable, Alias("actors.acceptor-view")]
-public sealed record AcceptorView([property: Id(0)] string Node, [property: Id(1)] AcceptorState? State);
+public sealed record AcceptorView([property: Id(0)] string Node, [property: Id(1)] AcceptorState? State)
+{
+    /// <summary>Why the acceptor did not answer; null if it did. Equality ignores the reason.</summary>
+    [Id(2)]
+    internal string? Reason { get; init; }
+
+    /// <inheritdoc/>
+    public bool Equals(AcceptorView? other) => other is not null && Node == other.Node && State == other.State;
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Node, State);
+}
 
 /// <summary>The state of one node of the cluster.</summary>
 /// <param name="Node">Its name.</param>

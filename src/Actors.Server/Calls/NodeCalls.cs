@@ -1,5 +1,4 @@
 using System.Net;
-using Actors.ClusterClient.Direct;
 using Actors.Runtime;
 using Orleans.Runtime.Messaging;
 

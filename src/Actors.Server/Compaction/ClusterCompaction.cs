@@ -1,8 +1,8 @@
 using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Actors.ClusterClient.Direct;
 using Actors.Operations;
+using Actors.Runtime;
 using Actors.Server.Calls;
 using Actors.Server.Feeds;
 using Actors.Server.Node;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Actors.ClusterClient.Direct;
 using Actors.Protocol.Declarations;
+using Actors.Runtime;
 using Actors.Server.Calls;
 using Orleans.Metadata;
 

@@ -1,4 +1,3 @@
-using Actors.ClusterClient.Direct;
 using Actors.Server.Node;
 using Actors.Server.Transport;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Orleans10;
+using Actors.Runtime;
 using Actors.Server.Background;
 using Actors.Server.Calls;
 using Actors.Server.Membership;

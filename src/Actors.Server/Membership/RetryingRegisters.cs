@@ -1,4 +1,3 @@
-using Actors.ClusterClient.Direct;
 using Actors.Protocol.Node;
 using Actors.Protocol.Register;
 using Actors.Runtime;

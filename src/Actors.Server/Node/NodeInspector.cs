@@ -18,7 +18,11 @@ internal sealed class NodeInspector(
     public async Task<IReadOnlyList<AcceptorView>> GetAcceptorsAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
         await Task.WhenAll(
             host.AcceptorsOf(key)
-                .Select(async name => new AcceptorView(name, await host.Node.Inquiries.InspectAsync(name, key, cancellationToken)))
+                .Select(async name =>
+                    await host.Node.Inquiries.InspectAsync(name, key, cancellationToken) is { } state
+                        ? new AcceptorView(name, state)
+                        : new(name, null) { Reason = host.Node.WhySilent(name) }
+                )
         );
 
     public async Task<IReadOnlyList<NodeView>> GetNodesAsync(CancellationToken cancellationToken = default) =>

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Actors.ClusterClient.Direct;
 using Actors.Infrastructure;
+using Actors.Runtime;
 using Actors.Server.Calls;
 using Actors.Server.Membership;
 using Actors.Server.Transport;

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node.Identity;
+using Actors.Runtime;
 using Actors.Server.Calls;
 
 namespace Actors.Server.Transport;

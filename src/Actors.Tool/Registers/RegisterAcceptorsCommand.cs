@@ -39,6 +39,7 @@ internal static class RegisterAcceptorsCommand
         {
             acceptor.Node,
             acceptor.Answered,
+            acceptor.Reason,
             Promised = acceptor.Promised?.ToString(),
             Accepted = acceptor.Accepted is { } accepted ? new { Ballot = accepted.Ballot.ToString(), accepted.Proposal } : null,
             acceptor.Chosen,
@@ -50,7 +51,7 @@ internal static class RegisterAcceptorsCommand
         foreach (var acceptor in acceptors)
         {
             if (!acceptor.Answered)
-                Tables.Row(table, acceptor.Node, "did not answer", "", "");
+                Tables.Row(table, acceptor.Node, "did not answer", acceptor.Reason ?? "", "");
             else if (acceptor.Chosen is { } chosen)
                 Tables.Row(table, acceptor.Node, "", "", $"{chosen}");
             else

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Tls;
 using Actors.Protocol.Node.Identity;
+using Actors.Runtime;
 using Actors.Server.Calls;
 using Actors.Server.Transport;
 using Microsoft.Extensions.Logging.Abstractions;

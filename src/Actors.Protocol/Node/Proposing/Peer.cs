@@ -23,6 +23,9 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     public int Index => index;
     public bool Suspected { get; private set; }
 
+    /// <summary>Why the last batch has failed, for error messages; null after an answer.</summary>
+    public string? Failure { get; set; }
+
     /// <summary>Whether a hint queues. Then a batch will leave after now, because hints never become stale.</summary>
     public bool HasHint => Outbox.HasHint || Reads.HasHint;
 
@@ -149,8 +152,7 @@ internal sealed class Peer(string node, int index, ProposerOptions options)
     /// <summary>It has answered a batch, or as many of its first messages as fit into one answer.</summary>
     public void OnAnswer(Batch batch, int replies, TimeSpan now)
     {
-        Suspected = false;
-        _answeredAt = now;
+        (Suspected, Failure, _answeredAt) = (false, null, now);
         RoundTrips.Observe(now - batch.WaitedSince, now);
         if (batch.HasReads)
             _readTime = now - batch.SentAt;

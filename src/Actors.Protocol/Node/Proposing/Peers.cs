@@ -173,8 +173,10 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
 
     /// <summary>The acceptors that do not answer, for the caller; null if all do.</summary>
     public string? Missing(Operation operation, TimeSpan now) =>
-        string.Join(", ", Silent(operation, now)) is { Length: > 0 } silent
-            ? $"{Layout.Quorums.Classic} of its {operation.Acceptors.Length} acceptors have to answer, and these do not: {silent}."
+        Silent(operation, now).ToList() is [_, ..] silent
+            ? $"{Layout.Quorums.Classic} of its {operation.Acceptors.Length} acceptors have to answer, and these do not: "
+                + $"{string.Join(", ", silent.Select(peer => peer.Node))}."
+                + string.Concat(from peer in silent where peer.Failure is not null select $" {peer.Node}: {peer.Failure}.")
             : null;
 
     /// <summary>How long to wait for a quorum: as long as the slowest node usually takes, longer and more randomly with
@@ -197,11 +199,10 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
         return patience < most ? patience : most * (0.5 + random.NextDouble() / 2);
     }
 
-    private IEnumerable<string> Silent(Operation operation, TimeSpan now) =>
+    private IEnumerable<Peer> Silent(Operation operation, TimeSpan now) =>
         operation
             .Acceptors.Select(acceptor => _all[acceptor])
-            .Where((peer, i) => !operation.HasAnswered(i) && !peer.HasAnsweredSince(now - options.NoQuorumAfter))
-            .Select(peer => peer.Node);
+            .Where((peer, i) => !operation.HasAnswered(i) && !peer.HasAnsweredSince(now - options.NoQuorumAfter));
 }
 
 /// <summary>When to tell acceptors of decisions that no other message has taken along.</summary>

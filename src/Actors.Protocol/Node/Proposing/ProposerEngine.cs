@@ -170,11 +170,12 @@ internal sealed class ProposerEngine
     }
 
     /// <summary>No replies will come: the node is down, refuses, or took too long. It may have processed the batch all the same.</summary>
-    public void OnFailure(Batch batch, TimeSpan now)
+    public void OnFailure(Batch batch, TimeSpan now, string? reason = null)
     {
         _now = now;
         if (!_peers.AreOfEpoch(batch) || !batch.Peer.Finish(batch, now))
             return;
+        batch.Peer.Failure = reason;
         _rounds.OnFailure(batch, now);
         foreach (var envelope in batch.Envelopes)
             if (envelope.Operation is LastSlotRead { Done: false } read)

@@ -1,8 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Actors.Runtime;
 
-namespace Actors.ClusterClient.Direct;
+namespace Actors.Runtime;
 
 /// <summary>Says why a node does not answer: its name, a refusal, a timeout or a certificate.</summary>
 internal static class Silence
@@ -20,10 +19,6 @@ internal static class Silence
             { InnerException: { } cause } => ReasonOf(cause),
             _ => failure.Message.Split('\n')[0].TrimEnd().TrimEnd('.'),
         };
-
-    /// <summary>A silent node for a list, as in "n2 (Connection refused)". A call that has not failed yet is overdue.</summary>
-    public static string WithReason(this PaxosNode caller, string node) =>
-        $"{node} ({ReasonOf(caller.FailureOf(node) ?? new TimeoutException())})";
 
     /// <summary>The error for a step of connecting that has taken too long.</summary>
     public static SocketException Timeout(string step, TimeSpan timeout) =>
