@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Actors.Bench.Activations;
 using Actors.Bench.Against;
+using Actors.Bench.Application;
 using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
@@ -116,6 +117,11 @@ internal sealed class InsteadOptions
         Description = "Instead: compare grain state with PostgreSQL and Redis, and measure it under faults and from guests.",
     };
 
+    private readonly Option<bool> _application = new("--application")
+    {
+        Description = "Instead: compare an application's load with replicated PostgreSQL and Valkey. Needs root.",
+    };
+
     private readonly Option<bool> _heavy = new("--heavy")
     {
         Description = "Instead: compare transactions and large states with those on replicated PostgreSQL.",
@@ -206,7 +212,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<bool> _steady = new("--steady")
     {
-        Description = "Instead: build release 0.6 too, and compare steady writes of grain state with it. Needs root.",
+        Description = "Instead: build release 0.7 too, and compare steady writes of grain state with it. Needs root.",
     };
 
     public IEnumerable<Option> All =>
@@ -227,6 +233,7 @@ internal sealed class InsteadOptions
             _tls,
             _storage,
             _stored,
+            _application,
             _heavy,
             _background,
             _repair,
@@ -288,6 +295,7 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
         : parsed.GetValue(_storage)
             ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), Layouts(parsed), settings, progress)
+        : parsed.GetValue(_application) ? new ApplicationRun(settings, progress)
         : parsed.GetValue(_heavy) ? new HeavyRun(settings, progress)
         : parsed.GetValue(_background) is { } passing ? new BackgroundRun(passing, settings, progress)
         : parsed.GetValue(_repair) is { } stored ? new RepairRun(stored, settings, progress)

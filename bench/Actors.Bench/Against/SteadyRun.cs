@@ -6,22 +6,23 @@ using static Actors.Bench.Storage.StoringGrains;
 
 namespace Actors.Bench.Against;
 
-/// <summary>Compares steady writes of grain state with release 0.6. The silos of both builds run throughout, and take turns each second,
+/// <summary>Compares steady writes of grain state with release 0.7. The silos of both builds run throughout, and take turns each second,
 /// because the speed of the machine changes within a window.</summary>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class SteadyRun(BenchSettings settings, Progress progress) : SiloRun(Writes, settings, progress)
 {
-    private const string Earlier = "0.6";
+    private const string Earlier = "0.7",
+        Pausing = "64 B in 8,192 grains";
 
     private static readonly LoadTimes Turn = new(TimeSpan.FromSeconds(0.2), TimeSpan.FromSeconds(1));
 
     private static readonly (string Name, int Callers, Func<LoadTimes, SiloOrder> Order)[] Loads =
     [
         ("64 B", 256, times => new SiloOrder.Write(WriteOnce, 256, times)),
+        (Pausing, 256, times => new SiloOrder.Write(WriteOnce, 256, times, GrainsPerCaller: 32)),
         ("1 KiB", 64, times => new SiloOrder.Large(WriteOnce, 64, times, LargeLoad.Write, KiB: 1, Grains: 0)),
-        ("3 KiB", 64, times => new SiloOrder.Large(WriteOnce, 64, times, LargeLoad.Write, KiB: 3, Grains: 0)),
-        ("4 KiB", 64, times => new SiloOrder.Large(WriteOnce, 64, times, LargeLoad.Write, KiB: 4, Grains: 0)),
+        ("16 KiB", 16, times => new SiloOrder.Large(WriteOnce, 16, times, LargeLoad.Write, KiB: 16, Grains: 0)),
         ("256 KiB", 16, times => new SiloOrder.Large(WriteOnce, 16, times, LargeLoad.Write, KiB: 256, Grains: 0)),
     ];
 
@@ -39,6 +40,7 @@ internal sealed class SteadyRun(BenchSettings settings, Progress progress) : Sil
                     0,
                     Target.AtLeast(new Bound(0.95, Earlier))
                 )),
+                new($"CPU ms of a write of {Pausing}", Pausing, 256, one => one.CpuSPer1000, 3, Target.AtMost(new Bound(0.85, Earlier))),
             ]
         );
 
@@ -69,10 +71,17 @@ internal sealed class SteadyRun(BenchSettings settings, Progress progress) : Sil
         for (var time = TimeSpan.Zero; time < Settings.Times.Window; time += Turn.Window)
         {
             foreach (var (name, silos) in builds)
-                turns.Add(await SiloCluster.OrderAsync(silos, order) with { System = name });
+                turns.Add(await SiloCluster.OrderAsync(silos, order with { Processes = silos.ProcessIds }) with { System = name });
             Array.Reverse(builds);
         }
         foreach (var build in turns.GroupBy(turn => turn.System))
-            Add(new(0, build.Key, load, turns[0].Callers) { OpsS = build.Average(turn => turn.OpsS) }, load);
+            Add(
+                new(0, build.Key, load, turns[0].Callers)
+                {
+                    OpsS = build.Average(turn => turn.OpsS),
+                    CpuSPer1000 = build.Average(turn => turn.CpuSPer1000),
+                },
+                load
+            );
     }
 }

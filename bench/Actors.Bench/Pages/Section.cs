@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Actors.Bench.Activations;
 using Actors.Bench.Against;
+using Actors.Bench.Application;
 using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
@@ -33,6 +34,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
 {
     public static IReadOnlyList<Section> All { get; } =
     [
+        Compared(ApplicationRun.Storages, "--application"),
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
         Compared(SteadyRun.Writes, "--steady"),

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Net;
 using Actors.Bench.States;
 using Actors.Bench.Systems;
@@ -30,6 +31,12 @@ internal sealed class PostgresServers : IAsyncDisposable
 
     /// <summary>The connection string of the server without standbys.</summary>
     public static string Alone => ConnectionTo(AlonePort);
+
+    /// <summary>The servers, and the processes that they have started.</summary>
+    public IEnumerable<int> ProcessIds =>
+        from server in _servers
+        from id in $"{server.Id} {File.ReadAllText($"/proc/{server.Id}/task/{server.Id}/children")}".TrimEnd().Split(' ')
+        select int.Parse(id, CultureInfo.InvariantCulture);
 
     public static void AddStorage(ISiloBuilder silo, string name)
     {

@@ -19,9 +19,13 @@ internal sealed class RedisServer(ServerProcess server) : IAsyncDisposable
     public static async Task<RedisServer> StartAsync(string directory, CancellationToken cancellationToken)
     {
         await Tool.RunAsync("redis-server", ["--version"], "Redis", "apt-get install redis-server", cancellationToken);
+        return new(ServerProcess.Start(SpecOf("redis-server", directory, Port)));
+    }
+
+    public static ServerSpec SpecOf(string program, string directory, int port)
+    {
         string[] durable = ["--dir", directory, "--appendonly", "yes", "--appendfsync", "always", "--save", ""];
-        string[] arguments = ["--bind", $"{IPAddress.Loopback}", "--port", $"{Port}", .. durable];
-        return new(ServerProcess.Start(new("redis", directory, "redis-server", arguments, [Port])));
+        return new(program, directory, program, ["--bind", $"{IPAddress.Loopback}", "--port", $"{port}", .. durable], [port]);
     }
 
     public async ValueTask DisposeAsync()

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Actors.Bench.Application;
 using Actors.Bench.Load;
 using Actors.Bench.Overload;
 using Actors.Bench.Results;
@@ -34,6 +35,7 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
         {
             SiloOrder.AwaitSilos silos => AwaitSilosAsync(silos.Count, cancellationToken),
             SiloOrder.Write write => WriteAsync(write, cancellationToken),
+            SiloOrder.Visit visit => new SiloVisits(_grains, visit).RunAsync(cancellationToken),
             SiloOrder.Change change => EachAsync(change, StoringGrains.WriteOnce, change.Count, TimeSpan.MaxValue, index =>
                 ChangeAsync(change, index)
             ),

@@ -31,6 +31,9 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <summary>Whether the build has one row for each state, as from 0.7 on. By default, only this build has.</summary>
     public bool HasRows { get; init; } = Program == typeof(SiloCluster).Assembly.Location;
 
+    /// <inheritdoc cref="SiloSettings.IsPlain"/>
+    public bool IsPlain { get; init; }
+
     public bool HasTransactions { get; init; }
 
     /// <inheritdoc cref="SiloSettings.HasWork"/>
@@ -183,6 +186,7 @@ internal sealed record SiloCluster(string Program) : IServers
         {
             HasSmallCache = Cloud is not null,
             Feeds = Feeds,
+            IsPlain = IsPlain,
             HasTransactions = HasTransactions,
             HasWork = HasWork,
             RepairsOnOrder = RepairsOnOrder,
@@ -190,6 +194,8 @@ internal sealed record SiloCluster(string Program) : IServers
             Overloaded = Overloaded,
         };
         string[] arguments = [Program, SiloProcess.Command, JsonSerializer.Serialize(settings)];
+        if (IsPlain)
+            arguments = ["exec", "--runtimeconfig", $"{AppContext.BaseDirectory}Storage/plain.runtimeconfig.json", .. arguments];
         var server = new ServerSpec($"silo {name}", settings.Directory, "dotnet", arguments, [port, port + 1, port + 2]);
         // A heap of 1.5 GiB, as in a container of 2 GiB.
         if (Overloaded is not null)

@@ -25,6 +25,9 @@ internal sealed class SiloLargeStates(IGrainFactory grains, SiloOrder.Large orde
 
     private int Length => order.KiB * 1024;
 
+    public static IStateGrain GrainOf(IGrainFactory grains, string way, int kiB, int index) =>
+        grains.Get<IStateGrain>(way, ((long)kiB << 32) + index);
+
     public async Task<Measurement> RunAsync(CancellationToken cancellationToken)
     {
         if (order.Load is LargeLoad.Fill)
@@ -48,5 +51,5 @@ internal sealed class SiloLargeStates(IGrainFactory grains, SiloOrder.Large orde
             throw new BenchException($"A grain has read {read} characters from {order.Way}; it must be {Length}.");
     }
 
-    private IStateGrain GrainOf(int index) => grains.Get<IStateGrain>(order.Way, ((long)order.KiB << 32) + index);
+    private IStateGrain GrainOf(int index) => GrainOf(grains, order.Way, order.KiB, index);
 }

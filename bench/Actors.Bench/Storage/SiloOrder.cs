@@ -7,6 +7,7 @@ namespace Actors.Bench.Storage;
 /// <summary>What the bench asks of the callers in a silo: a line of JSON.</summary>
 [JsonDerivedType(typeof(AwaitSilos), nameof(AwaitSilos))]
 [JsonDerivedType(typeof(Write), nameof(Write))]
+[JsonDerivedType(typeof(Visit), nameof(Visit))]
 [JsonDerivedType(typeof(Change), nameof(Change))]
 [JsonDerivedType(typeof(Fill), nameof(Fill))]
 [JsonDerivedType(typeof(Reactivate), nameof(Reactivate))]
@@ -33,6 +34,9 @@ internal abstract record SiloOrder
 
     /// <summary>Each caller has its grains write in turn, again and again. The first grain is on the callers' silo.</summary>
     public sealed record Write(string Way, int Callers, LoadTimes Times, int GrainsPerCaller = 1) : SiloOrder;
+
+    /// <summary>An application's load: in an open loop at a rate, or without one in a closed loop.</summary>
+    public sealed record Visit(string Way, double? PerSecond, LoadTimes Times) : SiloOrder;
 
     /// <summary>Activates and changes some of all <see cref="LargeStates"/>, evenly spread.</summary>
     public sealed record Change(int First, int Count, int All) : SiloOrder;

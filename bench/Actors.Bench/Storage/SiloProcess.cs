@@ -26,42 +26,43 @@ internal static class SiloProcess
     public static async Task RunAsync(SiloSettings settings, CancellationToken cancellationToken)
     {
         var port = SiloSettings.PortOf(settings.Node);
-        using var host = ActorsHosts.Silo(
-            settings.Node,
-            [.. Enumerable.Range(0, SiloSettings.Count + (settings.Joins ? 1 : 0)).Select(settings.AddressOf)],
-            settings.Directory,
-            silo =>
-            {
-                silo.ConfigureLogging(logging =>
-                    logging.AddSimpleConsole(lines => lines.TimestampFormat = "HH:mm:ss.fff ").SetMinimumLevel(LogLevel.Warning)
-                );
-                silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
-                silo.AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
-                if (settings.Feeds is not [])
-                    SiloFeeds.Add(silo.Services, settings.Feeds);
-                if (settings.IsGuest)
-                    silo.UseWriteOnce(options => (options.Votes, options.DataDirectory) = (false, ""))
-                        .ConfigureEndpoints(IPAddress.Loopback, port, port + 1);
-                if (settings.Joins)
-                    silo.UseWriteOnce(options => options.Join = true);
-                if (settings.HasSmallCache)
-                    silo.UseWriteOnce(options => options.BlockCacheBytes = 64 << 20);
-                if (settings.HasWork)
-                    silo.AddWriteOnceGrainStorage(SiloWork.Storage, options => options.ExpireAfter = TimeSpan.FromDays(1));
-                if (settings.HasRedis)
-                    RedisServer.AddStorage(silo);
-                foreach (var storage in settings.Postgres)
-                    PostgresServers.AddStorage(silo, storage);
-                if (settings.HasTransactions)
-                    silo.UseTransactions();
-                if (settings.Overloaded is not null)
-                    SiloOverload.Add(silo, settings);
-                if (settings.RepairsOnOrder)
-                    SiloRepairs.Add(silo.Services);
-                if (!settings.Sweeps)
-                    silo.Configure<WriteOnceOptions>(options => options.SweepInterval = TimeSpan.FromDays(1));
-            }
-        );
+        string[] nodes = [.. Enumerable.Range(0, SiloSettings.Count + (settings.Joins ? 1 : 0)).Select(settings.AddressOf)];
+        using var host = ActorsHosts.Silo(silo =>
+        {
+            silo.ConfigureLogging(logging =>
+                logging.AddSimpleConsole(lines => lines.TimestampFormat = "HH:mm:ss.fff ").SetMinimumLevel(LogLevel.Warning)
+            );
+            silo.Services.AddPlacementDirector<KeyPlacement, KeyPlacementDirector>();
+            if (settings.IsPlain)
+                ValkeyConnection.AddStorage(silo.UseDevelopmentClustering(IPEndPoint.Parse(nodes[0])));
+            else
+                silo.UseNode(settings.Node, nodes, settings.Directory).AddWriteOnceGrainStorage(StoringGrains.WriteOnce);
+            silo.Services.AddHealthChecks();
+            if (settings.Feeds is not [])
+                SiloFeeds.Add(silo.Services, settings.Feeds);
+            if (settings.IsGuest)
+                silo.UseWriteOnce(options => (options.Votes, options.DataDirectory) = (false, ""));
+            if (settings.IsGuest || settings.IsPlain)
+                silo.ConfigureEndpoints(IPAddress.Loopback, port, port + 1);
+            if (settings.Joins)
+                silo.UseWriteOnce(options => options.Join = true);
+            if (settings.HasSmallCache)
+                silo.UseWriteOnce(options => options.BlockCacheBytes = 64 << 20);
+            if (settings.HasWork)
+                silo.AddWriteOnceGrainStorage(SiloWork.Storage, options => options.ExpireAfter = TimeSpan.FromDays(1));
+            if (settings.HasRedis)
+                RedisServer.AddStorage(silo);
+            foreach (var storage in settings.Postgres)
+                PostgresServers.AddStorage(silo, storage);
+            if (settings.HasTransactions)
+                silo.UseTransactions();
+            if (settings.Overloaded is not null)
+                SiloOverload.Add(silo, settings);
+            if (settings.RepairsOnOrder)
+                SiloRepairs.Add(silo.Services);
+            if (!settings.Sweeps)
+                silo.Configure<WriteOnceOptions>(options => options.SweepInterval = TimeSpan.FromDays(1));
+        });
         await host.StartAsync(cancellationToken);
         try
         {

@@ -22,6 +22,9 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
     /// <summary>Whether its block cache has 64 MiB, as in 0.6, and so holds little of the store on any machine.</summary>
     public bool HasSmallCache { get; init; }
 
+    /// <summary>Whether it runs without Actors and its runtime settings, and has the storage of <see cref="ValkeyServers"/>.</summary>
+    public bool IsPlain { get; init; }
+
     public bool HasTransactions { get; init; }
 
     /// <summary>Whether it also has the storage of <see cref="SiloWork"/>.</summary>

@@ -8,7 +8,8 @@ internal static class StoringGrains
         WriteOnce = "write-once",
         Replicated = "replicated",
         Postgres = "postgres",
-        Redis = "redis";
+        Redis = "redis",
+        Valkey = "valkey";
 
     /// <summary>Large states are cut from it, because drawing each would take longer than storing it.</summary>
     private static readonly Lazy<string> s_random = new(() => LargeStates.NewValue(Random.Shared, 1 << 22));
@@ -22,7 +23,7 @@ internal static class StoringGrains
     [KeyPlacement]
     internal abstract class StateGrain(IPersistentState<StoredValue> state) : Grain, IStateGrain
     {
-        public Task StoreAsync(string value)
+        public virtual Task StoreAsync(string value)
         {
             state.State.Value = value;
             return state.WriteStateAsync();
@@ -62,6 +63,17 @@ internal static class StoringGrains
 
     [GrainType(Redis)]
     internal sealed class RedisGrain([PersistentState("value", Redis)] IPersistentState<StoredValue> state) : StateGrain(state);
+
+    [GrainType(Valkey)]
+    internal sealed class ValkeyGrain([PersistentState("value", Valkey)] IPersistentState<StoredValue> state, ValkeyConnection valkey)
+        : StateGrain(state)
+    {
+        public override async Task StoreAsync(string value)
+        {
+            await base.StoreAsync(value);
+            await valkey.SyncAsync();
+        }
+    }
 
     /// <summary>Decides a fresh register for each value: the least that a durable write can cost in a grain.</summary>
     [GrainType(Registers)]

@@ -27,26 +27,29 @@ internal static class ActorsHosts
     /// <param name="addresses">The addresses of all nodes, on a network that no other machine reaches.</param>
     /// <param name="directory">Its data.</param>
     /// <param name="configure">What it has besides.</param>
-    public static IHost Silo(int node, IReadOnlyList<string> addresses, string directory, Action<ISiloBuilder> configure)
+    public static IHost Silo(int node, IReadOnlyList<string> addresses, string directory, Action<ISiloBuilder> configure) =>
+        Silo(silo => configure(silo.UseNode(node, addresses, directory)));
+
+    public static IHost Silo(Action<ISiloBuilder> configure)
     {
-        // As `Silo` does, and as docs/configuration.md advises. The runtime reads it when it creates the first socket.
-        Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
         // Otherwise each silo watches the working directory for new settings, and so every write to the stores.
         var builder = Host.CreateApplicationBuilder(["--hostBuilder:reloadConfigOnChange=false"]);
         builder.Logging.ClearProviders();
         builder.Services.AddSingleton<IHostLifetime, QuietLifetime>();
-        builder.UseOrleans(silo =>
-        {
-            silo.Configure<ClusterOptions>(options => options.ClusterId = options.ServiceId = ClusterId);
-            silo.UseWriteOnce(options =>
-            {
-                (options.Node, options.DataDirectory, options.Insecure) = (NameOf(node), directory, true);
-                foreach (var (other, address) in addresses.Index())
-                    options.Nodes[NameOf(other)] = address;
-            });
-            configure(silo);
-        });
+        builder.UseOrleans(silo => configure(silo.Configure<ClusterOptions>(options => options.ClusterId = options.ServiceId = ClusterId)));
         return builder.Build();
+    }
+
+    public static ISiloBuilder UseNode(this ISiloBuilder silo, int node, IReadOnlyList<string> addresses, string directory)
+    {
+        // As `Silo` does, and as docs/configuration.md advises. The runtime reads it when it creates the first socket.
+        Environment.SetEnvironmentVariable("DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS", "1");
+        return silo.UseWriteOnce(options =>
+        {
+            (options.Node, options.DataDirectory, options.Insecure) = (NameOf(node), directory, true);
+            foreach (var (other, address) in addresses.Index())
+                options.Nodes[NameOf(other)] = address;
+        });
     }
 
     /// <param name="nodes">The addresses at which the nodes name the gateways.</param>
