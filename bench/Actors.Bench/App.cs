@@ -6,7 +6,6 @@ using Actors.Bench.Growth;
 using Actors.Bench.Inheritance;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
-using Actors.Bench.Recovery;
 using Actors.Bench.Results;
 using Actors.Bench.Scale;
 using Actors.Bench.Soak;
@@ -103,13 +102,6 @@ internal sealed class App(TextWriter output, TextWriter error)
             return await ReportAsync(
                 new GrowthRun(_options.Own(parsed), registers, settings, progress).RunAsync,
                 result => GrowthTable.Write(result, output),
-                json,
-                cancellationToken
-            );
-        if (_options.Instead.Recover(parsed) is { } entries)
-            return await ReportAsync(
-                new RecoveryRun(_options.Own(parsed), entries, settings, progress).RunAsync,
-                result => RecoveryTable.Write(result, output),
                 json,
                 cancellationToken
             );

@@ -5,9 +5,7 @@ using Actors.Bench.Application;
 using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
-using Actors.Bench.Grains;
 using Actors.Bench.Heavy;
-using Actors.Bench.Maps;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Reminders;
@@ -30,13 +28,6 @@ internal sealed class InsteadOptions
     private readonly Option<int?> _grow = OptionKinds.Count(
         "--grow",
         "Instead: store so many registers on each of our nodes, and measure what they cost.",
-        "no",
-        GrowMax
-    );
-
-    private readonly Option<int?> _recover = OptionKinds.Count(
-        "--recover",
-        "Instead: have state machines execute so many commands, and measure how long a new replica takes.",
         "no",
         GrowMax
     );
@@ -102,11 +93,6 @@ internal sealed class InsteadOptions
 
     private readonly Option<string[]> _on = OptionKinds.Names("--on", "S", "The systems that --overload measures.", OverloadResult.Systems);
 
-    private readonly Option<bool> _grains = new("--grains")
-    {
-        Description = "Instead: compare a write-once grain with the registers of its own silo, at 64 callers.",
-    };
-
     private readonly Option<bool> _tls = new("--tls")
     {
         Description = "Instead: compare our nodes with and without TLS, at 1 and 64 callers.",
@@ -134,23 +120,9 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
-    private readonly Option<int?> _repair = OptionKinds.Count(
-        "--repair",
-        "Instead: store so many states, and a tenth of them, and measure the catch-up of a node that has missed 10,000 writes.",
-        "no",
-        GrowMax
-    );
-
     private readonly Option<int?> _cold = OptionKinds.Count(
         "--cold",
         "Instead: store so many states, limit the memory to a quarter of them, and compare activations with PostgreSQL.",
-        "no",
-        GrowMax
-    );
-
-    private readonly Option<int?> _cloud = OptionKinds.Count(
-        "--cloud",
-        "Instead: store so many states on disks that take 1 ms, and compare activations with 0.6 and replicated PostgreSQL.",
         "no",
         GrowMax
     );
@@ -184,11 +156,6 @@ internal sealed class InsteadOptions
         Description = "Instead: set 100,000 reminders in our registers, and measure how fast they are set and read.",
     };
 
-    private readonly Option<bool> _maps = new("--maps")
-    {
-        Description = "Instead: change a map alone and with 10,000 watchers, and let a million items expire.",
-    };
-
     private readonly Option<bool> _streams = new("--streams")
     {
         Description = "Instead: compare streams whose events our nodes keep with Orleans' memory streams and its ADO.NET provider.",
@@ -218,7 +185,6 @@ internal sealed class InsteadOptions
     public IEnumerable<Option> All =>
         [
             _grow,
-            _recover,
             _inherit,
             _backup,
             _chains,
@@ -229,21 +195,17 @@ internal sealed class InsteadOptions
             _feed,
             _overload,
             _on,
-            _grains,
             _tls,
             _storage,
             _stored,
             _application,
             _heavy,
             _background,
-            _repair,
             _cold,
-            _cloud,
             _restart,
             _layout,
             _activations,
             _reminders,
-            _maps,
             _streams,
             _wan,
             _start,
@@ -253,9 +215,6 @@ internal sealed class InsteadOptions
 
     /// <summary>How many registers to store; null to compare systems.</summary>
     public int? Grow(ParseResult parsed) => parsed.GetValue(_grow);
-
-    /// <summary>How many commands a new replica recovers; null to compare systems.</summary>
-    public int? Recover(ParseResult parsed) => parsed.GetValue(_recover);
 
     /// <summary>How many states a new node inherits; null to compare systems.</summary>
     public int? Inherit(ParseResult parsed) => parsed.GetValue(_inherit);
@@ -291,20 +250,16 @@ internal sealed class InsteadOptions
     /// <param name="settings">How often, for how long, and where the data goes.</param>
     /// <param name="progress">Where to say what is being done.</param>
     public ComparedRun? Run(ParseResult parsed, string silo, BenchSettings settings, Progress progress) =>
-        parsed.GetValue(_grains) ? new GrainRun(settings, progress)
-        : parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
+        parsed.GetValue(_tls) ? new TlsRun(silo, BenchOptions.Client, settings, progress)
         : parsed.GetValue(_storage)
             ? new StorageRun(new(parsed.GetValue(_stored) ?? Stored, settings, progress), Layouts(parsed), settings, progress)
         : parsed.GetValue(_application) ? new ApplicationRun(settings, progress)
         : parsed.GetValue(_heavy) ? new HeavyRun(settings, progress)
         : parsed.GetValue(_background) is { } passing ? new BackgroundRun(passing, settings, progress)
-        : parsed.GetValue(_repair) is { } stored ? new RepairRun(stored, settings, progress)
         : parsed.GetValue(_cold) is { } cold ? new ColdRun(cold, settings, progress)
-        : parsed.GetValue(_cloud) is { } cloud ? new CloudRun(cloud, settings, progress)
         : parsed.GetValue(_restart) ? new RestartRun(Layouts(parsed), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
         : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)
-        : parsed.GetValue(_maps) ? new MapRun(settings, progress)
         : parsed.GetValue(_streams) ? new StreamRun(settings, progress)
         : parsed.GetValue(_wan) ? new PlacesRun(Placed(silo), settings, progress)
         : parsed.GetValue(_start) ? new StartRun(new ActorsSystem(silo), settings, progress)

@@ -22,10 +22,11 @@ internal static class BackgroundComparison
     public const string Now = "this build",
         Earlier = "0.7";
 
-    public const int Callers = 16,
+    /// <summary>Stands for the number of callers that use half of the capacity, which each run finds anew.</summary>
+    public const int HalfLoad = 0,
         SaturatingCallers = 256;
 
-    private static readonly string[] s_works = [Expiry, Purge, Compaction, Addition, Cleanup, Removal, Scrub, Scan, Together];
+    private static readonly string[] s_works = [Expiry, Purge, Compaction, Addition, Cleanup, Removal, Scrub, Scan, Together, CatchUp];
 
     public static Comparison Comparison { get; } =
         new(
@@ -36,12 +37,12 @@ internal static class BackgroundComparison
                 .. s_works.Select(work => new Metric(
                     $"p99 ms, {work}",
                     work,
-                    Callers,
+                    HalfLoad,
                     one => one.P99Ms,
                     1,
                     Target.AtMost(new Bound(2, Usual))
                 )),
-                .. s_works.Select(work => new Metric($"writes/s, {work}", work, Callers, one => one.OpsS, 0)),
+                .. s_works.Select(work => new Metric($"writes/s, {work}", work, HalfLoad, one => one.OpsS, 0)),
                 new($"s of {Together}, beside {SaturatingCallers} callers", Together, SaturatingCallers, one => one.ReadyS, 1),
             ]
         )

@@ -15,7 +15,9 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
     : SiloRun(BackgroundComparison.Comparison, settings, progress)
 {
     /// <summary>A sweep that begins by itself would do the work before its window.</summary>
-    private static readonly SiloCluster s_silos = Silos with { HasWork = true, Sweeps = false };
+    private static readonly SiloCluster s_silos = Silos with { HasWork = true, Sweeps = false, RepairsOnOrder = true };
+
+    private int _callers = SaturatingCallers;
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -27,18 +29,20 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         await using (var running = await s_silos.StartAsync(directory, cancellationToken))
         {
             await WriteAsync(running, Settings.FirstWarmUp);
+            await FindHalfLoadAsync(running);
             await EachRoundAsync(async () =>
             {
-                await CheckStoresAsync(running);
                 await PassStatesAsync(running);
+                await CheckStoresAsync(running);
                 await PassNodeAsync(running, cancellationToken);
+                await CatchUpAsync(running);
             });
         }
         Settings.EmptyPlace("silos");
         Settings.EmptyPlace("joiner");
     }
 
-    /// <summary>One node misses a tenth of the states. The first pass warms the nodes up.</summary>
+    /// <summary>The first pass warms the nodes up.</summary>
     private async Task MeasureIdleAsync(string build, SiloCluster silos, CancellationToken cancellationToken)
     {
         var directory = Settings.EmptyPlace("silos");
@@ -49,11 +53,7 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         await EachRoundAsync(async () =>
         {
             Add(await SyncAsync(scans: true), Scan);
-            await running.StopAsync(SiloCluster.Faulty);
-            await SiloCluster.AwaitAsync(running, 0, SiloSettings.Count - 1);
-            await SiloCluster.OrderAsync(running, new SiloOrder.Change(Round, (states + 9) / 10, states));
-            running.StartAgain(SiloCluster.Faulty);
-            await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, SiloSettings.Count);
+            await MissWritesAsync(running, states);
             Add(await SyncAsync(scans: false), CatchUp);
         });
 
@@ -63,6 +63,33 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
             Progress.Say(FormattableString.Invariant($"{build}: {(scans ? Scan : CatchUp)} took {sync.ReadyS:0.0} s"));
             return sync with { System = build };
         }
+    }
+
+    private async Task MissWritesAsync(RunningSystem running, int stored)
+    {
+        await running.StopAsync(SiloCluster.Faulty);
+        await SiloCluster.AwaitAsync(running, 0, SiloSettings.Count - 1);
+        await SiloCluster.OrderAsync(running, new SiloOrder.Change(Round, (states + 9) / 10, stored));
+        running.StartAgain(SiloCluster.Faulty);
+        await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, SiloSettings.Count);
+    }
+
+    private async Task FindHalfLoadAsync(RunningSystem running)
+    {
+        var capacity = (await UsualAsync(running)).OpsS;
+        for (_callers = 16; _callers < SaturatingCallers / 2 && (await UsualAsync(running)).OpsS < capacity / 2; )
+            _callers += _callers / 2;
+        Progress.Say(FormattableString.Invariant($"{_callers} callers use half of {capacity:N0} writes/s"));
+    }
+
+    /// <summary>The restarted node still compiles its code, so the usual load follows the catch-up.</summary>
+    private async Task CatchUpAsync(RunningSystem running)
+    {
+        await SiloCluster.OrderAsync(running, new SiloOrder.Sync());
+        await MissWritesAsync(running, states / 5);
+        await WriteAsync(running, Settings.FirstWarmUp / 6);
+        Add(await BesideAsync(running, CatchUp, () => SiloCluster.OrderAsync(running, new SiloOrder.Sync())), CatchUp);
+        Add(await UsualAsync(running), CatchUp);
     }
 
     private async Task CheckStoresAsync(RunningSystem running)
@@ -102,24 +129,30 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         Add(await BesideAsync(running, name, work), name);
     }
 
-    private async Task<Measurement> BesideAsync(RunningSystem running, string name, Func<Task> work, int callers = Callers)
+    private async Task<Measurement> BesideAsync(RunningSystem running, string name, Func<Task> work, int? callers = null)
     {
-        await SiloCluster.OrderAsync(running, new SiloOrder.Begin(callers));
+        await SiloCluster.OrderAsync(running, new SiloOrder.Begin(callers ?? _callers));
         var started = Stopwatch.GetTimestamp();
         await work();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         Progress.Say(FormattableString.Invariant($"{name} took {seconds:0.0} s"));
-        return await SiloCluster.OrderAsync(running, new SiloOrder.End()) with { System = Beside, ReadyS = seconds };
+        return await SiloCluster.OrderAsync(running, new SiloOrder.End()) with
+        {
+            System = Beside,
+            Callers = callers ?? HalfLoad,
+            ReadyS = seconds,
+        };
     }
 
     private async Task<Measurement> UsualAsync(RunningSystem running) =>
-        await SiloCluster.OrderAsync(running, new SiloOrder.Write(StoringGrains.WriteOnce, Callers, Settings.Times)) with
+        await SiloCluster.OrderAsync(running, new SiloOrder.Write(StoringGrains.WriteOnce, _callers, Settings.Times)) with
         {
             System = Usual,
+            Callers = HalfLoad,
         };
 
-    private static Task WriteAsync(RunningSystem running, TimeSpan time) =>
-        SiloCluster.OrderAsync(running, new SiloOrder.Write(StoringGrains.WriteOnce, Callers, new(TimeSpan.Zero, time)));
+    private Task WriteAsync(RunningSystem running, TimeSpan time) =>
+        SiloCluster.OrderAsync(running, new SiloOrder.Write(StoringGrains.WriteOnce, _callers, new(TimeSpan.Zero, time)));
 
     private Task WorkOnAllAsync(RunningSystem running, WorkStep step) =>
         Task.WhenAll(Enumerable.Range(0, SiloSettings.Count).Select(node => WorkAsync(running, step, node)));

@@ -42,7 +42,7 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
         {
             await using var postgres = await PostgresServers.StartAsync(
                 settings.EmptyPlace("postgres"),
-                replicates: false,
+                replicates: true,
                 progress,
                 cancellationToken
             );
@@ -50,7 +50,7 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
             _figures.AddRange(
                 new($"backup of {all}, s", large.Backup.Seconds, "pg_dump", dump, 1),
                 new("memory of the tool, MiB", large.Backup.MiB, fewer, small.Backup.MiB, Level),
-                new($"restore of {all}, s", large.Restore.Seconds, "pg_restore", restore, 1),
+                new($"restore of {all}, s", large.Restore.Seconds, "pg_restore, two standbys", restore, 1),
                 new("memory of the tool, MiB", large.Restore.MiB, fewer, small.Restore.MiB, Level)
             );
         }

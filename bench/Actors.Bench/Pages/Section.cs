@@ -1,22 +1,17 @@
 using System.Text.Json;
 using Actors.Bench.Activations;
-using Actors.Bench.Against;
 using Actors.Bench.Application;
 using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
 using Actors.Bench.Feeds;
-using Actors.Bench.Grains;
 using Actors.Bench.Growth;
 using Actors.Bench.Heavy;
-using Actors.Bench.Maps;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
-using Actors.Bench.Recovery;
 using Actors.Bench.Reminders;
 using Actors.Bench.Results;
 using Actors.Bench.Scale;
-using Actors.Bench.Soak;
 using Actors.Bench.Starts;
 using Actors.Bench.States;
 using Actors.Bench.Storage;
@@ -37,40 +32,25 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Compared(ApplicationRun.Storages, "--application"),
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
-        Compared(SteadyRun.Writes, "--steady"),
         Compared(HeavyComparison.Comparison, "--heavy"),
         Compared(ColdComparison.Comparison, "--cold", "10000000"),
-        Compared(CloudComparison.Comparison, "--cloud", "1000000"),
         Compared(BackgroundComparison.Comparison, "--background", "100000"),
-        Compared(RepairRun.Sizes, "--repair", "1000000"),
         Compared(GuestComparison.Comparison, "--storage", "--layout", "guests"),
         Compared(RestartComparison.Comparison, "--restart"),
         Compared(ActivationComparison.Comparison, "--activations"),
         Compared(ReminderComparison.Comparison, "--reminders"),
         Compared(StreamComparison.Comparison, "--streams"),
-        Compared(MapComparison.Comparison, "--maps"),
-        Compared(GrainComparison.Comparison, "--grains"),
         Compared(TlsComparison.Comparison, "--tls"),
         Compared(PlaceComparison.Comparison, "--wan"),
         Compared(StartComparison.Comparison, "--start"),
         Sized<GrowthResult>("grow", 10_000_000, result => Table(["what", "measured"], GrowthTable.Rows(result))),
-        Sized<RecoveryResult>("recover", 1_000_000, result => Table(RecoveryTable.Figures, RecoveryTable.Rows(result))),
         Sized<ChainResult>("inherit", 200_000, result => Table(ChainResult.Columns, result.Rows())),
         Sized<BackupResult>("backup", 1_000_000, result => $"{result}"),
         Sized<ChainResult>("chains", 1_000_000, result => Table(ChainResult.Columns, result.Rows())),
-        States(1_000_000),
-        States(10_000_000) with
-        {
-            Name = "more-states",
-        },
-        Sized<SoakResult>("soak", 1_000_000, result => Table(result.Figures(), result.Rows())),
+        Sized<StatesResult>("states", 1_000_000, result => Table(StatesTable.Figures(result), StatesTable.Rows(result))),
         Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
         Sized<FeedResult>("feed", 1_000_000, result => Table(result.Figures(), result.Rows())),
         Overload("bursts", "--on", OverloadResult.Nodes, OverloadResult.Guests, StoringGrains.Redis),
-        Overload("transfers"),
-        Overload("features"),
-        Overload("disk"),
-        Overload("large"),
         Overload("processor") with
         {
             Picture = lines => (GoodputPlot.Title, $"{GoodputPlot.Draw(OverloadOf(lines))}"),
@@ -99,9 +79,6 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         );
 
     private static OverloadResult OverloadOf(string[] lines) => JsonSerializer.Deserialize<OverloadResult>(lines.Single())!;
-
-    private static Section States(int count) =>
-        Sized<StatesResult>("states", count, result => Table(StatesTable.Figures(result), StatesTable.Rows(result)));
 
     /// <summary>The first columns of the rows, which come before those of the target.</summary>
     private static string Table(string[] columns, IEnumerable<string[]> rows) =>

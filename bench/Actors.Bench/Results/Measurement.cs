@@ -37,22 +37,10 @@ internal sealed record Measurement(
     /// <summary>The answer to an order that measures nothing.</summary>
     public static readonly Measurement None = new(0, "", "", 0);
 
-    /// <summary>The rows that a repair has read.</summary>
-    public long? Rows { get; init; }
-
-    /// <summary>The bytes that the nodes have sent each other.</summary>
-    public long? Bytes { get; init; }
-
     public OpenLoopResult? OpenLoop { get; init; }
 
     /// <inheritdoc cref="OverloadRow.Lost"/>
     public string? Lost { get; init; }
-
-    /// <summary>The blocks that a node has read from its disk for each call.</summary>
-    public double? Blocks { get; init; }
-
-    /// <summary>The share of its time that an acceptor has waited for reads.</summary>
-    public double? WaitPercent { get; init; }
 
     /// <summary>What every load gives.</summary>
     /// <param name="round">Which round, from 0.</param>

@@ -83,14 +83,14 @@ internal sealed class PostgresServers : IAsyncDisposable
     public static Task<object?> AskAsync(string sql, CancellationToken cancellationToken) =>
         ExecuteAsync(AlonePort, sql, cancellationToken);
 
-    /// <summary>Stores <see cref="LargeStates"/> in the server that is alone, and measures the seconds of a dump and its restore. Like our
+    /// <summary>Stores <see cref="LargeStates"/> in the server with standbys, and measures the seconds of a dump and its restore. Like our
     /// backups, the dump is not compressed.</summary>
     public async Task<(double Dump, double Restore)> MeasureDumpAsync(int states, CancellationToken cancellationToken)
     {
-        await FillAsync(new LargeStates(states), states, cancellationToken);
+        await FillAsync(new LargeStates(states), states, cancellationToken, isReplicated: true);
         foreach (var command in (string[])["create database restored", "checkpoint"])
-            await ExecuteAsync(AlonePort, command, cancellationToken);
-        var file = Path.Combine(_directory, $"postgres-{AlonePort}", "dump");
+            await ExecuteAsync(PrimaryPort, command, cancellationToken);
+        var file = Path.Combine(_directory, $"postgres-{PrimaryPort}", "dump");
         return (
             await TimeAsync("pg_dump", "--format=custom", "--compress=0", "--file", file),
             await TimeAsync("pg_restore", "--dbname=restored", file)
@@ -99,7 +99,7 @@ internal sealed class PostgresServers : IAsyncDisposable
         async Task<double> TimeAsync(string program, params string[] arguments)
         {
             var started = Stopwatch.GetTimestamp();
-            await RunAsync(program, ["--host", Host, "--port", $"{AlonePort}", "--username", User, .. arguments], cancellationToken);
+            await RunAsync(program, ["--host", Host, "--port", $"{PrimaryPort}", "--username", User, .. arguments], cancellationToken);
             return Stopwatch.GetElapsedTime(started).TotalSeconds;
         }
     }

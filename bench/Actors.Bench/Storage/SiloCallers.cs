@@ -54,7 +54,6 @@ internal sealed class SiloCallers(IServiceProvider services, int node)
             SiloOrder.Begin begin => Open.BeginAsync(begin, cancellationToken),
             SiloOrder.End => Open.EndAsync(),
             SiloOrder.Sync sync => services.GetRequiredService<SiloRepairs>().SyncAsync(sync.Scans, cancellationToken),
-            SiloOrder.Repair repair => services.GetRequiredService<SiloRepairs>().SwitchAsync(repair),
             SiloOrder.Work work => Work.RunAsync(work, cancellationToken),
             SiloOrder.Saturate closed => services.GetRequiredService<SiloOverload>().RunAsync(closed, cancellationToken),
             SiloOrder.Offer open => services.GetRequiredService<SiloOverload>().RunAsync(open, cancellationToken),

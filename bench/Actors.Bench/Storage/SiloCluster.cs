@@ -60,9 +60,6 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.Overloaded"/>
     public string? Overloaded { get; init; }
 
-    /// <summary>The disk of all silos; null for ordinary ones.</summary>
-    public CloudDisk? Cloud { get; init; }
-
     /// <summary>The places of the silos; null for loopback.</summary>
     public DelayedNetwork? Network { get; init; }
 
@@ -82,7 +79,7 @@ internal sealed record SiloCluster(string Program) : IServers
             .. Enumerable
                 .Range(0, Count)
                 .Select(silo => silo < First ? Server(directory, silo) : Application(directory, silo))
-                .Select(server => NarrowDisks?.Under(server, isNarrow: true) ?? Cloud?.Under(server) ?? server),
+                .Select(server => NarrowDisks?.Under(server, isNarrow: true) ?? server),
         ];
 
     /// <summary>Starts the silos, and waits until each knows the others.</summary>
@@ -184,7 +181,6 @@ internal sealed record SiloCluster(string Program) : IServers
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
         var settings = new SiloSettings(node, Path.Combine(directory, name), HasRedis, Postgres, Network is not null, Sweeps)
         {
-            HasSmallCache = Cloud is not null,
             Feeds = Feeds,
             IsPlain = IsPlain,
             HasTransactions = HasTransactions,

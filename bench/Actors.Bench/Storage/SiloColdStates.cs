@@ -10,19 +10,17 @@ internal sealed class SiloColdStates(IGrainFactory grains)
 
     public async Task<Measurement> ScatterAsync(SiloOrder.Scatter order, CancellationToken cancellationToken)
     {
-        var length = order.AreAbsent ? 0 : ColdStates.ValueLength;
         var result = await ClosedLoop.RunAsync(order.Callers, (_, _) => CallAsync(), order.Times, [], null, cancellationToken);
         return Measurement.Of(0, order.Way, "", order.Callers, result) with { CpuSPer1000 = null };
 
         async Task CallAsync()
         {
             var key = ColdStates.KeyOf(Interlocked.Increment(ref _scattered), order.States);
-            // With one more digit, a key sorts between two stored ones.
-            var grain = grains.Get<IStateGrain>(order.Way, order.AreAbsent ? 16 * key : key);
+            var grain = grains.Get<IStateGrain>(order.Way, key);
             if (order.Writes)
                 await grain.StoreRandomAsync(ColdStates.ValueLength, deactivates: true);
-            else if (await grain.MeasureAsync() is var read && read != length)
-                throw new BenchException($"A grain has read {read} characters from {order.Way}; it must be {length}.");
+            else if (await grain.MeasureAsync() is var read && read != ColdStates.ValueLength)
+                throw new BenchException($"A grain has read {read} characters from {order.Way}; it must be {ColdStates.ValueLength}.");
         }
     }
 }

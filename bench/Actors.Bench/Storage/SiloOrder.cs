@@ -20,7 +20,6 @@ namespace Actors.Bench.Storage;
 [JsonDerivedType(typeof(Begin), nameof(Begin))]
 [JsonDerivedType(typeof(End), nameof(End))]
 [JsonDerivedType(typeof(Sync), nameof(Sync))]
-[JsonDerivedType(typeof(Repair), nameof(Repair))]
 [JsonDerivedType(typeof(Work), nameof(Work))]
 [JsonDerivedType(typeof(Saturate), nameof(Saturate))]
 [JsonDerivedType(typeof(Offer), nameof(Offer))]
@@ -63,7 +62,7 @@ internal abstract record SiloOrder
     public sealed record Large(string Way, int Callers, LoadTimes Times, LargeLoad Load, int KiB, int Grains) : SiloOrder;
 
     /// <summary>Each call activates another one of all <see cref="ColdStates"/>, which reads, may write, and deactivates.</summary>
-    public sealed record Scatter(string Way, int Callers, LoadTimes Times, int States, bool Writes, bool AreAbsent = false) : SiloOrder;
+    public sealed record Scatter(string Way, int Callers, LoadTimes Times, int States, bool Writes) : SiloOrder;
 
     /// <summary>Begins writes that go on beside later orders.</summary>
     public sealed record Begin(int Callers) : SiloOrder;
@@ -71,11 +70,8 @@ internal abstract record SiloOrder
     /// <summary>Ends those writes, and measures them.</summary>
     public sealed record End : SiloOrder;
 
-    /// <summary>Waits until all nodes are in sync. Measures that time, the rows read, and the bytes on loopback.</summary>
+    /// <summary>Waits until all nodes are in sync. Measures that time.</summary>
     public sealed record Sync(bool Scans = false) : SiloOrder;
-
-    /// <summary>Begins to coordinate repairs in the background, or ends that.</summary>
-    public sealed record Repair(bool IsOn, bool KeepsJournal = true) : SiloOrder;
 
     /// <summary>Makes calls in a closed loop.</summary>
     public sealed record Saturate(CallKind Kind, int Bytes, int Callers, LoadTimes Times) : SiloOrder;

@@ -46,8 +46,6 @@ internal static class SiloProcess
                 silo.ConfigureEndpoints(IPAddress.Loopback, port, port + 1);
             if (settings.Joins)
                 silo.UseWriteOnce(options => options.Join = true);
-            if (settings.HasSmallCache)
-                silo.UseWriteOnce(options => options.BlockCacheBytes = 64 << 20);
             if (settings.HasWork)
                 silo.AddWriteOnceGrainStorage(SiloWork.Storage, options => options.ExpireAfter = TimeSpan.FromDays(1));
             if (settings.HasRedis)

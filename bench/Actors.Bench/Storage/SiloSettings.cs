@@ -19,9 +19,6 @@ internal sealed record SiloSettings(int Node, string Directory, bool HasRedis, I
     /// <summary>Those of <see cref="SiloFeeds"/> that it has.</summary>
     public IReadOnlyList<string> Feeds { get; init; } = [];
 
-    /// <summary>Whether its block cache has 64 MiB, as in 0.6, and so holds little of the store on any machine.</summary>
-    public bool HasSmallCache { get; init; }
-
     /// <summary>Whether it runs without Actors and its runtime settings, and has the storage of <see cref="ValkeyServers"/>.</summary>
     public bool IsPlain { get; init; }
 

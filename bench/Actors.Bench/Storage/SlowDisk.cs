@@ -22,14 +22,18 @@ internal sealed class SlowDisk
 
     /// <summary>The same server on this disk.</summary>
     /// <param name="isNarrow">Whether the write-ahead log takes 1 MB a second. Otherwise each sync takes 20 ms longer.</param>
-    public ServerSpec Under(ServerSpec server, bool isNarrow = false) => Under(server, isNarrow ? "bytes" : "syncs", _switch);
-
-    /// <summary>The same with any mode and file of <c>slow-disk.c</c>.</summary>
-    public ServerSpec Under(ServerSpec server, string mode, string file) =>
+    public ServerSpec Under(ServerSpec server, bool isNarrow = false) =>
         server with
         {
             Program = "env",
-            Arguments = [$"LD_PRELOAD={_library}", $"SLOW_WHILE={file}", $"SLOW_BY={mode}", server.Program, .. server.Arguments],
+            Arguments =
+            [
+                $"LD_PRELOAD={_library}",
+                $"SLOW_WHILE={_switch}",
+                $"SLOW_BY={(isNarrow ? "bytes" : "syncs")}",
+                server.Program,
+                .. server.Arguments,
+            ],
         };
 
     /// <summary>Is slow while something is measured.</summary>
