@@ -14,6 +14,7 @@ internal sealed class Place
         NameBytes = 16,
         RequestBytes = 40;
     private const string Device = "wire",
+        OwnNetwork = "/proc/thread-self/ns/net",
         Maker = "/dev/net/tun";
 
     private readonly SafeFileHandle _network;
@@ -65,6 +66,7 @@ internal sealed class Place
 
     private static Place Open()
     {
+        using var home = File.OpenHandle(OwnNetwork);
         if (Unshare(NewNetwork) != 0)
             throw new BenchException("This user may make no networks. Run bench/run as root.");
         if (!File.Exists(Maker))
@@ -75,11 +77,16 @@ internal sealed class Place
         MemoryMarshal.Write(request.AsSpan(NameBytes), (short)PlainPackets);
         if (Control(wire, CreateDevice, request) != 0)
             throw new BenchException($"{Maker} makes no device: error {Marshal.GetLastPInvokeError()}.");
-        return new Place(File.OpenHandle("/proc/thread-self/ns/net"), new FileStream(wire, FileAccess.ReadWrite, bufferSize: 0));
+        var place = new Place(File.OpenHandle(OwnNetwork), new FileStream(wire, FileAccess.ReadWrite, bufferSize: 0));
+        // The caller continues on this thread, and may start threads of the pool, which would inherit the network.
+        return Enter(home, NewNetwork) == 0 ? place : throw new BenchException("This process cannot return to its network.");
     }
 
     [DllImport("libc", EntryPoint = "unshare")]
     private static extern int Unshare(int what);
+
+    [DllImport("libc", EntryPoint = "setns")]
+    private static extern int Enter(SafeFileHandle network, int what);
 
     [DllImport("libc", EntryPoint = "ioctl", SetLastError = true)]
     private static extern int Control(SafeFileHandle device, nuint request, byte[] argument);
