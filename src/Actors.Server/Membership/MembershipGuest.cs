@@ -19,7 +19,8 @@ namespace Actors.Server.Membership;
 /// </summary>
 internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposable
 {
-    private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(100),
+        FetchInterval = TimeSpan.FromSeconds(1);
 
     private readonly WriteOnceClusteringOptions _options;
     private readonly ILogger<MembershipGuest> _logger;
@@ -38,6 +39,8 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     private volatile string? _fingerprint;
     private Handshake? _latest;
     private Task? _started;
+    private Task _fetching = Task.CompletedTask;
+    private volatile bool _beats;
 
     /// <param name="name">The name of the silo. No node has it.</param>
     /// <param name="clusterId">The cluster's id.</param>
@@ -101,6 +104,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
     /// <inheritdoc/>
     public Task BeatAsync(SiloAddress silo, CancellationToken cancellationToken)
     {
+        _beats = true;
         Heartbeats.Note(silo, TimeSpan.Zero);
         return _exchange.RunAsync(cancellationToken);
     }
@@ -129,6 +133,7 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         await _stopping.CancelAsync();
         if (_started is { } started)
             await started.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _fetching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _proposers.Current?.Dispose();
         _client.Dispose();
     }
@@ -139,6 +144,18 @@ internal sealed partial class MembershipGuest : ISiloMembership, IAsyncDisposabl
         await MeetAsync(either.Token);
         Heartbeats.Meet(await ReadTableAsync(either.Token));
         await _exchange.RunAsync(either.Token);
+        _fetching = FetchHeartbeatsAsync();
+    }
+
+    /// <summary>A guest learns heartbeats only with its own, which begin after its join. But Orleans announces the join only to silos with
+    /// a recent heartbeat, and the others would refuse the guest's grains until they read the table.</summary>
+    private async Task FetchHeartbeatsAsync()
+    {
+        while (!_beats)
+        {
+            await Task.Delay(FetchInterval, _time, _stopping.Token);
+            await _exchange.RunAsync(_stopping.Token);
+        }
     }
 
     /// <summary>A node that greets may have lost its quorum since. <see cref="MembershipWait"/> limits the wait for it.</summary>

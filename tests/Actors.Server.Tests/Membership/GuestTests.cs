@@ -81,6 +81,25 @@ public sealed class GuestTests(HealthyNodes healthy) : IClassFixture<HealthyNode
             new("guest", "test", options, NullLogger<MembershipGuest>.Instance, TimeProvider.System, HostResolver.Shared);
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_guest_that_has_not_joined_yet_learns_of_later_heartbeats()
+    {
+        await using var nodes = await BareNodes.StartAsync();
+        var member = Member.New(SiloStatus.Active, daysAgo: 2);
+        await MembershipTableTests.InsertAsync(nodes.Table("n1"), member);
+        var options = new WriteOnceClusteringOptions { Nodes = { ["n1"] = $"{nodes.AddressOf("n1")}" } };
+        var logger = NullLogger<MembershipGuest>.Instance;
+        await using var guest = new MembershipGuest("guest", "test", options, logger, TimeProvider.System, HostResolver.Shared);
+        await guest.StartAsync(Token);
+        Assert.False(IsRecent());
+
+        await nodes.Table("n1").UpdateIAmAlive(member);
+
+        await Eventually.IsAsync("the guest has the heartbeat", () => Task.FromResult(IsRecent()));
+
+        bool IsRecent() => guest.Heartbeats.Ages[member.SiloAddress] < TimeSpan.FromDays(1);
+    }
+
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
     public async Task A_guest_waits_for_the_nodes_and_outlives_a_stop_of_them_all()
     {
