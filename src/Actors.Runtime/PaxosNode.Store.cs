@@ -61,8 +61,15 @@ internal sealed partial class PaxosNode
 
     /// <summary>Answers a request of a <see cref="RepairRound"/>. The caller's thread reads the store.</summary>
     /// <inheritdoc cref="StoreRepairs.Require" path="/exception"/>
-    public Task<byte[]> RepairAsync(RepairRequest request) =>
-        NotVotingReason is { } reason ? throw new NotVotingException(Name, reason) : AskAcceptorsAsync(request.Prepare(_store));
+    public async Task<byte[]> RepairAsync(RepairRequest request)
+    {
+        if (NotVotingReason is { } reason)
+            throw new NotVotingException(Name, reason);
+        var began = _settings.Time.GetTimestamp();
+        var answer = await AskAcceptorsAsync(request.Prepare(_store)).ConfigureAwait(false);
+        Interlocked.Add(ref _repairTicks, _settings.Time.GetElapsedTime(began).Ticks);
+        return answer;
+    }
 
     /// <summary>Keeps the acceptors from answering until the result is released, and no longer than a while.</summary>
     /// <exception cref="StoreException">The store cannot be read, or is behind.</exception>

@@ -23,6 +23,7 @@ internal sealed partial class PaxosNode : IDisposable
     private readonly NodeProposers _proposers;
     private readonly CancellationTokenSource _stopping = new();
     private readonly LogThrottle _violated;
+    private long _repairTicks;
 
     private PaxosNode(
         PaxosNodeSettings settings,
@@ -150,8 +151,8 @@ internal sealed partial class PaxosNode : IDisposable
     /// <summary>What it has counted of itself; null unless <see cref="PaxosNodeSettings.Measured"/>.</summary>
     public NodeMetrics? Metrics { get; }
 
-    /// <inheritdoc cref="AcceptorLoop.BusyTime"/>
-    public TimeSpan BusyTime => _acceptors.BusyTime;
+    /// <summary>The total time spent on callers and on repairs, so that jobs also yield to a repair that another node runs.</summary>
+    public TimeSpan BusyTime => _acceptors.BusyTime + new TimeSpan(Interlocked.Read(ref _repairTicks));
 
     /// <summary>Whether another node is skipped at present because it does not answer.</summary>
     public bool Suspects(string node) => _proposers.Suspects(node);
