@@ -61,6 +61,7 @@ internal sealed class SiloWork(IServiceProvider services)
     private const int Callers = 256;
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100),
+        StatusPoll = TimeSpan.FromMilliseconds(500), // As the tool does. A status asks all nodes several times.
         RefusedMax = TimeSpan.FromMinutes(1);
 
     private (GrainId Grain, GrainState<StoredValue> State)[] _states = [];
@@ -159,7 +160,7 @@ internal sealed class SiloWork(IServiceProvider services)
         for (var waited = TimeSpan.Zero; await change() is { } refusal; waited += Poll)
             await (waited < RefusedMax ? Task.Delay(Poll, token) : throw new BenchException(refusal));
         while (await Cluster.GetStatusAsync(token) is var status && !(status.Settled && status.Epoch > before))
-            await Task.Delay(Poll, token);
+            await Task.Delay(StatusPoll, token);
     }
 
     private async Task AwaitCleanupAsync(CancellationToken token)
