@@ -48,8 +48,6 @@ internal sealed class RequestThrottle(BackgroundJob job, Func<int>? bytesPerSeco
     private readonly SerialQueue _requests = new();
     private Task _resting = Task.CompletedTask;
 
-    public BackgroundJob Job => job;
-
     public Task<T> RunAsync<T>(Func<Task<T>> step, CancellationToken cancellationToken, Func<long>? bytesRead = null)
     {
         return _requests.RunAsync(StepAsync, cancellationToken);

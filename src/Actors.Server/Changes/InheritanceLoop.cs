@@ -105,7 +105,7 @@ internal sealed partial class InheritanceLoop(
                     succession.Sources,
                     (source, token) =>
                         source == node
-                            ? Task.FromResult(store.ReadPage(sweep.After, job.StepOf(Wire.PageBytesMax)))
+                            ? Task.FromResult(store.ReadPage(sweep.After, Wire.PageBytesMax))
                             : AskAsync(source, new PageRequest(name, configuration.Epoch, sweep.After?.Value, heir), token),
                     pages => sweep.IsEnough(pages.Keys),
                     PeerClient.AnswerMax,

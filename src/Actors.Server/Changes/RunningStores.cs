@@ -56,7 +56,7 @@ internal sealed class RunningStores(TimeProvider time)
     /// <param name="isVouchedFor">See <see cref="StartEngine.MayBeSource"/>.</param>
     /// <exception cref="BadHttpRequestException">The store is not in that epoch, or does not vote: the caller must not rely on
     /// it.</exception>
-    public async Task<StorePage> ReadPageAsync(PageRequest asked, bool isVouchedFor = false, int bytesMax = Wire.PageBytesMax)
+    public async Task<StorePage> ReadPageAsync(PageRequest asked, bool isVouchedFor = false)
     {
         var store = Require(asked.Store);
         await store.Epochs.ReachAsync(asked.Epoch);
@@ -68,7 +68,7 @@ internal sealed class RunningStores(TimeProvider time)
             await store.HearAsync([]);
         if ((isVouchedFor ? store.ProblemBesideStart : store.NotVotingReason) is { } refusal)
             throw new BadHttpRequestException($"Store '{asked.Store}' does not vote: {refusal}", StatusCodes.Status503ServiceUnavailable);
-        var page = store.ReadPage(asked.After is { } after ? new RegisterKey(after) : null, bytesMax);
+        var page = store.ReadPage(asked.After is { } after ? new RegisterKey(after) : null, Wire.PageBytesMax);
         if (StoreCleanup.HasDeleted(store.Inspect, asked.Epoch))
             throw new BadHttpRequestException(
                 $"All heirs of epoch {asked.Epoch} had finished, so store '{asked.Store}' has deleted what they inherited. The store that "

@@ -187,7 +187,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
 
         async Task<byte[]> ReadAsync()
         {
-            var page = await stores.ReadPageAsync(asked, isVouchedFor, _heirs.Job.StepOf(Wire.PageBytesMax));
+            var page = await stores.ReadPageAsync(asked, isVouchedFor);
             if (asked.Heir is { } heir && node.Configuration is var present && present.Epoch == asked.Epoch)
                 page = present.SuccessionOf(asked.Store, stores.Require(asked.Store).Layout)?.PageFor(heir, page) ?? page;
             return PageCodec.Encode(page);

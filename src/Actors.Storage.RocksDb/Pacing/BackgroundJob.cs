@@ -45,11 +45,6 @@ internal sealed class BackgroundJob(string name, WorkBudget budget) : IDisposabl
 
     public TimeSpan Elapsed => budget.Time.GetElapsedTime(_began);
 
-    private double Utilization => _sampled.Total > TimeSpan.Zero ? _sampled.Busy / _sampled.Total : 1;
-
-    /// <summary>The size of the next step. Rests keep the callers' throughput, but only short steps keep their latency.</summary>
-    public int StepOf(int idleSize) => Utilization < WorkBudget.BusyUtilization / 2 ? idleSize : idleSize / 8;
-
     /// <summary>Ends a step, and waits until the rate limit and the budget allow the next one.</summary>
     /// <param name="units">What the step counts towards <see cref="RateLimit"/>.</param>
     public async Task RestAsync(long units, CancellationToken cancellationToken)
@@ -103,7 +98,8 @@ internal sealed class BackgroundJob(string name, WorkBudget budget) : IDisposabl
 
     public void Dispose() => budget.End(this);
 
-    private TimeSpan RestOwed() => Min(RestMax, _unpaidWork * budget.RestFactorOf(this, Utilization));
+    private TimeSpan RestOwed() =>
+        Min(RestMax, _unpaidWork * budget.RestFactorOf(this, _sampled.Total > TimeSpan.Zero ? _sampled.Busy / _sampled.Total : 1));
 
     /// <summary>Sleeps, and measures the callers' demand meanwhile. Returns the time slept.</summary>
     private async Task<TimeSpan> SampleAsync(TimeSpan time, CancellationToken cancellationToken)

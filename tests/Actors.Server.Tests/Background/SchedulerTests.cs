@@ -36,17 +36,6 @@ public sealed class SchedulerTests
         });
 
     [Fact]
-    public Task A_job_takes_short_steps_beside_busy_callers() =>
-        RunAsync(() =>
-        {
-            var job = Start(JobPriority.Copy);
-            SharesAt(1);
-            Assert.Equal(32, job.StepOf(256));
-            SharesAt(0);
-            Assert.Equal(256, job.StepOf(256));
-        });
-
-    [Fact]
     public Task Jobs_share_one_budget_and_redundancy_goes_first() =>
         RunAsync(() =>
         {
