@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Actors.Bench.Activations;
-using Actors.Bench.Application;
 using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
@@ -30,7 +29,6 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
 {
     public static IReadOnlyList<Section> All { get; } =
     [
-        Compared(ApplicationRun.Storages, "--application"),
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
         Compared(HeavyComparison.Comparison, "--heavy"),
