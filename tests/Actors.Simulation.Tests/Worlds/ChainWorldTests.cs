@@ -11,7 +11,7 @@ public class ChainWorldTests
     {
         var happened = new HashSet<string>();
         // In few worlds does only a missing node have a floor.
-        foreach (var seed in Enumerable.Range(1, 40).Append(60))
+        foreach (var seed in Enumerable.Range(1, 40).Concat([83, 132, 186]))
         {
             var plan = new WorldPlan(seed);
             ChainPlan.Draw(plan);
