@@ -58,9 +58,18 @@ internal sealed class SiloVisits(IGrainFactory grains, SiloOrder.Visit order)
         }
     }
 
-    private Task CallAsync()
+    private async Task CallAsync()
     {
         var rank = (int)(Grains * Math.Pow(Random.Shared.NextDouble(), 2));
-        return SiloLargeStates.GrainOf(grains, order.Way, KiB, rank).StoreRandomAsync(KiB * 1024, deactivates: rank > 0.81 * Grains);
+        var grain = SiloLargeStates.GrainOf(grains, order.Way, KiB, rank);
+        try
+        {
+            await grain.StoreRandomAsync(KiB * 1024, deactivates: rank > 0.81 * Grains);
+        }
+        catch (OrleansMessageRejectionException)
+        {
+            // Orleans gives up a call that meets several activations while they end.
+            await grain.StoreRandomAsync(KiB * 1024, deactivates: false);
+        }
     }
 }
