@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Actors.Bench.Activations;
+using Actors.Bench.Application;
 using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
@@ -31,6 +32,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
     [
         Compared(SystemComparison.Comparison),
         Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
+        Compared(ApplicationRun.Storages, "--application"),
         Compared(HeavyComparison.Comparison, "--heavy"),
         Compared(ColdComparison.Comparison, "--cold", "10000000"),
         Compared(BackgroundComparison.Comparison, "--background", "100000"),
