@@ -22,7 +22,7 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
         var earlier = await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken);
-        await MeasureIdleAsync(Earlier, Silos with { Program = earlier, HasRows = true }, cancellationToken);
+        await MeasureIdleAsync(Earlier, Silos with { Program = earlier }, cancellationToken);
         await MeasureIdleAsync(Now, Silos, cancellationToken);
         var directory = Settings.EmptyPlace("silos");
         await s_silos.FillAsync(directory, new LargeStates(states / 5), cancellationToken);

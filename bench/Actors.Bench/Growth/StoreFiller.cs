@@ -44,20 +44,18 @@ internal class StoreFiller(int count)
     }
 
     /// <summary>The same for nodes that have made their stores, and have stopped.</summary>
-    /// <param name="hasRows">False for the stores of release 0.6.</param>
-    public async Task FillAsync(string directory, int stores, CancellationToken cancellationToken, bool hasRows = true)
+    public async Task FillAsync(string directory, int stores, CancellationToken cancellationToken)
     {
         var (files, links) = (Path.Combine(directory, "files"), Path.Combine(directory, "links"));
         Directory.CreateDirectory(files);
         await Parallel.ForAsync(0, (count + RegistersPerFile - 1) / RegistersPerFile, cancellationToken, (file, _) =>
         {
-            Write(Path.Combine(files, $"{file:x8}.sst"), file * RegistersPerFile, hasRows);
+            Write(Path.Combine(files, $"{file:x8}.sst"), file * RegistersPerFile);
             return ValueTask.CompletedTask;
         });
         foreach (var (node, store) in ActorsSystem.Stores(directory).Take(stores))
         {
-            if (hasRows)
-                UseRows(store, node);
+            UseRows(store, node);
             // A store takes the files that it is given away.
             var how = SharesFiles || node == ActorsHosts.NameOf(0) ? "--link" : "--reflink=never";
             await Tool.RunAsync("cp", ["--recursive", how, files, links], "cp", "apt-get install coreutils", cancellationToken);
@@ -77,7 +75,7 @@ internal class StoreFiller(int count)
     /// <summary>A text with nothing in it that could be compressed away.</summary>
     protected static string Text(Random random, int length) => random.GetString(Letters, length);
 
-    private void Write(string path, int first, bool hasRows)
+    private void Write(string path, int first)
     {
         var random = new Random(first);
         var (record, row, name) = (new ArrayBufferWriter<byte>(), new StateRowBuilder(), new byte[StateRow.KeyBytesMax]);
@@ -86,7 +84,7 @@ internal class StoreFiller(int count)
         for (var index = first; index < Math.Min(count, first + RegistersPerFile); index++)
         {
             var (register, state) = (new RegisterKey(Key(index)), Register(index, IdOf(random, index), random));
-            if (hasRows && PurgeList.TrySplitState(register, out var log, out var slot) && slot is { } only)
+            if (PurgeList.TrySplitState(register, out var log, out var slot) && slot is { } only)
             {
                 var key = StateRow.KeyOf(log, name).ToArray();
                 row.Begin(floor: only);

@@ -28,9 +28,6 @@ internal sealed record SiloCluster(string Program) : IServers
     /// <inheritdoc cref="SiloSettings.Postgres"/>
     public IReadOnlyList<string> Postgres { get; init; } = [];
 
-    /// <summary>Whether the build has one row for each state, as from 0.7 on. By default, only this build has.</summary>
-    public bool HasRows { get; init; } = Program == typeof(SiloCluster).Assembly.Location;
-
     /// <inheritdoc cref="SiloSettings.IsPlain"/>
     public bool IsPlain { get; init; }
 
@@ -107,7 +104,7 @@ internal sealed record SiloCluster(string Program) : IServers
             await AwaitFormatAsync(cancellationToken);
             await Task.WhenAll(Enumerable.Range(0, Count).Select(empty.StopAsync));
         }
-        await filler.FillAsync(directory, SiloSettings.Count, cancellationToken, HasRows);
+        await filler.FillAsync(directory, SiloSettings.Count, cancellationToken);
     }
 
     /// <summary>A new cluster takes the latest format some seconds after its start.</summary>

@@ -6,7 +6,6 @@ using Actors.Server.Background;
 using Actors.Server.Clustering;
 using Actors.Server.Compaction;
 using Actors.Server.Node;
-using Actors.Server.Repairs;
 using Actors.Server.Scrubbing;
 using Actors.Server.Sweeps;
 using Microsoft.Extensions.DependencyInjection;
@@ -139,14 +138,7 @@ internal sealed class SiloWork(IServiceProvider services)
             throw new BenchException(failed.Reason);
     }
 
-    private async Task CompareAsync(CancellationToken token)
-    {
-        if (
-            await services.GetRequiredService<ClusterRepair>().SyncAsync(scans: true, _ => Task.CompletedTask, token) is
-            { Refusal: { } why }
-        )
-            throw new BenchException(why);
-    }
+    private Task CompareAsync(CancellationToken token) => services.GetRequiredService<SiloRepairs>().SyncAsync(scans: true, token);
 
     private async Task CompactAsync()
     {
