@@ -26,9 +26,9 @@ public sealed class OperatorTests(OperatedNodes cluster) : IClassFixture<Operate
     public async Task Any_node_shows_the_cluster()
     {
         ClusterStatus? status = null;
-        await Eventually.IsAsync("all vote, and the guest is known", async () =>
+        await Eventually.IsAsync("all vote, and the guest and its host are known", async () =>
             (status = await Node.GetFromJsonAsync<ClusterStatus>("cluster", Token))!.Nodes.All(node => node.Votes)
-            && status.Guests.Count > 0
+            && status.GuestHosts.Count > 0
         );
         Assert.Equal(cluster.Nodes.Nodes, status!.Nodes.ToDictionary(node => node.Name, node => node.Address!));
         Assert.Equal(("default", true, 3, 2), (status.ClusterId, status.Decides, status.Acceptors, status.ClassicQuorum));
