@@ -21,9 +21,14 @@ public sealed partial class DashboardTests(Application application)
     public async Task Nodes_are_shown_with_their_rates_and_one_that_is_down_with_the_reason()
     {
         application.Cluster.Nodes = [("n1", null), ("n2", null), ("n3", $"Node 'n3' does not answer. {Attack}")];
-        // The two nodes that answer learn the same 300 registers a second.
-        var page = await UntilAsync("/cluster", "of 3 nodes answer</dt><dd>2<", "per second</dt><dd>300<", "data-status=\"n3-Silent\"");
-        Assert.Contains("data-node=\"n1\" data-how=\"votes\"", page, StringComparison.Ordinal);
+        // The two nodes that answer learn the same 300 registers a second. An earlier test's status may still overrule the card of n1.
+        var page = await UntilAsync(
+            "/cluster",
+            "of 3 nodes answer</dt><dd>2<",
+            "per second</dt><dd>300<",
+            "data-status=\"n3-Silent\"",
+            "data-node=\"n1\" data-how=\"votes\""
+        );
         Assert.Contains("data-node=\"n3\" data-how=\"does not answer\"", page, StringComparison.Ordinal);
         Assert.Contains("data-skips=\"n1-n3-skips\"", page, StringComparison.Ordinal);
         Assert.Matches("(?s)<h1>.*>1 problem</h2>.*data-problem=\"node-not-voting\".*since 1970-01-01.*nodes answer", page);
