@@ -143,6 +143,8 @@ public sealed class RealDataTests(RealDataTests.Application application) : DataT
         {
             var builder = Host.CreateEmptyApplicationBuilder(null);
             builder.UseOrleans(silo => silo.UseWriteOnceLocalhost(Port, _directory.Path).UseWriteOnceReminders());
+            // Only "compact" may purge: the tests tell a cleared state from a purged one.
+            builder.Services.Remove(builder.Services.Single(service => service.ImplementationType?.Name == "SweepService"));
             _host = builder.Build();
         }
 
