@@ -101,6 +101,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.AddSingleton<ShownLocks>();
         // By a factory: without AddWriteOnce, a host that validates its services would miss their parts.
         builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterCompaction>(services));
+        builder.Services.AddSingleton<IRepairHost>(static services => ActivatorUtilities.CreateInstance<RepairHost>(services));
         builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<RepairCalls>(services));
         builder.Services.AddSingleton(static services => ActivatorUtilities.CreateInstance<ClusterRepair>(services));
         builder.Services.AddSingleton(services => new MembershipGuest(

@@ -1,16 +1,14 @@
-using System.Text.Json;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Repairing;
 using Actors.Runtime;
 using Actors.Server.Calls;
-using Actors.Server.Node;
 using Actors.Server.Transport;
 
 namespace Actors.Server.Repairs;
 
-/// <summary>Sends and answers the calls of repairs, over the cluster transport.</summary>
-internal sealed class RepairCalls(MembershipHost node, DiskReserve disk, SyncHealth health, [OwnClock] TimeProvider time)
+/// <summary>Sends and answers the calls of repairs.</summary>
+internal sealed class RepairCalls(IRepairHost node, SyncHealth health, [OwnClock] TimeProvider time)
 {
     /// <summary>After so long without a call of an earlier node, this node coordinates.</summary>
     private static readonly TimeSpan Takeover = TimeSpan.FromSeconds(10);
@@ -21,10 +19,10 @@ internal sealed class RepairCalls(MembershipHost node, DiskReserve disk, SyncHea
 
     /// <summary>Whether this node is the first one that runs. Two nodes may both think so, which only doubles the work.</summary>
     public bool Coordinates =>
-        node.Registers.Layout.IndexOf(node.Name) is >= 0 and var rank
+        StoreOf(StoreIds.Clustering).Layout.IndexOf(node.Name) is >= 0 and var rank
         && (rank == 0 || time.GetElapsedTime(Volatile.Read(ref _calledAt)) > Takeover);
 
-    public PaxosNode StoreOf(string store) => node.Cluster.Reconfiguration.Stores.Require(store);
+    public PaxosNode StoreOf(string store) => node.StoreOf(store);
 
     public async Task<byte[]> AnswerAsync(RepairCall call)
     {
@@ -38,7 +36,7 @@ internal sealed class RepairCalls(MembershipHost node, DiskReserve disk, SyncHea
         // While five acceptors become three, each store inherits past its journal.
         if (store.Layout is { Format: < FormatRange.Fourth } or { Quorums.Remaining: not null })
             throw new OtherConfigurationException("The cluster is changing its format or its acceptors.");
-        if (disk.AlmostFull is not { } full)
+        if (node.AlmostFull is not { } full)
             return await store.RepairAsync(request);
         // No catch-up empties the journal meanwhile, and a stop would save it into the reserve.
         await store.DoAsync(acceptors => acceptors.Repairs.Journal.End());
@@ -99,19 +97,9 @@ internal sealed class RepairCalls(MembershipHost node, DiskReserve disk, SyncHea
     ) =>
         NodeCalls.AskAllAsync(
             nodes.OrderBy(name => name == node.Name),
-            (name, token) => SendAsync(name, call(name), token),
+            (name, token) => name == node.Name ? AnswerAsync(call(name)) : node.SendAsync(name, call(name), token),
             timeout,
             time,
             ended
         );
-
-    private Task<byte[]> SendAsync(string name, RepairCall call, CancellationToken token) =>
-        name == node.Name
-            ? AnswerAsync(call)
-            : node.Cluster.Peers.PostAsync(
-                name,
-                Wire.Repair,
-                JsonSerializer.SerializeToUtf8Bytes(call, WireJson.Default.RepairCall),
-                token
-            );
 }

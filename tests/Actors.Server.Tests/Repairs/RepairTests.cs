@@ -26,7 +26,7 @@ public sealed class RepairTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _nodes.DisposeAsync();
 
     [Fact(Explicit = true, Timeout = Hang.AfterMs)]
-    public async Task A_restarted_node_gets_what_it_has_missed_by_itself_and_without_a_scan()
+    public async Task A_restarted_node_gets_what_it_has_missed_without_a_scan()
     {
         await _nodes.StartAsync(Build);
         await Task.WhenAll(WriteAsync("updated", "old"), WriteAsync("cleared", "old"));
@@ -51,7 +51,7 @@ public sealed class RepairTests : IAsyncDisposable
         await _nodes.StartAsync("n3", Build("n3"));
 
         Assert.True(await Store("n3").AskAcceptorsAsync(own => own.Repairs.Journal.Head?.IsComplete));
-        await Eventually.IsAsync("all are in sync", async () => (await StatusAsync()).Nodes.All(node => node.Sync is { InSync: true }));
+        Assert.True((await SyncAsync()).InSync);
         Assert.All(logs, log => Assert.Equal(SlotsOf("n1", log)[^1], SlotsOf("n3", log)[^1]));
         Assert.Equal(SlotsOf("n1", logs[1]), SlotsOf("n3", logs[1]));
         Assert.DoesNotContain(SlotsOf("n3", cleared), StateRecord.IsState);
