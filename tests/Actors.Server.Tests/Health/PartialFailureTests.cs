@@ -47,7 +47,10 @@ public sealed class PartialFailureTests
         if (isReady is { } ready)
             Assert.Equal(ready, await nodes.Services(Ailing).GetRequiredService<IServing>().FindProblemAsync() is null);
         if (problem is not null)
-            Assert.Contains("n1", await nodes.Services("n2").GetRequiredService<IClusterOperator>().RemoveAsync("n5", false, Token));
+            Assert.Matches(
+                "n1.* not vote",
+                await nodes.Services("n2").GetRequiredService<IClusterOperator>().SetAcceptorsAsync(3, cancellationToken: Token)
+            );
 
         var stopped = status.Survives!.Nodes;
         await Task.WhenAll(nodes.Nodes.Keys.TakeLast(stopped).Select(nodes.StopAsync));
