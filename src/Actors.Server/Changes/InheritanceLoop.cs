@@ -60,7 +60,7 @@ internal sealed partial class InheritanceLoop(
     /// <param name="cancellationToken">Ends it earlier; it goes on from there when it is begun again.</param>
     public async Task RunAsync(string name, PaxosNode store, CancellationToken cancellationToken)
     {
-        using var job = scheduler.Begin($"inheritance of store '{name}'", JobPriority.Copy);
+        using var job = scheduler.Begin($"inheritance of store '{name}'", JobPriority.Inheritance);
         job.Progress = () => Progress.ToString();
         await job.RetryAsync(() => InheritAsync(name, store, job, cancellationToken), ShouldRetry, Pause, cancellationToken);
 
@@ -126,7 +126,8 @@ internal sealed partial class InheritanceLoop(
                 Interlocked.Add(ref _registers, step.Progress);
                 Interlocked.Add(ref _bytes, step.Bytes);
                 onProgress(Progress);
-                storing = StoreAsync(store, step, job, cancellationToken);
+                storing = store.InheritAsync(step);
+                await job.RestAsync(0, cancellationToken);
             }
             await storing;
         }
@@ -135,13 +136,6 @@ internal sealed partial class InheritanceLoop(
             // If the pages failed: nothing of this sweep may be written beside the next one.
             await storing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
-    }
-
-    private static async Task StoreAsync(PaxosNode store, InheritanceStep step, BackgroundJob job, CancellationToken cancellationToken)
-    {
-        job.BeginStep();
-        await store.InheritAsync(step);
-        await job.RestAsync(0, cancellationToken);
     }
 
     private async Task<StorePage> AskAsync(string other, PageRequest request, CancellationToken cancellationToken)

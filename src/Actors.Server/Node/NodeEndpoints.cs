@@ -24,7 +24,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private readonly string _identity = node.Store.Opened.StoreId.ToString();
 
     /// <summary>A new node has no callers yet, so its sources must pace it.</summary>
-    private readonly RequestThrottle _heirs = new(node.Settings.Scheduler.Begin("pages for heirs", JobPriority.Copy));
+    private readonly RequestThrottle _heirs = new(node.Settings.Scheduler.Begin("pages for heirs", JobPriority.Inheritance));
 
     private BugLog Bugs => field ??= new(node.Settings.Loggers.CreateLogger<NodeEndpoints>(), node.Settings.Time);
 

@@ -13,6 +13,9 @@ internal sealed record JobPriority(double Share, int Weight)
     /// <summary>Copies or compares a whole store, for redundancy.</summary>
     public static readonly JobPriority Copy = new(1 / 4.0, 8);
 
+    /// <summary>Like <see cref="Copy"/>, but all nodes may work at the same time.</summary>
+    public static readonly JobPriority Inheritance = new(1 / 6.0, 8);
+
     /// <summary>A caller waits for the job, or its deadline is near.</summary>
     public static readonly JobPriority Urgent = new(1 / 2.0, 2);
 
@@ -27,7 +30,7 @@ internal sealed record JobPriority(double Share, int Weight)
 internal sealed class WorkBudget(TimeProvider time)
 {
     /// <summary>A job rests a little even on an idle node, because only a resting job can tell callers from its own requests.</summary>
-    private const double IdleShare = 0.95;
+    private const double IdleShare = 0.98;
 
     /// <summary>From this utilization of the acceptors on, callers count as busy.</summary>
     private const double BusyUtilization = 0.25;

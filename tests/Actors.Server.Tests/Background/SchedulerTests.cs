@@ -29,10 +29,10 @@ public sealed class SchedulerTests
         RunAsync(() =>
         {
             var job = Start(Priorities[priority]);
-            Assert.InRange(SharesAt(0)[job], 0.9, 0.96);
+            Assert.InRange(SharesAt(0)[job], 0.93, 0.99);
             Assert.Equal(share, SharesAt(1)[job], 0.03);
             Assert.InRange(SharesAt(0.1)[job], share + 0.1, 0.85);
-            Assert.InRange(SharesAt(0)[job], 0.8, 0.96);
+            Assert.InRange(SharesAt(0)[job], 0.8, 0.99);
         });
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class SchedulerTests
         RunAsync(() =>
         {
             var job = Start(JobPriority.Low, loadsAcceptors: true);
-            Assert.InRange(SharesAt(0)[job], 0.9, 0.96);
+            Assert.InRange(SharesAt(0)[job], 0.93, 0.99);
         });
 
     [Fact]
