@@ -21,7 +21,7 @@ internal sealed partial class RegisterDatabase : IDisposable
     private long _version = LastRow.NextVersion();
 
     private RegisterDatabase(Database database, StoreDirectory directory) =>
-        (_database, _directory, _log) = (database, directory, database.CurrentLog());
+        (_database, _directory, _log, IsNew) = (database, directory, database.CurrentLog(), directory.IsCreating);
 
     /// <summary>Opens the database. All that is read afterwards is on disk, because RocksDB first moves the write-ahead log
     /// to a synced table.</summary>
@@ -54,6 +54,9 @@ internal sealed partial class RegisterDatabase : IDisposable
             throw;
         }
     }
+
+    /// <summary>Whether this opening has created the database.</summary>
+    internal bool IsNew { get; }
 
     internal ColumnFamily Meta => _database.Meta;
 

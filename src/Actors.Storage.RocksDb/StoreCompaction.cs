@@ -32,6 +32,9 @@ internal sealed partial class StoreCompaction(StoreDirectory directory, Register
         }
     }
 
+    /// <inheritdoc cref="RegisterDatabase.IsNew"/>
+    public bool IsStoreNew => database.IsNew;
+
     /// <summary>What it does now, as in "rewrites its files"; null if nothing.</summary>
     public string? Doing => _doing;
 

@@ -52,9 +52,11 @@ internal sealed partial class Compactor(
 
     private TimeSpan Check => Within / 100 < CheckMax ? Within / 100 : CheckMax;
 
-    /// <summary>How long ago the last complete compaction began, by the clock that says more; null if that is not known.</summary>
+    /// <summary>How long ago the last complete compaction began, by the clock that says more; null if that is not known. A new store
+    /// counts from its creation, or all that a restore or an inheritance has just written would be rewritten.</summary>
     private TimeSpan? Age =>
-        time.GetUtcNow() - store.Files?.Compaction.CleanAt is not { Ticks: >= 0 } age ? null
+        store.Files?.Compaction is { CleanAt: null, IsStoreNew: true } ? time.GetElapsedTime(_started)
+        : time.GetUtcNow() - store.Files?.Compaction.CleanAt is not { Ticks: >= 0 } age ? null
         : _began is { } began && time.GetElapsedTime(began.Value) is var elapsed && elapsed > age ? elapsed
         : age;
 

@@ -26,11 +26,7 @@ public sealed class CompactorTests : IAsyncLifetime
 
     private RocksDbRegisterStore Store => _store.Files!;
 
-    public async ValueTask InitializeAsync()
-    {
-        await StartAsync();
-        await AdvanceUntilAsync("a store without a mark is compacted at once", () => Store.Compaction.CleanAt is not null);
-    }
+    public async ValueTask InitializeAsync() => await StartAsync();
 
     public async ValueTask DisposeAsync()
     {
@@ -38,10 +34,24 @@ public sealed class CompactorTests : IAsyncLifetime
         _directory.Dispose();
     }
 
+    [Fact]
+    public async Task A_new_store_is_compacted_in_time_but_not_at_once()
+    {
+        Clear();
+        await Eventually.IsAsync(() => _time.HasTimer);
+        _time.Advance(TimeSpan.FromHours(11));
+        await Eventually.IsAsync(() => _time.HasTimer);
+        Assert.Null(Store.Compaction.CleanAt);
+
+        _time.Advance(TimeSpan.FromHours(7));
+        await AdvanceUntilAsync("the value is gone", () => Files.With(_directory.Path, Secret) is []);
+    }
+
     /// <summary>The second clock was set back by a year.</summary>
     [Theory, InlineData(18), InlineData(-365 * 24)]
     public async Task A_restart_does_not_put_it_off(int hoursDown)
     {
+        await CompactOnceAsync();
         // The opening moves the value to a table.
         Clear(between: Store.Reopen);
         await StopAsync();
@@ -56,6 +66,7 @@ public sealed class CompactorTests : IAsyncLifetime
     [Fact]
     public async Task One_that_is_overdue_is_a_problem_until_it_ends()
     {
+        await CompactOnceAsync();
         using var backup = Store.Freeze();
         Clear();
         _time.Advance(TimeSpan.FromHours(18));
@@ -73,6 +84,7 @@ public sealed class CompactorTests : IAsyncLifetime
     [Fact]
     public async Task One_that_has_failed_is_a_problem_and_is_repeated()
     {
+        await CompactOnceAsync();
         await Eventually.IsAsync("it waits for its next check", () => Task.FromResult(_time.HasTimer));
         using var backup = Store.Freeze();
         Clear();
@@ -83,6 +95,12 @@ public sealed class CompactorTests : IAsyncLifetime
         _time.Advance(TimeSpan.FromMinutes(15));
         await Eventually.IsAsync("it has succeeded", async () => await _compactor.FindProblemsAsync(Token) is []);
         Assert.Empty(Files.With(_directory.Path, Secret));
+    }
+
+    private Task CompactOnceAsync()
+    {
+        Store.Reopen();
+        return AdvanceUntilAsync("an old store without a mark is compacted at once", () => Store.Compaction.CleanAt is not null);
     }
 
     private void Clear(Action? between = null)
