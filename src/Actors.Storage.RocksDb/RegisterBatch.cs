@@ -17,6 +17,10 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
     // The new floors of the logs without a row; in a fill, also the stored ones.
     private Dictionary<string, long>? _floors;
 
+    // Only in a fill, whose keys ascend.
+    private RecordCursor? _storedFloors,
+        _storedRows;
+
     /// <summary>The records so far. The caller may add those of another family.</summary>
     public WriteBatch Records { get; } = new();
 
@@ -28,7 +32,7 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
     public void Trim(SlotKey below)
     {
         // An heir gets most floors twice. Their own records are much smaller than the rows.
-        if (IsFill && TrimmedSlot.FloorOf(database.ReadOwn(below.FloorKey)) >= below.Slot)
+        if (IsFill && OwnFloorOf(below) >= below.Slot)
             return;
         if (database.HasRows && PurgeList.IsOfState(below.Log))
             ChangeOf(below.Log).Below = below.Slot;
@@ -104,7 +108,24 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
         }
     }
 
-    public void Dispose() => Records.Dispose();
+    public void Dispose()
+    {
+        _storedFloors?.Dispose();
+        _storedRows?.Dispose();
+        Records.Dispose();
+    }
+
+    /// <summary>The floor in its own record, whatever a row says.</summary>
+    private long OwnFloorOf(SlotKey log)
+    {
+        if (!IsFill)
+            return TrimmedSlot.FloorOf(database.ReadOwn(log.FloorKey));
+        var name = RegisterRecord.Key(log.FloorKey, stackalloc byte[RegisterKey.MaxBytes]);
+        return (_storedFloors ??= new(database)).TryFind(name) ? TrimmedSlot.FloorOf(database.Decode(name, _storedFloors.Record)) : 0;
+    }
+
+    private bool MayHaveRow(string log) =>
+        !IsFill || (_storedRows ??= new(database)).TryFind(StateRow.KeyOf(log, stackalloc byte[StateRow.KeyBytesMax]));
 
     private bool TryAddToRow(RegisterKey key, AcceptorState? state)
     {
@@ -121,7 +142,7 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
 
     private void Rewrite(string log, StateChange change, StateRowBuilder row)
     {
-        var hasRow = database.TryLoadRow(log, row);
+        var hasRow = MayHaveRow(log) && database.TryLoadRow(log, row);
         if (!hasRow)
             BeginRow(log, row);
         var (floor, wasBusy, below) = (row.Floor, row.IsBusy, change.Below > row.Floor ? change.Below : 0);
@@ -182,7 +203,7 @@ internal sealed class RegisterBatch(RegisterDatabase database, SlotSweep sweep, 
         if (database.HasAllRows)
             return;
         var first = new SlotKey(log, 0);
-        var floor = TrimmedSlot.FloorOf(database.ReadOwn(first.FloorKey));
+        var floor = OwnFloorOf(first);
         var slots = database.BareFloors is null ? database.ReadOwnSlots(first, StateRowBuilder.InlineMax + 1, decodes: true) : [];
         if (slots.Count > StateRowBuilder.InlineMax || slots.Exists(each => each.State.ValueBytes > StateRowBuilder.ValueBytesMax))
         {

@@ -229,7 +229,8 @@ internal sealed partial class RegisterDatabase
         return true;
     }
 
-    private AcceptorState Decode(ReadOnlySpan<byte> key, ReadOnlySpan<byte> record)
+    /// <exception cref="StoreException">The record is damaged.</exception>
+    internal AcceptorState Decode(ReadOnlySpan<byte> key, ReadOnlySpan<byte> record)
     {
         try
         {

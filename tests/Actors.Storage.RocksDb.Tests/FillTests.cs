@@ -107,6 +107,31 @@ public sealed class FillTests : IDisposable
     }
 
     [Fact]
+    public void A_fill_finds_the_stored_floors_and_rows_in_any_order_of_its_keys()
+    {
+        var (random, floors, slots) = (new Random(1), new Dictionary<string, long>(), new HashSet<SlotKey>());
+        for (var fill = 0; fill < 100; fill++)
+        {
+            var (raised, written) = (Draw(), Draw());
+            Store.Fill([.. written.Select(slot => KeyValuePair.Create(slot.Key, Accepted(1)))], raised);
+            slots.UnionWith(written);
+            foreach (var floor in raised)
+                floors[floor.Log] = Math.Max(floors.GetValueOrDefault(floor.Log), floor.Slot);
+        }
+
+        Assert.All(floors, floor => Assert.Equal(floor.Value, TrimmedSlot.FloorOf(Store.Read(new SlotKey(floor.Key, 0).FloorKey))));
+        Assert.All(slots, slot => Assert.Equal(slot.Slot >= floors.GetValueOrDefault(slot.Log), Store.Read(slot.Key) == Accepted(1)));
+
+        SlotKey[] Draw() =>
+            [
+                .. Enumerable
+                    .Range(0, 5)
+                    .Select(_ => new SlotKey($"grains/d/s/{random.Next(200)}", random.Next(1, 9)))
+                    .DistinctBy(slot => slot.Log),
+            ];
+    }
+
+    [Fact]
     public async Task A_value_that_a_fill_has_trimmed_leaves_the_caches_and_all_files()
     {
         Store.Fill([new(Ada.Key, Accepted(1, Secret))], []);

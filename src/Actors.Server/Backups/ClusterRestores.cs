@@ -59,7 +59,8 @@ internal sealed class ClusterRestores(
             cancellationToken
         );
         var logs = new RestoredLogs(
-            slot => TrimmedSlot.FloorOf(own.Read(slot.FloorKey)),
+            // Each node leaves out the trimmed slots of its colocated states by itself.
+            slot => own.Layout.IsColocated(slot.Key) ? 0 : TrimmedSlot.FloorOf(own.Read(slot.FloorKey)),
             Timeline.NumberAt(time.GetUtcNow()),
             new RestoreOrigin(backup, isDrill)
         );
