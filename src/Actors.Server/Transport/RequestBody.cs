@@ -17,26 +17,23 @@ internal static class RequestBody
             throw TooLarge(context, bytesMax);
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit && limit.MaxRequestBodySize < bytesMax)
             limit.MaxRequestBodySize = bytesMax;
-        // Grows with what has come: nothing is set aside for what a caller claims and does not send.
-        var (reader, body) = (context.Request.BodyReader, new ArrayBufferWriter<byte>());
-        while (true)
+        // The server's pooled buffers keep what has come: nothing is set aside for what a caller claims and does not send.
+        for (var (reader, counted) = (context.Request.BodyReader, 0L); ; )
         {
             var read = await reader.ReadAsync(context.RequestAborted);
+            var consumed = read.Buffer.End;
             try
             {
-                if (body.WrittenCount + read.Buffer.Length > bytesMax)
+                if (read.Buffer.Length > bytesMax)
                     throw TooLarge(context, bytesMax);
-                share?.Take(read.Buffer.Length);
-                if (read.IsCompleted && body.WrittenCount == 0)
-                    return read.Buffer.ToArray();
-                foreach (var part in read.Buffer)
-                    body.Write(part.Span);
+                share?.Take(read.Buffer.Length - counted);
                 if (read.IsCompleted)
-                    return body.WrittenSpan.ToArray();
+                    return read.Buffer.ToArray();
+                (consumed, counted) = (read.Buffer.Start, read.Buffer.Length);
             }
             finally
             {
-                reader.AdvanceTo(read.Buffer.End);
+                reader.AdvanceTo(consumed, read.Buffer.End);
             }
         }
     }
