@@ -107,8 +107,8 @@ internal sealed class App(TextWriter output, TextWriter error)
             );
         if (_options.Instead.Inherit(parsed) is { } inherited)
             return await ReportAsync(
-                new InheritanceRun(_options.Own(parsed), inherited, settings, progress).RunAsync,
-                output.WriteLine,
+                new InheritanceRun(inherited, settings, progress).RunAsync,
+                result => Tables.Write(Tables.Create([.. ChainResult.Columns, "target", "reached"], result.Rows()), output),
                 json,
                 cancellationToken
             );

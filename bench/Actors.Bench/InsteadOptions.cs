@@ -34,7 +34,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _inherit = OptionKinds.Count(
         "--inherit",
-        "Instead: store so many states with 1,000 and with 2 past writes, and measure how long a new disk takes to inherit them.",
+        "Instead: build release 0.7 too, and compare a restore of so many states, their way to a new disk, and an import of a quarter.",
         "no",
         GrowMax
     );

@@ -11,6 +11,7 @@ internal static class BackgroundComparison
     public const string Expiry = "an expiry pass",
         Purge = "a purge",
         Compaction = "a compaction",
+        Start = "the start of a new node",
         Addition = "inheritance by a new node",
         Cleanup = "a cleanup",
         Removal = "inheritance after a removal",
@@ -42,6 +43,7 @@ internal static class BackgroundComparison
                     1,
                     Target.AtMost(new Bound(2, Usual))
                 )),
+                new($"p99 ms, {Start}", Start, HalfLoad, one => one.P99Ms, 1),
                 .. s_works.Select(work => new Metric($"writes/s, {work}", work, HalfLoad, one => one.OpsS, 0)),
                 new($"s of {Together}, beside {SaturatingCallers} callers", Together, SaturatingCallers, one => one.ReadyS, 1),
             ]

@@ -54,6 +54,7 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         {
             Add(await SyncAsync(scans: true), Scan);
             await MissWritesAsync(running, states);
+            await running.AwaitIdleAsync();
             Add(await SyncAsync(scans: false), CatchUp);
         });
 
@@ -110,14 +111,16 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         await MeasureAsync(running, Compaction, await UsualAsync(running), () => WorkOnAllAsync(running, WorkStep.Compact));
     }
 
-    /// <summary>The cleanup follows the inheritance at once, so it is compared with the time after it.</summary>
+    /// <summary>Four nodes share the cores from the start of the new one on, so its jobs are compared with the time after them.</summary>
     private async Task PassNodeAsync(RunningSystem running, CancellationToken cancellationToken)
     {
         await using var joiner = await s_silos.StartJoinerAsync(Settings.EmptyPlace("joiner"), cancellationToken);
         await WriteAsync(running, Settings.FirstWarmUp / 6);
-        await MeasureAsync(running, Addition, await UsualAsync(running), () => WorkAsync(running, WorkStep.Add));
+        await MeasureAsync(running, Start, await UsualAsync(running), () => WorkAsync(running, WorkStep.Add));
+        Add(await BesideAsync(running, Addition, () => WorkAsync(running, WorkStep.Inherit)), Addition);
         Add(await BesideAsync(running, Cleanup, () => WorkOnAllAsync(running, WorkStep.Clean)), Cleanup);
         var usual = await UsualAsync(running);
+        Add(usual, Addition);
         Add(usual, Cleanup);
         await MeasureAsync(running, Removal, usual, () => WorkAsync(running, WorkStep.Remove));
         await joiner.StopAsync(0);

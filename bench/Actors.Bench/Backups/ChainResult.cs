@@ -22,7 +22,7 @@ internal sealed record ChainResult([property: JsonPropertyName("figures")] IRead
     public IEnumerable<string[]> Rows() =>
         from one in Figures
         let decimals = one.Other < 100 ? 1 : 0
-        let ratio = Row("", one.Measured / one.Other, 2, one.Bound, atLeast: one.Bound < 1)[1..]
+        let ratio = Row("", one.Measured / one.Other, 2, one.Bound, atLeast: one.Bound < 1 && !one.IsCost)[1..]
         select (string[])[one.What, Number(one.Measured, decimals), one.Beside, Number(one.Other, decimals), .. ratio];
 }
 
@@ -38,4 +38,9 @@ internal sealed record ChainFigure(
     [property: JsonPropertyName("beside")] string Beside,
     [property: JsonPropertyName("other")] double Other,
     [property: JsonPropertyName("bound")] double Bound
-);
+)
+{
+    /// <summary>Whether a bound below 1 is a ceiling too.</summary>
+    [JsonPropertyName("cost"), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCost { get; init; }
+}

@@ -1,5 +1,6 @@
-using System.Diagnostics;
-using System.Net;
+using System.Globalization;
+using Actors.Bench.Against;
+using Actors.Bench.Backups;
 using Actors.Bench.Load;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
@@ -7,61 +8,101 @@ using Actors.Bench.Systems.Actors;
 
 namespace Actors.Bench.Inheritance;
 
-/// <summary>Fills the stores of two of our nodes, and replaces the third one, whose stores are lost, while callers go on.</summary>
-/// <param name="system">Our nodes.</param>
-/// <param name="states">How many states to store on each.</param>
+/// <summary>Restores a backup, replaces the disk of a node, and imports states: with this build, and then with release 0.7.</summary>
+/// <param name="states">How many states the backup has. The import creates a quarter as many.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
-internal sealed class InheritanceRun(ActorsSystem system, int states, BenchSettings settings, Progress progress)
+internal sealed class InheritanceRun(int states, BenchSettings settings, Progress progress)
 {
-    private const int Callers = 16,
-        Lost = 2;
+    private const string Release = "0.7";
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
 
-    public async Task<InheritanceResult> RunAsync(CancellationToken cancellationToken)
+    private readonly string _files = Directory.CreateDirectory(settings.EmptyPlace("inheritance")).FullName;
+
+    private string Backup => Path.Combine(_files, "backup");
+
+    private string Export => Path.Combine(_files, "export");
+
+    public async Task<ChainResult> RunAsync(CancellationToken cancellationToken)
     {
-        var young = await RunAsync(writes: 2, cancellationToken);
-        return (await RunAsync(writes: 1000, cancellationToken)) with { YoungSeconds = young.Seconds };
+        var silos = new SiloCluster(typeof(InheritanceRun).Assembly.Location) { Sweeps = false };
+        var program = await EarlierBench.BuildAsync(Release, settings.Directory, progress, cancellationToken);
+        await WriteFilesAsync(silos, cancellationToken);
+        var now = await MeasureAsync(silos, cancellationToken);
+        var earlier = await MeasureAsync(silos with { Program = program }, cancellationToken);
+        var backupMB = new FileInfo(Backup).Length / 1e6;
+        Directory.Delete(_files, recursive: true);
+        settings.EmptyPlace("silos");
+        return new([
+            .. Compare("restore", now.Restore, earlier.Restore, wallMax: 1 / 3.0, cpuMax: 0.75),
+            .. CompareWrites("restore", now.Restore, earlier.Restore, 1.5),
+            .. Compare("new disk", now.NewDisk, earlier.NewDisk, wallMax: 1 / 3.0, cpuMax: 0.75),
+            .. CompareWrites("new disk", now.NewDisk, earlier.NewDisk, 3.5),
+            .. Compare("import", now.Import, earlier.Import, wallMax: 0.5, cpuMax: 1),
+        ]);
+
+        static ChainFigure[] Compare(string step, Cost now, Cost earlier, double wallMax, double cpuMax) =>
+            [
+                new($"{step}, s", now.Seconds, Release, earlier.Seconds, wallMax) { IsCost = true },
+                new($"{step}, CPU s", now.CpuSeconds, Release, earlier.CpuSeconds, cpuMax) { IsCost = true },
+            ];
+
+        ChainFigure[] CompareWrites(string step, Cost now, Cost earlier, double bound) =>
+            [
+                new($"{step}, MB that a node writes", now.WrittenMB, Release, earlier.WrittenMB, 1),
+                new($"{step}, MB that a node writes", now.WrittenMB, "the backup", backupMB, bound),
+            ];
     }
 
-    private async Task<InheritanceResult> RunAsync(int writes, CancellationToken cancellationToken)
+    private async Task WriteFilesAsync(SiloCluster silos, CancellationToken cancellationToken)
     {
-        var directory = settings.EmptyPlace("inheritance");
-        progress.Say(await system.VersionAsync(cancellationToken));
-        await new ColdStates(states, writes).FillNewAsync(system, directory, Lost, cancellationToken);
-        progress.Say($"{states:#,0} states with {writes:#,0} past writes in each of {Lost} stores");
-        await using var running = await RunningSystem.StartAsync(system, directory, cancellationToken);
-        await using var client = await running.ConnectAsync<IRegisterClient>();
-        await running.LoseAsync(Lost);
-        var result = await running.GuardAsync(token => ReplaceAsync(running, client, token));
-        Directory.Delete(directory, recursive: true);
-        return result;
+        var directory = settings.EmptyPlace("silos");
+        await silos.FillAsync(directory, new LargeStates(states), cancellationToken);
+        await using (await silos.StartAsync(directory, cancellationToken))
+            await SiloCluster.ToolAsync(["backup", Backup, "--rate", "none"], cancellationToken);
+        var lines =
+            from index in Enumerable.Range(states, (states + 3) / 4)
+            let grain = $"{StoringGrains.WriteOnce}/{LargeStates.FirstKey + index:X}"
+            let text = LargeStates.NewValue(Random.Shared)
+            select $$"""{"grain":"{{grain}}","value":{"Value":"{{text}}"},"state":"value","storage":"{{StoringGrains.WriteOnce}}"}""";
+        await File.WriteAllLinesAsync(Export, lines, cancellationToken);
     }
 
-    private async Task<InheritanceResult> ReplaceAsync(RunningSystem running, IRegisterClient client, CancellationToken cancellationToken)
+    private async Task<(Cost Restore, Cost NewDisk, Cost Import)> MeasureAsync(SiloCluster silos, CancellationToken cancellationToken)
     {
-        using var http = new HttpClient();
-        while (!await system.AnswersAsync(http, Lost, cancellationToken))
-            await Task.Delay(Pause, cancellationToken);
-        var callers = new SteadyCallers(client, Callers, cancellationToken);
-        await Task.Delay(settings.FirstWarmUp, cancellationToken);
-        var (cpu, started) = (new CpuMeter(running.ProcessIds), Stopwatch.GetTimestamp());
-        callers.Count(started);
-        while (await system.ReplaceAsync(http, Lost, cancellationToken) != HttpStatusCode.Accepted)
-            await Task.Delay(Pause, cancellationToken);
-        progress.Say("the cluster replaces the node");
-        await system.ReadyAsync(http, Lost, cancellationToken);
-        var ended = Stopwatch.GetTimestamp();
-        var used = cpu.Read();
-        var (decisions, gap) = await callers.EndAsync(ended);
-        return new InheritanceResult(
-            states,
-            Stopwatch.GetElapsedTime(started, ended).TotalSeconds,
-            used.Servers.TotalSeconds,
-            Memory.PeakMiB(running.ProcessIds[Lost]),
-            decisions,
-            gap.TotalMilliseconds
-        );
+        var tool = Path.GetFullPath(Path.GetRelativePath(typeof(InheritanceRun).Assembly.Location, BenchOptions.Tool), silos.Program);
+        await using var running = await silos.StartAsync(settings.EmptyPlace("silos"), cancellationToken);
+        await SiloCluster.AwaitFormatAsync(cancellationToken);
+        var restore = await RunAsync("restore", Backup);
+        await running.LoseAsync(SiloCluster.Faulty);
+        var newDisk = await RunAsync("replace", ActorsHosts.NameOf(SiloCluster.Faulty));
+        await SiloCluster.AwaitAsync(running, SiloCluster.Faulty, silos.Count);
+        return (restore, newDisk, await RunAsync("state", "import", Export));
+
+        async Task<Cost> RunAsync(params string[] arguments)
+        {
+            await running.AwaitIdleAsync();
+            progress.Say($"actors {string.Join(' ', arguments)}");
+            var node = running.ProcessIds[SiloCluster.Faulty];
+            var (cpu, tools, before) = (new CpuMeter(running.ProcessIds), CpuSecondsOfEndedChildren(), WrittenMB(node));
+            var (seconds, _) = await Tool.MeasureAsync(SiloCluster.ToolCommand(arguments, tool), cancellationToken);
+            // The compactions that follow count too.
+            for (var last = double.MinValue; WrittenMB(node) > last + 1; await Task.Delay(Pause, cancellationToken))
+                last = WrittenMB(node);
+            var cost = new Cost(seconds, cpu.Read().Servers.TotalSeconds + CpuSecondsOfEndedChildren() - tools, WrittenMB(node) - before);
+            progress.Say($"{arguments[0]}: {cost.Seconds:N1} s, {cost.CpuSeconds:N1} CPU s, {cost.WrittenMB:N0} MB written");
+            return cost;
+        }
     }
+
+    private static double WrittenMB(int process) =>
+        Number(File.ReadLines($"/proc/{process}/io").Select(line => line.Split(':')).First(line => line[0] == "write_bytes")[1]) / 1e6;
+
+    /// <summary>The fields <c>cutime</c> and <c>cstime</c>, which count hundredths of a second.</summary>
+    private static double CpuSecondsOfEndedChildren() => File.ReadAllText("/proc/self/stat").Split(' ')[15..17].Sum(Number) / 100;
+
+    private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
+
+    private sealed record Cost(double Seconds, double CpuSeconds, double WrittenMB);
 }

@@ -7,7 +7,6 @@ using Actors.Bench.Cold;
 using Actors.Bench.Feeds;
 using Actors.Bench.Growth;
 using Actors.Bench.Heavy;
-using Actors.Bench.Inheritance;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Reminders;
@@ -45,7 +44,7 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
         Compared(PlaceComparison.Comparison, "--wan"),
         Compared(StartComparison.Comparison, "--start"),
         Sized<GrowthResult>("grow", 10_000_000, result => Table(["what", "measured"], GrowthTable.Rows(result))),
-        Sized<InheritanceResult>("inherit", 1_000_000, result => $"{result}"),
+        Sized<ChainResult>("inherit", 400_000, result => Table(ChainResult.Columns, result.Rows())),
         Sized<BackupResult>("backup", 1_000_000, result => $"{result}"),
         Sized<ChainResult>("chains", 1_000_000, result => Table(ChainResult.Columns, result.Rows())),
         Sized<StatesResult>("states", 1_000_000, result => Table(StatesTable.Figures(result), StatesTable.Rows(result))),

@@ -3,7 +3,7 @@ using System.Text;
 namespace Actors.Bench.Storage;
 
 /// <summary>Fills stores with states of 400 bytes.</summary>
-internal sealed class ColdStates(int states, int writes = 2) : LargeStates(states, writes)
+internal sealed class ColdStates(int states) : LargeStates(states, writes: 2)
 {
     public const int ValueLength = 400 - 12;
 

@@ -1,6 +1,7 @@
 using Actors.Bench.Load;
 using Actors.Bench.Results;
 using Actors.Bench.Systems.Actors;
+using Actors.Operations;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Background;
 using Actors.Server.Clustering;
@@ -31,8 +32,11 @@ internal enum WorkStep
     /// <summary>This node rewrites its files.</summary>
     Compact,
 
-    /// <summary>The fourth node is added, and inherits.</summary>
+    /// <summary>The fourth node is added, and starts its silo.</summary>
     Add,
+
+    /// <summary>Waits until that node has inherited.</summary>
+    Inherit,
 
     /// <summary>Waits until this node has deleted what it no longer accepts, and freed the space.</summary>
     Clean,
@@ -80,12 +84,13 @@ internal sealed class SiloWork(IServiceProvider services)
                 WorkStep.Clear => EachAsync(Stored.ClearStateAsync, token),
                 WorkStep.Purge => PurgeAsync(token),
                 WorkStep.Compact => CompactAsync(),
-                WorkStep.Add => ChangeAsync(() => Cluster.AddAsync(joiner, address, cancellationToken: token), token),
+                WorkStep.Add => ChangeAsync(() => Cluster.AddAsync(joiner, address, cancellationToken: token), IsPastStart, token),
+                WorkStep.Inherit => AwaitAsync(status => status.Settled, token),
                 WorkStep.Clean => AwaitCleanupAsync(token),
                 WorkStep.Scrub => ScrubAsync(token),
                 WorkStep.Compare => CompareAsync(token),
                 WorkStep.Together => Task.WhenAll(CompareAsync(token), ScrubAsync(token), PurgeAsync(token)),
-                _ => ChangeAsync(() => Cluster.RemoveAsync(joiner, cancellationToken: token), token),
+                _ => ChangeAsync(() => Cluster.RemoveAsync(joiner, cancellationToken: token), status => status.Settled, token),
             }
         );
         return Measurement.None;
@@ -146,12 +151,20 @@ internal sealed class SiloWork(IServiceProvider services)
             throw new BenchException(problem);
     }
 
-    private async Task ChangeAsync(Func<Task<string?>> change, CancellationToken token)
+    private async Task ChangeAsync(Func<Task<string?>> change, Func<ClusterStatus, bool> isDone, CancellationToken token)
     {
         var before = (await Cluster.GetStatusAsync(token)).Epoch;
         for (var waited = TimeSpan.Zero; await change() is { } refusal; waited += Poll)
             await (waited < RefusedMax ? Task.Delay(Poll, token) : throw new BenchException(refusal));
-        while (await Cluster.GetStatusAsync(token) is var status && !(status.Settled && status.Epoch > before))
+        await AwaitAsync(status => status.Epoch > before && isDone(status), token);
+    }
+
+    /// <summary>A new node inherits the few registers of the membership first, and the application's after the start of its silo.</summary>
+    private static bool IsPastStart(ClusterStatus status) => status.Settled || status.Nodes.Any(node => node.Inherits?.Registers > 1_000);
+
+    private async Task AwaitAsync(Func<ClusterStatus, bool> holds, CancellationToken token)
+    {
+        while (!holds(await Cluster.GetStatusAsync(token)))
             await Task.Delay(StatusPoll, token);
     }
 

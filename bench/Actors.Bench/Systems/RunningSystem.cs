@@ -1,3 +1,5 @@
+using Actors.Bench.Load;
+
 namespace Actors.Bench.Systems;
 
 /// <summary>The servers of a system while they run. If one of them ends by itself, all calls that wait for them fail.</summary>
@@ -84,6 +86,19 @@ internal sealed class RunningSystem : IAsyncDisposable
             );
         }
     }
+
+    /// <summary>Waits until the servers use less than a third of a core for two seconds, as after the work that follows a start.</summary>
+    public Task AwaitIdleAsync() =>
+        AwaitAsync(async token =>
+        {
+            for (var window = TimeSpan.FromSeconds(2); ; )
+            {
+                var cpu = new CpuMeter(ProcessIds);
+                await Task.Delay(window, token);
+                if (cpu.Read().Servers < window / 3)
+                    return true;
+            }
+        });
 
     /// <summary>kill -9.</summary>
     public void Kill(int index)

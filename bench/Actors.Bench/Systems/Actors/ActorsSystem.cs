@@ -75,27 +75,6 @@ internal sealed class ActorsSystem(string silo, string? certificates = null, IRe
 
     public Task<int> PickVictimAsync(int round, CancellationToken cancellationToken) => Task.FromResult(round % Count);
 
-    /// <summary>Whether a node serves HTTP, whether it votes or not.</summary>
-    public async Task<bool> AnswersAsync(HttpClient http, int node, CancellationToken cancellationToken)
-    {
-        try
-        {
-            using var answer = await http.GetAsync($"{Url(node)}/health/live", cancellationToken);
-            return answer.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            return false;
-        }
-    }
-
-    /// <summary>Asks the cluster to replace a node whose stores are lost.</summary>
-    public async Task<HttpStatusCode> ReplaceAsync(HttpClient http, int node, CancellationToken cancellationToken)
-    {
-        using var answer = await http.PostAsync($"{Url(0)}/cluster/replace/{NameOf(node)}", null, cancellationToken);
-        return answer.StatusCode;
-    }
-
     /// <summary>Where the nodes keep their registers.</summary>
     public static IReadOnlyList<(string Node, string Path)> Stores(string directory) =>
         [.. Enumerable.Range(0, Count).Select(node => (NameOf(node), Path.Combine(directory, NameOf(node), "registers")))];
