@@ -35,6 +35,8 @@ public sealed class RepairScheduleTests : IAsyncLifetime
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_gap_that_no_journal_names_is_filled_within_a_day()
     {
+        // The first pass must have ended before the clock jumps.
+        await _nodes.AdvanceAsync(TimeSpan.FromMinutes(1));
         var row = KeyValuePair.Create(new RegisterKey("gap"), AcceptorState.Initial with { Chosen = Value });
         await _nodes["n2"].StoreOf().DoAsync(own => own.Repairs.Take(new([row], null)));
 
@@ -57,8 +59,7 @@ public sealed class RepairScheduleTests : IAsyncLifetime
             _nodes.DiskOf(node).FailsWrites = false;
             decided.AddRange(await DecideWithoutAsync(node, random.Next(1, 400)));
             _nodes.Start(node);
-            var next = _nodes.Time.GetUtcNow() + (2 * random.NextDouble() * StoreRepairer.Interval);
-            await _nodes.AdvanceUntilAsync("the next restart is due", () => _nodes.Time.GetUtcNow() >= next);
+            await _nodes.AdvanceAsync(2 * random.NextDouble() * StoreRepairer.Interval);
         }
 
         await _nodes.AdvanceUntilAsync("all have each decision", () => VirtualNodes.Layout.Nodes.All(node => Holds(node, decided)));

@@ -43,6 +43,12 @@ internal sealed class VirtualNodes : IAsyncDisposable
 
     public ValueTask StopAsync(string node) => _running.TryRemove(node, out var running) ? running.DisposeAsync() : default;
 
+    public Task AdvanceAsync(TimeSpan time)
+    {
+        var began = Time.GetTimestamp();
+        return AdvanceUntilAsync($"{time} has passed", () => Time.GetElapsedTime(began) >= time);
+    }
+
     /// <summary>The clock waits for the acceptors, which have real threads.</summary>
     public Task AdvanceUntilAsync(string what, Func<bool> holds) => Eventually.IsAsync(what, async () =>
         {
