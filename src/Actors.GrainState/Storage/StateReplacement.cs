@@ -26,8 +26,12 @@ internal static class StateReplacement
         if (isSame || change.IsDryRun)
             return new(outcome, etag)
             {
+                // An import asks that only for an exported line, which has an ETag.
                 NeverExisted =
-                    !isSame && !latest.HasBegun && await new PurgeFilter(latest.Life).IsFirstAsync(latest.Life).ConfigureAwait(false),
+                    !isSame
+                    && change is not { IsBatched: true, IsRevert: false, ETag: null }
+                    && !latest.HasBegun
+                    && await new PurgeFilter(latest.Life).IsFirstAsync(latest.Life).ConfigureAwait(false),
                 // An activation may begin an empty log with a tombstone.
                 WasCleared = outcome == StateChangeOutcome.Created && latest is { HasBegun: true, Slot: > 0 },
             };

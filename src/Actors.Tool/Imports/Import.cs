@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Actors.Operations;
 
 namespace Actors.Tool;
@@ -11,6 +12,9 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
 {
     private const int AtOnce = 64,
         BatchBytesMax = 2 * 1024 * 1024;
+
+    /// <summary>Larger batches outlive a node's garbage collections, which then cost more than the requests that they save.</summary>
+    private const int BatchMax = 128;
 
     private readonly Spool<ImportedState> _plan = new(ImportedState.Write, ImportedState.Read);
     private readonly long[] _steps = new long[Enum.GetValues<ImportStep>().Length];
@@ -60,25 +64,25 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
     public async Task CheckAsync(Spool<ImportedState> states, Action<string> tell, CancellationToken cancellationToken)
     {
         var done = 0L;
-        foreach (var batch in Batches(states.Read()))
+        await foreach (var results in SendInBatchesAsync(states.Read(), isDryRun: true, cancellationToken))
         {
-            var results = batch.Zip(await SendAsync(batch, isDryRun: true, cancellationToken)).ToArray();
             var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
-            await Parallel.ForAsync(0, batch.Count, options, async (at, token) =>
-                results[at] = await RestoreDigitsAsync(batch[at], results[at].Second, token)
+            await Parallel.ForAsync(0, results.Length, options, async (at, token) =>
+                results[at] = await RestoreDigitsAsync(results[at].State, results[at].Result, token)
             );
             foreach (var (state, result) in results)
                 Note(state, result);
-            tell($"Checked {done += batch.Count:N0} of {Amounts.Of(states.Count, "state")}.");
+            tell($"Checked {done += results.Length:N0} of {Amounts.Of(states.Count, "state")}.");
         }
     }
 
     public async Task WriteAsync(Action<string> tell, CancellationToken cancellationToken)
     {
         var (done, total) = (0L, _plan.Count - CountOf(ImportStep.Leave));
-        foreach (var batch in Batches(Plan.Where(state => state.Step != ImportStep.Leave)))
+        var changed = Plan.Where(state => state.Step != ImportStep.Leave);
+        await foreach (var results in SendInBatchesAsync(changed, isDryRun: false, cancellationToken))
         {
-            foreach (var (state, result) in batch.Zip(await SendAsync(batch, isDryRun: false, cancellationToken)))
+            foreach (var (state, result) in results)
             {
                 Active += result.WasActive ? 1 : 0;
                 if (result.Outcome is StateChangeOutcome.Created or StateChangeOutcome.Replaced)
@@ -89,11 +93,40 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
                 else
                     Failed.Add(state.Line, result.Refusal!);
             }
-            tell($"Wrote {done += batch.Count:N0} of {Amounts.Of(total, "state")}.");
+            tell($"Wrote {done += results.Length:N0} of {Amounts.Of(total, "state")}.");
         }
     }
 
     public void Dispose() => _plan.Dispose();
+
+    /// <summary>Keeps two batches in flight, so that the node need not wait for this program. The results keep their order.</summary>
+    private async IAsyncEnumerable<(ImportedState State, StateChangeResult Result)[]> SendInBatchesAsync(
+        IEnumerable<ImportedState> states,
+        bool isDryRun,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
+    {
+        var sent = new Queue<Task<(ImportedState, StateChangeResult)[]>>();
+        try
+        {
+            foreach (var batch in Batches(states))
+            {
+                sent.Enqueue(PairAsync(batch));
+                if (sent.Count == 2)
+                    yield return await sent.Dequeue();
+            }
+            if (sent.TryDequeue(out var last))
+                yield return await last;
+        }
+        finally
+        {
+            // No batch may still run when the import reports a failure.
+            await ((Task)Task.WhenAll(sent)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        async Task<(ImportedState, StateChangeResult)[]> PairAsync(List<ImportedState> batch) =>
+            [.. batch.Zip(await SendAsync(batch, isDryRun, cancellationToken))];
+    }
 
     private static IEnumerable<List<ImportedState>> Batches(IEnumerable<ImportedState> states)
     {
@@ -101,7 +134,7 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
         foreach (var state in states)
         {
             var size = state.Bytes.Length + state.Id.Grain.Key.Value.Length;
-            if (batch.Count == DataOperations.BatchMax || (batch.Count > 0 && bytes + size > BatchBytesMax))
+            if (batch.Count == BatchMax || (batch.Count > 0 && bytes + size > BatchBytesMax))
             {
                 yield return batch;
                 (batch, bytes) = ([], 0);

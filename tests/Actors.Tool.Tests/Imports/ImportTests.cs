@@ -223,7 +223,7 @@ public sealed class ImportTests : DataTests
         Assert.Equal(value, Data.TextOf("cart/k2999"));
     }
 
-    [Theory, InlineData(true, 1, 600, 4), InlineData(true, 800_000, 4, 4), InlineData(false, 1, 600, 1201)]
+    [Theory, InlineData(true, 1, 600, 10), InlineData(true, 800_000, 4, 4), InlineData(false, 1, 600, 1201)]
     public async Task States_travel_in_bounded_batches_unless_the_node_is_of_an_earlier_release(
         bool hasBatches,
         int bytes,
@@ -235,7 +235,9 @@ public sealed class ImportTests : DataTests
         Tool.Nodes = [node];
         var lines = Enumerable.Range(0, count).Select(at => $$"""{"grain":"cart/k{{at}}","state":"cart","value":"{{value}}"}""");
         await ImportAsync(0, string.Join('\n', lines));
-        Assert.Equal((count, requests), (Data.Writes, node.Requests));
+        Assert.Equal(count, Data.Writes);
+        // The second batch may leave before an earlier release has refused the first.
+        Assert.InRange(node.Requests, requests, hasBatches ? requests : requests + 1);
     }
 
     [Fact]
