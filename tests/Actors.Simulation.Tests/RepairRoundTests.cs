@@ -105,6 +105,20 @@ public sealed class RepairRoundTests
         Assert.Equal((4, 300), (fetches, catchUp.Copied["n3"]));
     }
 
+    [Theory, InlineData(false, 1, 8), InlineData(true, 1, 2), InlineData(true, 4096, 8)]
+    public void An_idle_cluster_catches_up_in_fewer_batches_if_the_values_are_small(bool isIdle, int bytes, int batches)
+    {
+        Write(1000, voters: 2, bytes);
+        var (round, compared) = (Open(), 0);
+        round.IsIdle = isIdle;
+        foreach (var step in round.CatchUp())
+        {
+            compared += step.Requests.Values.Any(request => request.Kind is RepairKind.Digests) ? 1 : 0;
+            Run([step]);
+        }
+        Assert.Equal((batches, 1000), (compared, round.Copied["n3"]));
+    }
+
     [Fact]
     public void A_scan_of_equal_stores_sends_no_values()
     {
@@ -149,11 +163,11 @@ public sealed class RepairRoundTests
         return slot;
     }
 
-    private void Write(int registers, int voters)
+    private void Write(int registers, int voters, int bytes = 4096)
     {
         foreach (var id in Enumerable.Range(0, registers).Select(_ => ProposalId.New()))
         foreach (var node in _nodes[..voters])
-            node.Process([new(new($"{id}"), new Accept(Ballot.Owner, new(id, new(new byte[4096], ""))))], default);
+            node.Process([new(new($"{id}"), new Accept(Ballot.Owner, new(id, new(new byte[bytes], ""))))], default);
     }
 
     private RepairRound Open() =>

@@ -134,6 +134,7 @@ internal sealed class StoreRepairer(string store, RepairCalls calls, SyncHealth 
         {
             await calls.TakeAsync(store, round.Layout, step, cancellationToken);
             await job.RestAsync(0, cancellationToken);
+            round.IsIdle = !job.AreCallersBusy;
             if (round.Left == 0 || job.Elapsed - reportedAt < Interval)
                 continue;
             var progress = new NodeSync { WritesBehind = round.Left, Detail = "The node is catching up." };

@@ -43,6 +43,11 @@ internal sealed class BackgroundJob(string name, WorkBudget budget) : IDisposabl
 
     public bool IsResting { get; private set; }
 
+    /// <summary>As of the last rests. A job can then take smaller steps.</summary>
+    public bool AreCallersBusy => Utilization >= WorkBudget.BusyUtilization;
+
+    private double Utilization => _sampled.Total > TimeSpan.Zero ? _sampled.Busy / _sampled.Total : 1;
+
     public TimeSpan Elapsed => budget.Time.GetElapsedTime(_began);
 
     /// <summary>Ends a step, and waits until the rate limit and the budget allow the next one.</summary>
@@ -98,8 +103,7 @@ internal sealed class BackgroundJob(string name, WorkBudget budget) : IDisposabl
 
     public void Dispose() => budget.End(this);
 
-    private TimeSpan RestOwed() =>
-        Min(RestMax, _unpaidWork * budget.RestFactorOf(this, _sampled.Total > TimeSpan.Zero ? _sampled.Busy / _sampled.Total : 1));
+    private TimeSpan RestOwed() => Min(RestMax, _unpaidWork * budget.RestFactorOf(this, Utilization));
 
     /// <summary>Sleeps, and measures the callers' demand meanwhile. Returns the time slept.</summary>
     private async Task<TimeSpan> SampleAsync(TimeSpan time, CancellationToken cancellationToken)

@@ -33,7 +33,7 @@ internal sealed class WorkBudget(TimeProvider time)
     private const double IdleShare = 0.98;
 
     /// <summary>From this utilization of the acceptors on, callers count as busy.</summary>
-    private const double BusyUtilization = 0.25;
+    public const double BusyUtilization = 0.25;
 
     private readonly ConcurrentDictionary<BackgroundJob, bool> _jobs = new();
 

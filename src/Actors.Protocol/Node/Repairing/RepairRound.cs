@@ -15,9 +15,6 @@ namespace Actors.Protocol.Node.Repairing;
 /// <param name="opened">The answers to <see cref="Opening"/>, by the index of their node.</param>
 internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int, byte[]> opened)
 {
-    /// <summary>Storing so many units holds the acceptors for about a millisecond.</summary>
-    private const int UnitsMax = 128;
-
     private const int AttemptsMax = 32;
 
     private readonly HashSet<RegisterKey> _undecided = [];
@@ -37,6 +34,12 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
 
     /// <summary>How many units with an undecided vote stay in the journals. Each catch-up reads those units again.</summary>
     public int UndecidedMax { get; init; } = 1024;
+
+    /// <summary>Whether no caller would wait for a larger batch, which saves round trips. May change between steps.</summary>
+    public bool IsIdle { get; set; }
+
+    /// <summary>Storing 128 units holds the acceptors for about a millisecond.</summary>
+    private int UnitsMax => IsIdle ? 640 : 128;
 
     public bool HasAllNodes => _nodes.Length == layout.Nodes.Count;
 
@@ -168,8 +171,12 @@ internal sealed class RepairRound(ClusterLayout layout, IReadOnlyDictionary<int,
             yield return Read([PurgeList.KeyOf(generation + 1)]);
             yield break;
         }
-        if ((batch.Size = (int)pages.Min(page => page.Total)) < units.Length)
+        if (pages.Min(page => (int)page.Total) is var fitting && fitting < units.Length)
+        {
+            // Leaves room to grow. Otherwise each later batch of large values would be read twice too.
+            batch.Size = (fitting + 1) / 2;
             yield break;
+        }
         // A read counts if the nodes were in this generation before and after it. What is doubtful only now was decided during the round.
         var known = batch.Known?.Generation == generation ? batch.Known.Value.Decisions : null;
         var plan = new RepairPlan(layout, _nodes, pages, known ?? []);
