@@ -9,7 +9,6 @@ using Actors.Bench.Places;
 using Actors.Bench.Results;
 using Actors.Bench.Scale;
 using Actors.Bench.Soak;
-using Actors.Bench.States;
 using Actors.Bench.Storage;
 
 namespace Actors.Bench;
@@ -106,54 +105,20 @@ internal sealed class App(TextWriter output, TextWriter error)
                 cancellationToken
             );
         if (_options.Instead.Inherit(parsed) is { } inherited)
-            return await ReportAsync(
-                new InheritanceRun(inherited, settings, progress).RunAsync,
-                result => Tables.Write(Tables.Create([.. ChainResult.Columns, "target", "reached"], result.Rows()), output),
-                json,
-                cancellationToken
-            );
-        if (_options.Instead.Backup(parsed) is { } saved)
-            return await ReportAsync(
-                new BackupRun(_options.Own(parsed), BenchOptions.Client, saved, settings, progress).RunAsync,
-                output.WriteLine,
-                json,
-                cancellationToken
-            );
+            return await ReportAsync(new InheritanceRun(inherited, settings, progress).RunAsync, Write, json, cancellationToken);
         if (_options.Instead.Chains(parsed) is { } chains)
             return await ReportAsync(
                 new ChainRun(chains.States, chains.Parts, settings, progress).RunAsync,
-                result => Tables.Write(Tables.Create([.. ChainResult.Columns, "target", "reached"], result.Rows()), output),
-                json,
-                cancellationToken
-            );
-        if (_options.Instead.States(parsed) is { } states)
-            return await ReportAsync(
-                new StatesRun(_options.Own(parsed), BenchOptions.Tool, states, settings, progress).RunAsync,
-                result => StatesTable.Write(result, output),
+                Write,
                 json,
                 cancellationToken
             );
         if (_options.Instead.Soak(parsed) is { } churned)
-            return await ReportAsync(
-                new SoakRun(churned, settings, progress).RunAsync,
-                result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
-                json,
-                cancellationToken
-            );
+            return await ReportAsync(new SoakRun(churned, settings, progress).RunAsync, Write, json, cancellationToken);
         if (_options.Instead.Scale(parsed) is { } grains)
-            return await ReportAsync(
-                new ScaleRun(grains, settings, progress).RunAsync,
-                result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
-                json,
-                cancellationToken
-            );
+            return await ReportAsync(new ScaleRun(grains, settings, progress).RunAsync, Write, json, cancellationToken);
         if (_options.Instead.Feed(parsed) is { } fed)
-            return await ReportAsync(
-                new FeedRun(fed, settings, progress).RunAsync,
-                result => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output),
-                json,
-                cancellationToken
-            );
+            return await ReportAsync(new FeedRun(fed, settings, progress).RunAsync, Write, json, cancellationToken);
         if (_options.Instead.Overload(parsed) is var (parts, systems))
             return await ReportAsync(
                 new OverloadRun(parts, systems, settings, progress).RunAsync,
@@ -164,6 +129,8 @@ internal sealed class App(TextWriter output, TextWriter error)
             );
         return await CompareAsync(_options.Run(parsed, progress), json, cancellationToken);
     }
+
+    private void Write(IFigures result) => Tables.Write(Tables.Create([.. result.Figures(), "target", "reached"], result.Rows()), output);
 
     /// <summary>Measures, and writes the verdicts and numbers of all rounds, those of a run that ended early too.</summary>
     private async Task<int> CompareAsync(ComparedRun run, FileInfo? json, CancellationToken cancellationToken)

@@ -130,7 +130,7 @@ internal sealed class BenchOptions
             .Where(result => result is { Implicit: false })
             .SelectMany(result => result!.Tokens.Select(token => token.Value).Prepend(result.Option.Name));
         var names = parsed.GetValue(_page) ?? [];
-        var sections = Section.All.Where(section => names.Length == 0 || names.Contains(section.Name));
+        var sections = names is [] ? Section.All : names.Distinct().Select(name => Section.All.Single(section => section.Name == name));
         return new PageRun(
             new BenchmarkPage(Path.Combine(Repository, "docs")),
             [.. sections],

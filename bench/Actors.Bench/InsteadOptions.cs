@@ -8,7 +8,6 @@ using Actors.Bench.Cold;
 using Actors.Bench.Heavy;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
-using Actors.Bench.Reminders;
 using Actors.Bench.Starts;
 using Actors.Bench.Storage;
 using Actors.Bench.Streams;
@@ -39,13 +38,6 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
-    private readonly Option<int?> _backup = OptionKinds.Count(
-        "--backup",
-        "Instead: store so many registers on each of our nodes, and compare the calls of 16 callers with and without a backup.",
-        "no",
-        GrowMax
-    );
-
     private readonly Option<int?> _chains = OptionKinds.Count(
         "--chains",
         "Instead: store so many states of 1 KiB, and a tenth of them, and measure continuous backups, restores and a revert.",
@@ -54,13 +46,6 @@ internal sealed class InsteadOptions
     );
 
     private readonly Option<string[]> _part = OptionKinds.Names("--part", "P", "What --chains measures.", NamesOf<ChainPart>());
-
-    private readonly Option<int?> _states = OptionKinds.Count(
-        "--states",
-        "Instead: store so many states of grains on each of our nodes, and measure lists and an export of them.",
-        "no",
-        GrowMax
-    );
 
     private readonly Option<int?> _soak = OptionKinds.Count(
         "--soak",
@@ -151,14 +136,9 @@ internal sealed class InsteadOptions
         Description = "Instead: compare activations with our grain directory to those with Orleans' own, and with none.",
     };
 
-    private readonly Option<bool> _reminders = new("--reminders")
-    {
-        Description = "Instead: set 100,000 reminders in our registers, and measure how fast they are set and read.",
-    };
-
     private readonly Option<bool> _streams = new("--streams")
     {
-        Description = "Instead: compare streams whose events our nodes keep with Orleans' memory streams and its ADO.NET provider.",
+        Description = "Instead: compare streams whose events our nodes keep with Orleans' memory streams.",
     };
 
     private readonly Option<bool> _wan = new("--wan")
@@ -186,10 +166,8 @@ internal sealed class InsteadOptions
         [
             _grow,
             _inherit,
-            _backup,
             _chains,
             _part,
-            _states,
             _soak,
             _scale,
             _feed,
@@ -205,7 +183,6 @@ internal sealed class InsteadOptions
             _restart,
             _layout,
             _activations,
-            _reminders,
             _streams,
             _wan,
             _start,
@@ -219,15 +196,9 @@ internal sealed class InsteadOptions
     /// <summary>How many states a new node inherits; null to compare systems.</summary>
     public int? Inherit(ParseResult parsed) => parsed.GetValue(_inherit);
 
-    /// <summary>How many registers to back up; null to compare systems.</summary>
-    public int? Backup(ParseResult parsed) => parsed.GetValue(_backup);
-
     /// <summary>How many states to back up continuously, and what to measure of that; null to compare systems.</summary>
     public (int States, ChainPart[] Parts)? Chains(ParseResult parsed) =>
         parsed.GetValue(_chains) is { } states ? (states, Chosen<ChainPart>(parsed.GetValue(_part))) : null;
-
-    /// <summary>How many states to list; null to compare systems.</summary>
-    public int? States(ParseResult parsed) => parsed.GetValue(_states);
 
     /// <summary>How many states come and go; null to compare systems.</summary>
     public int? Soak(ParseResult parsed) => parsed.GetValue(_soak);
@@ -259,7 +230,6 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_cold) is { } cold ? new ColdRun(cold, settings, progress)
         : parsed.GetValue(_restart) ? new RestartRun(Layouts(parsed), settings, progress)
         : parsed.GetValue(_activations) ? new ActivationRun(settings, progress)
-        : parsed.GetValue(_reminders) ? new ReminderRun(settings, progress)
         : parsed.GetValue(_streams) ? new StreamRun(settings, progress)
         : parsed.GetValue(_wan) ? new PlacesRun(Placed(silo), settings, progress)
         : parsed.GetValue(_start) ? new StartRun(new ActorsSystem(silo), settings, progress)

@@ -7,13 +7,16 @@ using static Actors.Bench.Background.BackgroundComparison;
 
 namespace Actors.Bench.Background;
 
-/// <summary>Measures callers beside each kind of background work. In each round, states come and go, and then a node does.</summary>
+/// <summary>Measures callers beside each kind of background work. States come and go, and then a node does.</summary>
 /// <param name="states">How many states come and go. A fifth as many <see cref="LargeStates"/> stay.</param>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class BackgroundRun(int states, BenchSettings settings, Progress progress)
     : SiloRun(BackgroundComparison.Comparison, settings, progress)
 {
+    /// <summary>The fewest rounds for a job that ends within seconds, while the nodes still compile its code.</summary>
+    private const int ShortJobRounds = 3;
+
     /// <summary>A sweep that begins by itself would do the work before its window.</summary>
     private static readonly SiloCluster s_silos = Silos with { HasWork = true, Sweeps = false, RepairsOnOrder = true };
 
@@ -34,9 +37,9 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
             {
                 await PassStatesAsync(running);
                 await CheckStoresAsync(running);
-                await PassNodeAsync(running, cancellationToken);
-                await CatchUpAsync(running);
             });
+            await EachRoundAsync(() => PassNodeAsync(running, cancellationToken), ShortJobRounds);
+            await EachRoundAsync(() => CatchUpAsync(running));
         }
         Settings.EmptyPlace("silos");
         Settings.EmptyPlace("joiner");
@@ -50,13 +53,16 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         await silos.FillAsync(directory, new LargeStates(states), cancellationToken);
         await using var running = await silos.StartAsync(directory, cancellationToken);
         await SyncAsync(scans: true);
-        await EachRoundAsync(async () =>
-        {
-            Add(await SyncAsync(scans: true), Scan);
-            await MissWritesAsync(running, states);
-            await running.AwaitIdleAsync();
-            Add(await SyncAsync(scans: false), CatchUp);
-        });
+        await EachRoundAsync(
+            async () =>
+            {
+                Add(await SyncAsync(scans: true), Scan);
+                await MissWritesAsync(running, states);
+                await running.AwaitIdleAsync();
+                Add(await SyncAsync(scans: false), CatchUp);
+            },
+            ShortJobRounds
+        );
 
         async Task<Measurement> SyncAsync(bool scans)
         {

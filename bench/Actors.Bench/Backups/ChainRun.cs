@@ -1,3 +1,4 @@
+using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using static System.FormattableString;
 
@@ -13,16 +14,16 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
     /// <summary>What counts as the same in both clusters.</summary>
     private const double Level = 1.2;
 
-    private static readonly SiloCluster s_silos = new(typeof(ChainRun).Assembly.Location) { Sweeps = false };
+    private static readonly SiloCluster s_silos = SiloRun.Silos with { Sweeps = false };
 
-    private readonly List<ChainFigure> _figures = [];
+    private readonly List<Ratio> _figures = [];
 
     private int Tenth => (states + 9) / 10;
 
     /// <summary>Those of a day; fewer in a small trial.</summary>
     private int Increments => Math.Min(1440, Tenth);
 
-    public async Task<ChainResult> RunAsync(CancellationToken cancellationToken)
+    public async Task<Ratios> RunAsync(CancellationToken cancellationToken)
     {
         var small = await MeasureAsync(Tenth, [.. parts.Except([ChainPart.Fold])], cancellationToken);
         var large = await MeasureAsync(states, [.. parts.Except([ChainPart.Writes, ChainPart.Revert])], cancellationToken);
@@ -39,21 +40,10 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
                 new("size of the increment, KiB", large.Increment.KiB, fewer, small.Increment.KiB, Level)
             );
         if (parts.Contains(ChainPart.Full))
-        {
-            await using var postgres = await PostgresServers.StartAsync(
-                settings.EmptyPlace("postgres"),
-                replicates: true,
-                progress,
-                cancellationToken
-            );
-            var (dump, restore) = await postgres.MeasureDumpAsync(states, cancellationToken);
             _figures.AddRange(
-                new($"backup of {all}, s", large.Backup.Seconds, "pg_dump", dump, 1),
-                new("memory of the tool, MiB", large.Backup.MiB, fewer, small.Backup.MiB, Level),
-                new($"restore of {all}, s", large.Restore.Seconds, "pg_restore, two standbys", restore, 1),
-                new("memory of the tool, MiB", large.Restore.MiB, fewer, small.Restore.MiB, Level)
+                new($"memory of the tool in a backup of {all}, MiB", large.Backup.MiB, fewer, small.Backup.MiB, Level),
+                new("memory of the tool in the restore, MiB", large.Restore.MiB, fewer, small.Restore.MiB, Level)
             );
-        }
         if (parts.Contains(ChainPart.Fold))
             _figures.Add(
                 new(
@@ -64,7 +54,7 @@ internal sealed class ChainRun(int states, ChainPart[] parts, BenchSettings sett
                     1.5
                 )
             );
-        foreach (var place in (string[])["silos", "single", "chain", "postgres"])
+        foreach (var place in (string[])["silos", "single", "chain"])
             settings.EmptyPlace(place);
         return new(_figures);
     }

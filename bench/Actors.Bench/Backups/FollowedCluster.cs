@@ -52,7 +52,7 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
     }
 
     /// <summary>Windows without and with a follower take turns, because the machine changes.</summary>
-    public async Task<ChainFigure[]> MeasureWritesAsync(CancellationToken cancellationToken)
+    public async Task<Ratio[]> MeasureWritesAsync(CancellationToken cancellationToken)
     {
         var window = Every * Math.Max(2, Math.Ceiling(settings.Times.Window / Every));
         var (quiet, followed) = (new List<Measurement>(), new List<Measurement>());
@@ -75,15 +75,18 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
         }
         return [.. s_grainsPerCaller.Select(LoadOf).SelectMany(FiguresOf)];
 
-        ChainFigure[] FiguresOf(string load)
+        Ratio[] FiguresOf(string load)
         {
             return
             [
-                Compare($"writes/s of {load}, a cut every 5 s", one => one.OpsS!.Value, 0.95),
+                Compare($"writes/s of {load}, a cut every 5 s", one => one.OpsS!.Value, 0.95) with
+                {
+                    AtLeast = true,
+                },
                 Compare("p99 of the writes, ms", one => one.P99Ms!.Value, 1.2),
             ];
 
-            ChainFigure Compare(string what, Func<Measurement, double> of, double bound) =>
+            Ratio Compare(string what, Func<Measurement, double> of, double bound) =>
                 new(what, Median(followed, of), "no follower", Median(quiet, of), bound);
 
             double Median(List<Measurement> all, Func<Measurement, double> of) =>
@@ -92,7 +95,7 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
     }
 
     /// <summary>The grains change all states, and the tool reverts them.</summary>
-    public async Task<ChainFigure[]> MeasureRevertAsync(CancellationToken cancellationToken)
+    public async Task<Ratio[]> MeasureRevertAsync(CancellationToken cancellationToken)
     {
         var chain = settings.EmptyPlace("chain");
         await using var follower = new SteppedFollower(chain, cancellationToken);
@@ -114,9 +117,10 @@ internal sealed class FollowedCluster(RunningSystem running, int states, BenchSe
                 states / seconds,
                 "state writes",
                 writing.OpsS!.Value,
-                0.5
+                0.5,
+                AtLeast: true
             ),
-            new("revert, states/s", states / seconds, "the corrupting grain calls", spoiling.OpsS!.Value, 0.5),
+            new("revert, states/s", states / seconds, "the corrupting grain calls", spoiling.OpsS!.Value, 0.5, AtLeast: true),
         ];
     }
 

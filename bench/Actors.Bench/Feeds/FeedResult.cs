@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Actors.Bench.Results;
 using static Actors.Bench.Results.TargetRows;
 
 namespace Actors.Bench.Feeds;
@@ -18,7 +19,7 @@ internal sealed record FeedResult(
     [property: JsonPropertyName("p50_ms")] double P50Ms,
     [property: JsonPropertyName("p99_ms")] double P99Ms,
     [property: JsonPropertyName("lists")] FeedLists Lists
-)
+) : IFigures
 {
     private const double P50MsMax = 100,
         P99MsMax = 1000,
@@ -26,16 +27,12 @@ internal sealed record FeedResult(
         IdlePercentMax = 1,
         MiBMax = 200e6 / (1024 * 1024);
 
-    /// <summary>The headings of the columns before the target.</summary>
     public string[] Figures() => [string.Create(CultureInfo.InvariantCulture, $"backfill of {Lists.States:N0} states"), "measured"];
 
-    /// <summary>Name, number, target, and whether it is reached.</summary>
     public IReadOnlyList<string[]> Rows() =>
         [
-            ["writes/s without a feed", Number(Without.PerSecond, 0), "", ""],
-            Row("writes/s with a no-op handler", With.PerSecond, 0, SpeedMin * Without.PerSecond, atLeast: true),
-            [$"writes/s of {FeedLoad.BusyGrains} grains without a feed", Number(Without.BusyPerSecond, 0), "", ""],
-            Row("these grains with a no-op handler", With.BusyPerSecond, 0, SpeedMin * Without.BusyPerSecond, atLeast: true),
+            Row("writes/s with a no-op handler, × without a feed", With.PerSecond / Without.PerSecond, 2, SpeedMin, atLeast: true),
+            Row($"the same for {FeedLoad.BusyGrains} busy grains", With.BusyPerSecond / Without.BusyPerSecond, 2, SpeedMin, atLeast: true),
             ["paced writes/s with PostgreSQL", Number(PacedPerSecond, 0), "", ""],
             Row("lag from write to row, p50 ms", P50Ms, 0, P50MsMax, atLeast: false),
             Row("lag from write to row, p99 ms", P99Ms, 0, P99MsMax, atLeast: false),

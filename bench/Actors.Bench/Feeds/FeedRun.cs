@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Actors.Bench.Load;
-using Actors.Bench.States;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
 
@@ -12,7 +11,7 @@ namespace Actors.Bench.Feeds;
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class FeedRun(int states, BenchSettings settings, Progress progress)
 {
-    private readonly SiloCluster _silos = new(typeof(FeedRun).Assembly.Location) { Sweeps = false };
+    private readonly SiloCluster _silos = SiloRun.Silos with { Sweeps = false };
     private readonly LoadTimes _times = new(settings.FirstWarmUp / 2, 2 * settings.Times.Window);
 
     public async Task<FeedResult> RunAsync(CancellationToken cancellationToken)

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Actors.Bench.Against;
-using Actors.Bench.Backups;
 using Actors.Bench.Load;
+using Actors.Bench.Results;
 using Actors.Bench.Storage;
 using Actors.Bench.Systems;
 using Actors.Bench.Systems.Actors;
@@ -24,17 +24,21 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
 
     private string Export => Path.Combine(_files, "export");
 
-    public async Task<ChainResult> RunAsync(CancellationToken cancellationToken)
+    public async Task<Ratios> RunAsync(CancellationToken cancellationToken)
     {
-        var silos = new SiloCluster(typeof(InheritanceRun).Assembly.Location) { Sweeps = false };
+        var silos = SiloRun.Silos with { Sweeps = false };
         var program = await EarlierBench.BuildAsync(Release, settings.Directory, progress, cancellationToken);
-        await WriteFilesAsync(silos, cancellationToken);
+        var backupSeconds = await WriteFilesAsync(silos, cancellationToken);
         var now = await MeasureAsync(silos, cancellationToken);
         var earlier = await MeasureAsync(silos with { Program = program }, cancellationToken);
         var backupMB = new FileInfo(Backup).Length / 1e6;
         Directory.Delete(_files, recursive: true);
         settings.EmptyPlace("silos");
+        var (dump, restore) = await MeasurePostgresAsync(cancellationToken);
+        settings.EmptyPlace("postgres");
         return new([
+            new("backup, s", backupSeconds, "pg_dump", dump, 1),
+            new("restore, s", now.Restore.Seconds, "pg_restore", restore, 1),
             .. Compare("restore", now.Restore, earlier.Restore, wallMax: 1 / 3.0, cpuMax: 0.75),
             .. CompareWrites("restore", now.Restore, earlier.Restore, 1.5),
             .. Compare("new disk", now.NewDisk, earlier.NewDisk, wallMax: 1 / 3.0, cpuMax: 0.75),
@@ -42,31 +46,40 @@ internal sealed class InheritanceRun(int states, BenchSettings settings, Progres
             .. Compare("import", now.Import, earlier.Import, wallMax: 0.5, cpuMax: 1),
         ]);
 
-        static ChainFigure[] Compare(string step, Cost now, Cost earlier, double wallMax, double cpuMax) =>
+        static Ratio[] Compare(string step, Cost now, Cost earlier, double wallMax, double cpuMax) =>
             [
-                new($"{step}, s", now.Seconds, Release, earlier.Seconds, wallMax) { IsCost = true },
-                new($"{step}, CPU s", now.CpuSeconds, Release, earlier.CpuSeconds, cpuMax) { IsCost = true },
+                new($"{step}, s", now.Seconds, Release, earlier.Seconds, wallMax),
+                new($"{step}, CPU s", now.CpuSeconds, Release, earlier.CpuSeconds, cpuMax),
             ];
 
-        ChainFigure[] CompareWrites(string step, Cost now, Cost earlier, double bound) =>
+        Ratio[] CompareWrites(string step, Cost now, Cost earlier, double bound) =>
             [
                 new($"{step}, MB that a node writes", now.WrittenMB, Release, earlier.WrittenMB, 1),
                 new($"{step}, MB that a node writes", now.WrittenMB, "the backup", backupMB, bound),
             ];
     }
 
-    private async Task WriteFilesAsync(SiloCluster silos, CancellationToken cancellationToken)
+    private async Task<(double Dump, double Restore)> MeasurePostgresAsync(CancellationToken cancellationToken)
+    {
+        var directory = settings.EmptyPlace("postgres");
+        await using var postgres = await PostgresServers.StartAsync(directory, replicates: true, progress, cancellationToken);
+        return await postgres.MeasureDumpAsync(states, cancellationToken);
+    }
+
+    /// <returns>The seconds of the backup.</returns>
+    private async Task<double> WriteFilesAsync(SiloCluster silos, CancellationToken cancellationToken)
     {
         var directory = settings.EmptyPlace("silos");
         await silos.FillAsync(directory, new LargeStates(states), cancellationToken);
-        await using (await silos.StartAsync(directory, cancellationToken))
-            await SiloCluster.ToolAsync(["backup", Backup, "--rate", "none"], cancellationToken);
         var lines =
             from index in Enumerable.Range(states, (states + 3) / 4)
             let grain = $"{StoringGrains.WriteOnce}/{LargeStates.FirstKey + index:X}"
             let text = LargeStates.NewValue(Random.Shared)
             select $$"""{"grain":"{{grain}}","value":{"Value":"{{text}}"},"state":"value","storage":"{{StoringGrains.WriteOnce}}"}""";
         await File.WriteAllLinesAsync(Export, lines, cancellationToken);
+        await using var running = await silos.StartAsync(directory, cancellationToken);
+        await running.AwaitIdleAsync();
+        return (await SiloCluster.ToolAsync(["backup", Backup, "--rate", "none"], cancellationToken)).Seconds;
     }
 
     private async Task<(Cost Restore, Cost NewDisk, Cost Import)> MeasureAsync(SiloCluster silos, CancellationToken cancellationToken)

@@ -26,13 +26,4 @@ internal sealed record LoadResult(HistogramBase Latencies, TimeSpan Window, CpuU
 
     private double Milliseconds(double percent) =>
         Latencies.TotalCount == 0 ? 0 : (double)Latencies.GetValueAtPercentile(percent) / TimeSpan.TicksPerMillisecond;
-
-    /// <summary>The 99th percentile of all calls of several windows.</summary>
-    public static double P99MsOf(IReadOnlyList<LoadResult> windows)
-    {
-        var all = CallerLoop.NewHistogram();
-        foreach (var window in windows)
-            all.Add(window.Latencies);
-        return (windows[0] with { Latencies = all }).P99Ms;
-    }
 }

@@ -11,7 +11,7 @@ namespace Actors.Bench.Pages;
 /// <param name="page">The page.</param>
 /// <param name="sections">Which sections.</param>
 /// <param name="silo">The build of our node.</param>
-/// <param name="length">The arguments that set the number of rounds and their length.</param>
+/// <param name="length">The arguments that set the number of rounds and their length; empty for those of each section.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
 internal sealed class PageRun(
@@ -48,7 +48,7 @@ internal sealed class PageRun(
         // A run that ends early also writes what it has.
         var partial = $"{file}.partial";
         string[] places = ["--directory", settings.Directory, "--json", partial];
-        using var run = Process.Start("dotnet", [typeof(PageRun).Assembly.Location, .. section.Arguments, .. length, .. places]);
+        using var run = Process.Start("dotnet", [typeof(PageRun).Assembly.Location, .. ArgumentsOf(section), .. places]);
         await using var end = cancellationToken.Register(() => run.Kill(entireProcessTree: true));
         await run.WaitForExitAsync(cancellationToken);
         if (run.ExitCode != 0)
@@ -57,13 +57,16 @@ internal sealed class PageRun(
         return true;
     }
 
+    private string[] ArgumentsOf(Section section) =>
+        [.. section.Arguments.Split(' '), .. length.Count > 0 ? length : section.Length.Split(' ', StringSplitOptions.RemoveEmptyEntries)];
+
     private string OriginOf(Section section, string version)
     {
         var memory = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes >> 30;
         return string.Create(
             CultureInfo.InvariantCulture,
             $"{ActorsSystem.Shorten(version)}, {Environment.ProcessorCount} cores, {memory} GiB, .NET {Environment.Version}: "
-                + $"`{string.Join(' ', ["bench/run", .. section.Arguments, .. length])}`"
+                + $"`{string.Join(' ', ["bench/run", .. ArgumentsOf(section)])}`"
         );
     }
 }

@@ -2,18 +2,13 @@ using System.Text.Json;
 using Actors.Bench.Activations;
 using Actors.Bench.Application;
 using Actors.Bench.Background;
-using Actors.Bench.Backups;
 using Actors.Bench.Cold;
 using Actors.Bench.Feeds;
-using Actors.Bench.Growth;
 using Actors.Bench.Heavy;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
-using Actors.Bench.Reminders;
 using Actors.Bench.Results;
 using Actors.Bench.Scale;
-using Actors.Bench.Starts;
-using Actors.Bench.States;
 using Actors.Bench.Storage;
 using Actors.Bench.Streams;
 using Actors.Bench.Tls;
@@ -23,37 +18,36 @@ namespace Actors.Bench.Pages;
 /// <summary>A measured section of docs/benchmarks.md.</summary>
 /// <param name="Name">Its name in the page, and that of the file with its results.</param>
 /// <param name="Arguments">The arguments of the run that measures it.</param>
+/// <param name="Length">The rounds and their length, unless the command line sets any. All sections must fit into two hours.</param>
 /// <param name="Figures">Turns the lines of JSON of that run into Markdown, without targets.</param>
 /// <param name="Comparison">What it compares, if it has rounds.</param>
-internal sealed record Section(string Name, string[] Arguments, Func<string[], string> Figures, Comparison? Comparison = null)
+internal sealed record Section(string Name, string Arguments, string Length, Func<string[], string> Figures, Comparison? Comparison = null)
 {
+    private const string Quick = "--quick",
+        ThreeRounds = "--rounds 3 --seconds 2 --warm-up 40";
+
     public static IReadOnlyList<Section> All { get; } =
     [
-        Compared(SystemComparison.Comparison),
-        Compared(StorageComparison.Comparison, "--storage", "--layout", "nodes"),
-        Compared(ApplicationRun.Storages, "--application"),
-        Compared(HeavyComparison.Comparison, "--heavy"),
-        Compared(ColdComparison.Comparison, "--cold", "10000000"),
-        Compared(BackgroundComparison.Comparison, "--background", "100000"),
-        Compared(GuestComparison.Comparison, "--storage", "--layout", "guests"),
-        Compared(RestartComparison.Comparison, "--restart"),
-        Compared(ActivationComparison.Comparison, "--activations"),
-        Compared(ReminderComparison.Comparison, "--reminders"),
-        Compared(StreamComparison.Comparison, "--streams"),
-        Compared(TlsComparison.Comparison, "--tls"),
-        Compared(PlaceComparison.Comparison, "--wan"),
-        Compared(StartComparison.Comparison, "--start"),
-        Sized<GrowthResult>("grow", 10_000_000, result => Table(["what", "measured"], GrowthTable.Rows(result))),
-        Sized<ChainResult>("inherit", 400_000, result => Table(ChainResult.Columns, result.Rows())),
-        Sized<BackupResult>("backup", 1_000_000, result => $"{result}"),
-        Sized<ChainResult>("chains", 1_000_000, result => Table(ChainResult.Columns, result.Rows())),
-        Sized<StatesResult>("states", 1_000_000, result => Table(StatesTable.Figures(result), StatesTable.Rows(result))),
-        Sized<ScaleResult>("scale", 2_000, result => Table(result.Figures(), result.Rows())),
-        Sized<FeedResult>("feed", 1_000_000, result => Table(result.Figures(), result.Rows())),
-        Overload("bursts", "--on", OverloadResult.Nodes, OverloadResult.Guests, StoringGrains.Redis),
-        Overload("processor") with
+        Compared(SystemComparison.Comparison, "--workload decide race read firstread append failover", ThreeRounds),
+        Compared(StorageComparison.Comparison, "--storage --layout nodes", ThreeRounds),
+        Compared(ApplicationRun.Storages, "--application", "--rounds 3 --warm-up 45"),
+        Compared(HeavyComparison.Comparison, "--heavy", ThreeRounds),
+        Compared(ColdComparison.Comparison, "--cold 10000000", ThreeRounds),
+        Compared(BackgroundComparison.Comparison, "--background 100000", "--rounds 1"),
+        Compared(GuestComparison.Comparison, "--storage --layout guests", "--rounds 1"),
+        Compared(ActivationComparison.Comparison, "--activations", Quick),
+        Compared(StreamComparison.Comparison, "--streams", Quick),
+        Compared(TlsComparison.Comparison, "--tls", Quick),
+        Compared(PlaceComparison.Comparison, "--wan", Quick),
+        Single<Ratios>("inherit", "400000"),
+        Single<Ratios>("chains", "200000 --part writes revert", "--rounds 3"),
+        Single<ScaleResult>("scale", "2000"),
+        Single<FeedResult>("feed", "100000"),
+        new("overload-processor", "--overload processor --on nodes redis", "--warm-up 15", lines =>
+            Table(OverloadResult.Columns, Read<OverloadResult>(lines).Rows.Select(row => row.Cells()))
+        )
         {
-            Picture = lines => (GoodputPlot.Title, $"{GoodputPlot.Draw(OverloadOf(lines))}"),
+            Picture = lines => (GoodputPlot.Title, $"{GoodputPlot.Draw(Read<OverloadResult>(lines))}"),
         },
     ];
 
@@ -62,23 +56,21 @@ internal sealed record Section(string Name, string[] Arguments, Func<string[], s
 
     public string FileName => $"{Name}.jsonl";
 
-    private static Section Compared(Comparison comparison, params string[] arguments) =>
+    private static Section Compared(Comparison comparison, string arguments, string length) =>
         new(
             comparison.Name,
             arguments,
+            length,
             lines => string.Join("\n\n", Report.Numbers(comparison, [.. lines.Select(MeasurementJson.Read)]).Select(Tables.Markdown)),
             comparison
         );
 
-    private static Section Sized<T>(string name, int size, Func<T, string> figures) =>
-        new(name, [$"--{name}", $"{size}"], lines => figures(JsonSerializer.Deserialize<T>(lines.Single())!));
+    private static Section Single<T>(string name, string arguments, string length = "")
+        where T : IFigures => new(name, $"--{name} {arguments}", length, lines => Table(Read<T>(lines)));
 
-    private static Section Overload(string part, params string[] more) =>
-        new($"overload-{part}", ["--overload", part, .. more], lines =>
-            Table(OverloadResult.Columns, OverloadOf(lines).Rows.Select(row => row.Cells()))
-        );
+    private static T Read<T>(string[] lines) => JsonSerializer.Deserialize<T>(lines.Single())!;
 
-    private static OverloadResult OverloadOf(string[] lines) => JsonSerializer.Deserialize<OverloadResult>(lines.Single())!;
+    private static string Table(IFigures result) => Table(result.Figures(), result.Rows());
 
     /// <summary>The first columns of the rows, which come before those of the target.</summary>
     private static string Table(string[] columns, IEnumerable<string[]> rows) =>

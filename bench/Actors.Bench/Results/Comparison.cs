@@ -18,4 +18,7 @@ internal sealed record Comparison(
 {
     /// <summary>Further tables of the same measurements, with other systems.</summary>
     public IReadOnlyList<Comparison> Further { get; init; } = [];
+
+    /// <summary>For a baseline that another table already shows.</summary>
+    public bool ShowsOnlyRatios { get; init; }
 }

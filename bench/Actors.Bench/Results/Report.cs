@@ -22,9 +22,10 @@ internal static class Report
     public static IEnumerable<Table> Numbers(Comparison comparison, IReadOnlyList<Measurement> all) =>
         from part in Parts(comparison, all)
         let others = part.Comparison.Others
+        let medians = part.Comparison.ShowsOnlyRatios ? [] : others.Prepend(part.Comparison.Own)
         select Results.Tables.Create(
-            ["what", part.Comparison.Own, .. others, .. others.Select(other => $"× {other}")],
-            part.Rows.Select(row => row.Numbers)
+            ["what", .. medians, .. others.Select(other => $"× {other}")],
+            part.Rows.Select(row => part.Comparison.ShowsOnlyRatios ? [row.Numbers[0], .. row.Numbers.TakeLast(others.Count)] : row.Numbers)
         );
 
     /// <summary>A table is left out if nothing of it was measured.</summary>

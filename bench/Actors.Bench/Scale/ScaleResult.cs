@@ -1,21 +1,20 @@
 using System.Text.Json.Serialization;
+using Actors.Bench.Results;
 using static Actors.Bench.Results.TargetRows;
 
 namespace Actors.Bench.Scale;
 
 /// <summary>What the same load costs each node, in clusters of several sizes.</summary>
 /// <param name="Sizes">The smallest first.</param>
-internal sealed record ScaleResult([property: JsonPropertyName("sizes")] IReadOnlyList<ScaleSize> Sizes)
+internal sealed record ScaleResult([property: JsonPropertyName("sizes")] IReadOnlyList<ScaleSize> Sizes) : IFigures
 {
     /// <summary>How often a busy grain writes before it deactivates.</summary>
     public const int BusyWrites = 30;
 
     private const double OfShareMax = 1.2;
 
-    /// <summary>The headings of the columns before the target.</summary>
     public string[] Figures() => ["on the busiest node", .. Sizes.Select(size => $"{size.Nodes} nodes"), "× 3/N"];
 
-    /// <summary>Name, the numbers, the worst ratio to a node's share, target, and whether it is reached.</summary>
     public IReadOnlyList<string[]> Rows() =>
         [
             Falling($"votes per write, {BusyWrites} writes per activation", size => size.Busy.Votes, 2),

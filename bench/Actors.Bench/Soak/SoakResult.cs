@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Actors.Bench.Results;
 using static Actors.Bench.Results.TargetRows;
 
 namespace Actors.Bench.Soak;
@@ -16,15 +17,13 @@ internal sealed record SoakResult(
     [property: JsonPropertyName("last")] SoakLevel Last,
     [property: JsonPropertyName("per_s")] double PerSecond,
     [property: JsonPropertyName("unswept_per_s")] double UnsweptPerSecond
-)
+) : IFigures
 {
     private const double GrowthMax = 1.2,
         SpeedMin = 0.9;
 
-    /// <summary>The headings of the columns before the target.</summary>
     public string[] Figures() => [string.Create(CultureInfo.InvariantCulture, $"{States:N0} states"), "after a tenth", "at the end"];
 
-    /// <summary>Name, both numbers, target, and whether it is reached.</summary>
     public IReadOnlyList<string[]> Rows() =>
         [
             Level("rows", level => level.Rows, 0),

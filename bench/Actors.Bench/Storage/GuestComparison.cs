@@ -20,7 +20,10 @@ internal static class GuestComparison
                 .. GrainCounts.Select(grains => Cpu($"writes, {Count(grains)}", Write, grains)),
                 Cpu("cold activations", Activate, SiloCallers.Activating),
             ]
-        );
+        )
+        {
+            ShowsOnlyRatios = true,
+        };
 
     private static Metric Rate(string what, string workload, int callers) =>
         new(what, workload, callers, one => one.OpsS, 0, Target.AtLeast(new Bound(Kept, OnNodes)));

@@ -1,5 +1,4 @@
 using System.Text;
-using Actors.Bench.States;
 using Actors.Protocol.Register;
 
 namespace Actors.Bench.Storage;

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
-using Actors.Bench.States;
 using Actors.Bench.Systems;
 using Npgsql;
 

@@ -12,7 +12,7 @@ internal sealed class RestartRun(Layout[] layouts, BenchSettings settings, Progr
             foreach (var layout in layouts)
             {
                 progress.Say($"round {round}/{settings.Rounds}, {layout}");
-                var silos = new SiloCluster(typeof(RestartRun).Assembly.Location) { HasRedis = true, Layout = layout };
+                var silos = SiloRun.Silos with { HasRedis = true, Layout = layout };
                 await using var redis = await RedisServer.StartAsync(settings.EmptyPlace("redis"), cancellationToken);
                 await using var running = await silos.StartAsync(settings.EmptyPlace("silos"), cancellationToken);
                 foreach (var phase in await new RollingRestart(silos, running, settings, progress).RunAsync(cancellationToken))

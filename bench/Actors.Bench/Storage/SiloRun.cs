@@ -9,7 +9,7 @@ namespace Actors.Bench.Storage;
 internal abstract class SiloRun(Comparison comparison, BenchSettings settings, Progress progress) : ComparedRun(comparison)
 {
     /// <summary>Three silos of this build.</summary>
-    protected static SiloCluster Silos { get; } = new(typeof(SiloRun).Assembly.Location);
+    public static SiloCluster Silos { get; } = new(typeof(SiloRun).Assembly.Location);
 
     protected BenchSettings Settings => settings;
 
@@ -18,9 +18,9 @@ internal abstract class SiloRun(Comparison comparison, BenchSettings settings, P
     /// <summary>The present round, from 1.</summary>
     protected int Round { get; private set; }
 
-    protected async Task EachRoundAsync(Func<Task> measure)
+    protected async Task EachRoundAsync(Func<Task> measure, int atLeast = 1)
     {
-        for (Round = 1; Round <= settings.Rounds; Round++)
+        for (Round = 1; Round <= Math.Max(atLeast, settings.Rounds); Round++)
             await measure();
     }
 
@@ -30,7 +30,7 @@ internal abstract class SiloRun(Comparison comparison, BenchSettings settings, P
         Add(one with { Round = Round, Workload = workload });
         var latency = one.P50Ms is null ? "" : FormattableString.Invariant($", p50 {one.P50Ms:0.00} ms, p99 {one.P99Ms:0.00} ms");
         var cpu = one.CpuSPer1000 is null ? "" : FormattableString.Invariant($", CPU {one.CpuSPer1000:0.000} s per 1000");
-        var load = $"round {Round}/{settings.Rounds}, {one.System}, {workload}, {one.Callers} at a time";
+        var load = $"round {Round}, {one.System}, {workload}, {one.Callers} at a time";
         progress.Say(FormattableString.Invariant($"{load}: {one.OpsS:N0}/s{latency}{cpu}"));
     }
 }

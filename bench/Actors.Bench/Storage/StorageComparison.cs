@@ -79,7 +79,10 @@ internal static class StorageComparison
                 }
                 select metric,
             ]
-        );
+        )
+        {
+            ShowsOnlyRatios = true,
+        };
 
     private static Comparison FromPlaces =>
         new(

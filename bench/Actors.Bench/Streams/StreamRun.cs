@@ -8,7 +8,7 @@ namespace Actors.Bench.Streams;
 
 /// <summary>
 /// Measures the time from <c>OnNextAsync</c> until the subscriber has the event, in three silos of this process. All providers take turns,
-/// because the machine changes. Orleans' ADO.NET provider is measured if <c>BENCH_POSTGRES</c> names a database with its tables.
+/// because the machine changes.
 /// </summary>
 /// <param name="settings">How often, for how long, and where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>
@@ -18,24 +18,12 @@ internal sealed class StreamRun(BenchSettings settings, Progress progress) : Com
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        var postgres = Environment.GetEnvironmentVariable("BENCH_POSTGRES");
-        if (postgres is null)
-            progress.Say("BENCH_POSTGRES is not set, so Orleans' ADO.NET provider is not measured.");
         await using var silos = await LocalSilos.StartAsync(
             settings.EmptyPlace("streams"),
-            silo =>
-            {
-                silo.AddWriteOnceStreams(StreamComparison.WriteOnce).AddMemoryStreams(StreamComparison.Memory);
-                if (postgres is not null)
-                    silo.AddAdoNetStreams(StreamComparison.AdoNet, options =>
-                        (options.Invariant, options.ConnectionString) = ("Npgsql", postgres)
-                    );
-            },
+            silo => silo.AddWriteOnceStreams(StreamComparison.WriteOnce).AddMemoryStreams(StreamComparison.Memory),
             cancellationToken
         );
         string[] providers = [StreamComparison.WriteOnce, StreamComparison.Memory];
-        if (postgres is not null)
-            providers = [.. providers, StreamComparison.AdoNet];
         var warmUp = new LoadTimes(TimeSpan.Zero, settings.FirstWarmUp / providers.Length);
         var (smallest, most) = (StreamComparison.Sizes[0], StreamComparison.Producers[^1]);
         foreach (var provider in providers)

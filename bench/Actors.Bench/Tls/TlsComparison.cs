@@ -19,5 +19,8 @@ internal static class TlsComparison
                 new("p50 ms, 1 caller", "decide", 1, one => one.P50Ms, 2),
                 new("p50 ms, 64 callers", "decide", 64, one => one.P50Ms, 2),
             ]
-        );
+        )
+        {
+            ShowsOnlyRatios = true,
+        };
 }

@@ -2,7 +2,7 @@ using System.Text;
 using Actors.Bench.Growth;
 using Actors.Protocol.Register;
 
-namespace Actors.Bench.States;
+namespace Actors.Bench.Storage;
 
 /// <summary>Fills stores with states of 200 bytes. Each has one version, and only its fast votes are stored, as 0.4 leaves it: that is the
 /// most work for a list.</summary>
