@@ -1,3 +1,5 @@
+using Actors.Storage.RocksDb.Pacing;
+
 namespace Actors.Operations;
 
 /// <summary>Verifies the chains of a follower again and again, one at a time and at a low rate.</summary>
@@ -49,22 +51,21 @@ internal sealed class ChainScrubber(TimeProvider time)
     /// <summary>The pause follows from the present size. Otherwise a chain that grows fast would never be due.</summary>
     private (long, long) StampOf(BackupChain chain) => (time.GetTimestamp(), FileBytes + chain.Files.Sum(file => FileBytes + file.Bytes));
 
-    private Task<BackupChain> VerifyAsync(ChainFolder folder, CancellationToken cancellationToken)
+    private async Task<BackupChain> VerifyAsync(ChainFolder folder, CancellationToken cancellationToken)
     {
-        var (began, bytes) = (time.GetTimestamp(), 0d);
-        return BackupChain.ReadAsync(folder, ReadPagesAsync, cancellationToken);
+        using var job = new WorkBudget(time).Begin("scrub of a backup", JobPriority.Unthrottled);
+        job.RateLimit = BackupJob.GentleRate;
+        return await BackupChain.ReadAsync(folder, ReadPagesAsync, cancellationToken);
 
         async Task ReadPagesAsync(string path)
         {
             using var file = await BackupFile.OpenAsync(path, cancellationToken);
-            for (var isWhole = false; !isWhole; )
+            for (var (isWhole, paid) = (false, 0L); !isWhole; paid = file.Bytes)
             {
                 isWhole = (await file.ReadAsync(cancellationToken)).Upto is null;
-                if (TimeSpan.FromSeconds((bytes + file.Bytes) / BackupJob.GentleRate) - time.GetElapsedTime(began) is { Ticks: > 0 } early)
-                    await Task.Delay(early, time, cancellationToken);
+                await job.RestAsync(file.Bytes - paid, cancellationToken);
             }
             await file.ReadEndAsync(cancellationToken);
-            bytes += file.Bytes;
         }
     }
 }
