@@ -26,7 +26,7 @@ internal static class StateReplacement
         if (isSame || change.IsDryRun)
             return new(outcome, etag)
             {
-                // An import asks that only for an exported line, which has an ETag.
+                // An import needs this only for a line with an ETag.
                 NeverExisted =
                     !isSame
                     && change is not { IsBatched: true, IsRevert: false, ETag: null }

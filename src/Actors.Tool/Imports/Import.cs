@@ -120,7 +120,7 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
         }
         finally
         {
-            // No batch may still run when the import reports a failure.
+            // A failure is reported only once the other batch has its answer too.
             await ((Task)Task.WhenAll(sent)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 

@@ -235,9 +235,23 @@ public sealed class ImportTests : DataTests
         Tool.Nodes = [node];
         var lines = Enumerable.Range(0, count).Select(at => $$"""{"grain":"cart/k{{at}}","state":"cart","value":"{{value}}"}""");
         await ImportAsync(0, string.Join('\n', lines));
-        Assert.Equal(count, Data.Writes);
-        // The second batch may leave before an earlier release has refused the first.
-        Assert.InRange(node.Requests, requests, hasBatches ? requests : requests + 1);
+        Assert.Equal((count, requests), (Data.Writes, node.Requests));
+    }
+
+    [Fact]
+    public async Task A_second_batch_leaves_before_the_first_is_answered_and_none_follows_a_refusal()
+    {
+        var (first, sent) = (new TaskCompletionSource(), 0);
+        Tool.Nodes = [new CountingNode(Data, hasBatches: true) { BeforeWrite = () => ++sent == 1 ? first.Task : RefuseFirstAsync() }];
+        var lines = Enumerable.Range(0, 600).Select(at => $$"""{"grain":"cart/k{{at}}","state":"cart","value":1}""");
+        await ImportAsync(1, string.Join('\n', lines), "", "Not you.").WaitAsync(Hang.OfWait, TestContext.Current.CancellationToken);
+        Assert.Equal((2, 128), (sent, Data.Writes));
+
+        async Task RefuseFirstAsync()
+        {
+            first.SetException(new RefusedException("Not you."));
+            await Task.Yield();
+        }
     }
 
     [Fact]
@@ -291,9 +305,13 @@ public sealed class ImportTests : DataTests
 
         public int Requests => _requests;
 
+        public Func<Task> BeforeWrite { get; init; } = () => Task.CompletedTask;
+
         public override async Task<object?> InvokeAsync(OperationCall call)
         {
             Interlocked.Increment(ref _requests);
+            if (call.Operation.IsAudited)
+                await BeforeWrite();
             return call.Request switch
             {
                 DataOperations.Edit edit => await ChangeAsync(edit),
