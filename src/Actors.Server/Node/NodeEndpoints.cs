@@ -6,9 +6,9 @@ using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Server.Background;
 using Actors.Server.Backups;
+using Actors.Server.Changes;
 using Actors.Server.Membership;
 using Actors.Server.Transport;
-using Actors.Storage.RocksDb.Pacing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -22,9 +22,7 @@ internal sealed class NodeEndpoints(MembershipHost node)
     private readonly GuestEndpoint _guests = new(node);
     private readonly OldSilos _old = new(node);
     private readonly string _identity = node.Store.Opened.StoreId.ToString();
-
-    /// <summary>A new node has no callers yet, so its sources must pace it.</summary>
-    private readonly RequestThrottle _heirs = new(node.Settings.Scheduler.Begin("pages for heirs", JobPriority.Inheritance));
+    private readonly HeirThrottle _heirs = new(node.Settings.Scheduler);
 
     private BugLog Bugs => field ??= new(node.Settings.Loggers.CreateLogger<NodeEndpoints>(), node.Settings.Time);
 
@@ -182,7 +180,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
         var asked = WireJson.Read(await RequestBody.ReadAsync(context, Wire.ConfigurationBytesMax, share), WireJson.Default.PageRequest);
         var stores = node.Cluster.Reconfiguration.Stores;
         var isVouchedFor = node.Voting.MayBeSource is { } mayBeSource && await mayBeSource(asked, context.RequestAborted);
-        var answer = asked.Store == StoreIds.Registers ? await _heirs.RunAsync(ReadAsync, context.RequestAborted) : await ReadAsync();
+        var answer =
+            asked.Store == StoreIds.Registers ? await _heirs.RunAsync(asked.Epoch, ReadAsync, context.RequestAborted) : await ReadAsync();
         await WriteAsync(context, answer, "application/octet-stream");
 
         async Task<byte[]> ReadAsync()

@@ -43,7 +43,7 @@ internal sealed class BackgroundJob(string name, WorkBudget budget) : IDisposabl
 
     public bool IsResting { get; private set; }
 
-    /// <summary>As of the last rests. A job can then take smaller steps.</summary>
+    /// <summary>Whether callers were busy during the recent rests; true before the first.</summary>
     public bool AreCallersBusy => Utilization >= WorkBudget.BusyUtilization;
 
     private double Utilization => _sampled.Total > TimeSpan.Zero ? _sampled.Busy / _sampled.Total : 1;

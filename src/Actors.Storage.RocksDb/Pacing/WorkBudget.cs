@@ -16,6 +16,9 @@ internal sealed record JobPriority(double Share, int Weight)
     /// <summary>Like <see cref="Copy"/>, but all nodes may work at the same time.</summary>
     public static readonly JobPriority Inheritance = new(1 / 6.0, 8);
 
+    /// <summary>The first seconds of an <see cref="Inheritance"/>.</summary>
+    public static readonly JobPriority SlowStart = new(1 / 48.0, 8);
+
     /// <summary>A caller waits for the job, or its deadline is near.</summary>
     public static readonly JobPriority Urgent = new(1 / 2.0, 2);
 
