@@ -33,7 +33,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _inherit = OptionKinds.Count(
         "--inherit",
-        "Instead: build release 0.7 too, and compare a restore of so many states, their way to a new disk, and an import of a quarter.",
+        "Instead: compare backup, restore and a new disk of so many states, and an import of a quarter, with 0.7 or PostgreSQL.",
         "no",
         GrowMax
     );
@@ -100,7 +100,7 @@ internal sealed class InsteadOptions
 
     private readonly Option<int?> _background = OptionKinds.Count(
         "--background",
-        "Instead: measure callers beside the expiry and purge of so many states, a compaction, inheritance and a cleanup.",
+        "Instead: measure callers beside the expiry and purge of so many states, a compaction, inheritance and a cleanup. Needs root.",
         "no",
         GrowMax
     );

@@ -24,9 +24,7 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
 
     public override async Task RunAsync(CancellationToken cancellationToken)
     {
-        var earlier = await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken);
-        await MeasureIdleAsync(Earlier, Silos with { Program = earlier }, cancellationToken);
-        await MeasureIdleAsync(Now, Silos, cancellationToken);
+        await MeasureIdleAsync(cancellationToken);
         var directory = Settings.EmptyPlace("silos");
         await s_silos.FillAsync(directory, new LargeStates(states / 5), cancellationToken);
         await using (var running = await s_silos.StartAsync(directory, cancellationToken))
@@ -43,28 +41,40 @@ internal sealed class BackgroundRun(int states, BenchSettings settings, Progress
         }
         Settings.EmptyPlace("silos");
         Settings.EmptyPlace("joiner");
+        Settings.EmptyPlace("earlier");
     }
 
-    /// <summary>The first pass warms the nodes up.</summary>
-    private async Task MeasureIdleAsync(string build, SiloCluster silos, CancellationToken cancellationToken)
+    /// <summary>Both builds take turns, because the speed of the machine changes. The first pass warms the nodes up.</summary>
+    private async Task MeasureIdleAsync(CancellationToken cancellationToken)
     {
-        var directory = Settings.EmptyPlace("silos");
-        silos = silos with { Sweeps = false, RepairsOnOrder = true };
-        await silos.FillAsync(directory, new LargeStates(states), cancellationToken);
-        await using var running = await silos.StartAsync(directory, cancellationToken);
-        await SyncAsync(scans: true);
-        await EachRoundAsync(
-            async () =>
-            {
-                Add(await SyncAsync(scans: true), Scan);
-                await MissWritesAsync(running, states);
-                await running.AwaitIdleAsync();
-                Add(await SyncAsync(scans: false), CatchUp);
-            },
-            ShortJobRounds
-        );
+        var program = await EarlierBench.BuildAsync(Earlier, Settings.Directory, Progress, cancellationToken);
+        var idle = s_silos with { HasWork = false };
+        using var network = await OwnNetwork.OpenAsync(cancellationToken);
+        await using var earlier = await StartAsync(idle with { Program = program, Apart = network }, Settings.EmptyPlace("earlier"));
+        await using var now = await StartAsync(idle, Settings.EmptyPlace("silos"));
+        (string Name, RunningSystem Silos)[] builds = [(Earlier, earlier), (Now, now)];
+        foreach (var (name, running) in builds)
+            await SyncAsync(name, running, scans: true);
+        await EachRoundAsync(RoundAsync, ShortJobRounds);
 
-        async Task<Measurement> SyncAsync(bool scans)
+        async Task RoundAsync()
+        {
+            foreach (var (name, running) in builds)
+                Add(await SyncAsync(name, running, scans: true), Scan);
+            await Task.WhenAll(builds.Select(build => MissWritesAsync(build.Silos, states)));
+            await Task.WhenAll(builds.Select(build => build.Silos.AwaitIdleAsync()));
+            foreach (var (name, running) in builds)
+                Add(await SyncAsync(name, running, scans: false), CatchUp);
+            Array.Reverse(builds);
+        }
+
+        async Task<RunningSystem> StartAsync(SiloCluster silos, string directory)
+        {
+            await (silos with { Apart = null }).FillAsync(directory, new LargeStates(states), cancellationToken);
+            return await silos.StartAsync(directory, cancellationToken);
+        }
+
+        async Task<Measurement> SyncAsync(string build, RunningSystem running, bool scans)
         {
             var sync = await SiloCluster.OrderAsync(running, new SiloOrder.Sync(scans));
             Progress.Say(FormattableString.Invariant($"{build}: {(scans ? Scan : CatchUp)} took {sync.ReadyS:0.0} s"));

@@ -8,7 +8,7 @@ using Actors.Bench.Systems.Actors;
 
 namespace Actors.Bench.Inheritance;
 
-/// <summary>Restores a backup, replaces the disk of a node, and imports states: with this build, and then with release 0.7.</summary>
+/// <summary>Compares a backup and a restore with PostgreSQL; and the restore, a new disk and an import with release 0.7.</summary>
 /// <param name="states">How many states the backup has. The import creates a quarter as many.</param>
 /// <param name="settings">Where the data goes.</param>
 /// <param name="progress">Where to say what is being done.</param>

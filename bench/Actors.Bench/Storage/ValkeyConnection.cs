@@ -34,7 +34,7 @@ internal sealed class ValkeyConnection(IConnectionMultiplexer connection)
         await previous.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         lock (_lock)
             (_sent, _next) = (_next!, null);
-        // A replica that gets the question together with a write answers before its sync, and next in a second. So WAIT comes first.
+        // A replica that is asked together with a write answers before its sync, and not again for a second. So WAIT comes first.
         var batch = connection.GetDatabase().CreateBatch();
         Task[] waits = [batch.ExecuteAsync("WAIT", 1, 0), batch.ExecuteAsync("WAITAOF", 1, 1, 0)];
         batch.Execute();
