@@ -30,7 +30,7 @@ public class SabotageTests
         [("forget-stop", 3)] = 1021,
         [("forget-stop", 5)] = 1252,
         [("forget-votes", 3)] = 173,
-        [("forget-votes", 5)] = 1002,
+        [("forget-votes", 5)] = 169,
         [("forgotten-is-lost", 3)] = 53,
         [("forgotten-is-lost", 5)] = 55,
         [("ignore-closed", 5)] = 27,
