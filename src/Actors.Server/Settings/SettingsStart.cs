@@ -15,17 +15,13 @@ namespace Actors.Server.Settings;
 /// </remarks>
 internal sealed class SettingsStart
 {
-    private const int EarlyExceptionsMax = 256;
-
     /// <summary>By copy. A process may read its configuration several times, and starts once.</summary>
     private static readonly ConcurrentDictionary<string, SettingsStart> Open = new();
 
     private readonly Lock _lock = new();
     private readonly SettingsCopy _goodCopy;
     private readonly string _file;
-
-    /// <summary>The latest exceptions of the process before its host has started.</summary>
-    private readonly ConcurrentQueue<Exception> _early = new();
+    private readonly EarlyExceptions _early = new();
 
     // Null if there is nothing to note, or no longer.
     private StartNote? _note;
@@ -88,12 +84,8 @@ internal sealed class SettingsStart
     public void Observe(Exception exception)
     {
         _thrown = exception;
-        // A silo that is disposed of cancels much.
-        if (_hasSucceeded || exception is OperationCanceledException or ObjectDisposedException)
-            return;
-        _early.Enqueue(exception);
-        if (_early.Count > EarlyExceptionsMax)
-            _early.TryDequeue(out _);
+        if (!_hasSucceeded)
+            _early.Add(exception);
     }
 
     /// <summary>The host has started. Until <see cref="End"/>, a failure still takes that back.</summary>
@@ -151,9 +143,8 @@ internal sealed class SettingsStart
         AppDomain.CurrentDomain.ProcessExit -= OnExit;
         Open.TryRemove(new($"{Copy}", this));
         // A program may catch the failure of its host, and start another one or end with 0. No event of the host tells of it.
-        if (!_hasSucceeded && _early.LastOrDefault(HasFailedHost) is { } failure)
+        if (_early.TakeFailure() is { } failure && !_hasSucceeded)
             Fail(failure);
-        _early.Clear();
         lock (_lock)
         {
             Withdraw();
@@ -167,9 +158,6 @@ internal sealed class SettingsStart
         exception is RegisterException or ClusteringException or StoreException or OperationCanceledException
         || exception is SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }
         || (exception is not null && IsOfCluster(exception.InnerException));
-
-    private static bool HasFailedHost(Exception exception) =>
-        exception.StackTrace?.Contains("Microsoft.Extensions.Hosting.Internal.Host.StartAsync", StringComparison.Ordinal) == true;
 
     /// <summary>The process runs whatever is wrong with the files. The log tells when the copy cannot be written.</summary>
     private static bool Try(Action change)

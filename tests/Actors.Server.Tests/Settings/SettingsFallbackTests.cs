@@ -80,6 +80,16 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
         Assert.Equal("4", await StartAsync());
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_failed_start_counts_however_many_exceptions_follow()
+    {
+        using (var host = _world.Build(builder => builder.Services.AddHostedService<Starter>()))
+            await Assert.ThrowsAsync<InvalidOperationException>(() => host.StartAsync(Token));
+        for (var other = 0; other < 1000; other++)
+            Assert.Throws<FormatException>(() => Guid.Parse("other"));
+        Assert.Equal("4", await StartAsync());
+    }
+
     /// <summary>Starts a host that validates its options, and returns the value with which it did.</summary>
     private async Task<string?> StartAsync()
     {

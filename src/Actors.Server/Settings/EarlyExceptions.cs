@@ -1,0 +1,46 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+
+namespace Actors.Server.Settings;
+
+/// <summary>Finds the exception that has failed a host's start, among all that a process throws. Only its stack trace tells, which is
+/// incomplete at the throw. So an exception is examined as late as possible.</summary>
+internal sealed class EarlyExceptions
+{
+    private const int UnexaminedMax = 256;
+
+    /// <summary>A process may never start a host, and must not pay for each of its exceptions for ever.</summary>
+    private const int OverflowsMax = 10_000;
+
+    private readonly ConcurrentQueue<Exception> _unexamined = new();
+    private Exception? _latest,
+        _failure;
+    private long _overflows;
+
+    public void Add(Exception exception)
+    {
+        // A silo that is disposed of cancels much, and each await throws the same exception again.
+        if (exception is OperationCanceledException or ObjectDisposedException || Interlocked.Exchange(ref _latest, exception) == exception)
+            return;
+        _unexamined.Enqueue(exception);
+        var isFull = _unexamined.Count > UnexaminedMax;
+        if (isFull && _unexamined.TryDequeue(out var oldest) && Interlocked.Increment(ref _overflows) <= OverflowsMax && HasFailed(oldest))
+            _failure = oldest;
+    }
+
+    /// <summary>Returns the last exception that has failed a host, or null, and forgets all exceptions.</summary>
+    public Exception? TakeFailure()
+    {
+        var failure = _unexamined.LastOrDefault(HasFailed) ?? _failure;
+        _unexamined.Clear();
+        _latest = _failure = null;
+        return failure;
+    }
+
+    /// <summary>Runs while another exception is thrown, so it must not throw. The text of a trace would open files.</summary>
+    private static bool HasFailed(Exception exception) =>
+        new StackTrace(exception)
+            .GetFrames()
+            .Select(frame => DiagnosticMethodInfo.Create(frame)?.DeclaringTypeName)
+            .Any(type => type?.StartsWith("Microsoft.Extensions.Hosting.Internal.Host+<StartAsync>d", StringComparison.Ordinal) == true);
+}
