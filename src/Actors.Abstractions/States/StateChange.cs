@@ -63,7 +63,8 @@ internal sealed record StateChangeResult(
     [property: Id(4)] bool WasActive = false
 )
 {
-    /// <summary>For a dry run that would create a state: whether it is certain that this cluster has never had it.</summary>
+    /// <summary>For a dry run that would create a state: whether it is certain that this cluster has never had it. Always false
+    /// for an import's line without an ETag, which does not need the answer.</summary>
     [Id(5)]
     public bool NeverExisted { get; init; }
 

@@ -12,6 +12,7 @@ internal sealed record OperationCall(Operation Operation, object Request, Cancel
 /// <summary>Carries out operations, in this process or at a node. Backups and reverts run on any target.</summary>
 internal abstract class OperationTarget : IBackupNode, ILiveData
 {
+    /// <summary>Half of the 64 streams of a connection.</summary>
     private const int ChangesAtOnce = 32;
 
     private bool _lacksImport;
