@@ -15,41 +15,27 @@ public sealed class WriteOnceClusterTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    /// <summary>The second run finds what the first one has decided.</summary>
     [Fact(Explicit = true)]
-    public async Task An_application_runs_as_three_nodes_that_decide_together_and_once()
+    public async Task An_application_decides_as_three_nodes_and_finds_its_decisions_as_guests_of_three_servers()
     {
         using var store = new TempDirectory();
-        var port = FreePorts.Consecutive(30);
+        var port = FreePorts.Consecutive(50);
         await RunAsync(store.Path, Nodes, async application =>
         {
             Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-n1", "/orders/17/ship"));
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n2", "/orders/17/cancel"));
         });
-        foreach (var node in (string[])["n1", "n2", "n3"])
-            Assert.NotEmpty(Directory.EnumerateFileSystemEntries(Path.Combine(store.Path, ".aspire", "orders", node)));
-        await RunAsync(store.Path, Nodes, async application =>
-            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n3", "/orders/17/cancel"))
-        );
-
-        WriteOnceCluster Nodes(IDistributedApplicationBuilder builder) => builder.AddWriteOnceCluster<Orders>("orders", port: port);
-    }
-
-    [Fact(Explicit = true)]
-    public async Task An_application_runs_as_guests_of_three_servers_that_keep_its_decisions()
-    {
-        using var store = new TempDirectory();
-        var port = FreePorts.Consecutive(50);
         await RunAsync(store.Path, Servers, async application =>
         {
-            Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-g1", "/orders/17/ship"));
-            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g2", "/orders/17/cancel"));
+            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g1", "/orders/17/cancel"));
+            Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-g1", "/orders/18/ship"));
+            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g2", "/orders/18/cancel"));
         });
-        var folders = Directory.EnumerateDirectories(Path.Combine(store.Path, ".aspire", "orders"));
+        var folders = Directory.GetDirectories(Path.Combine(store.Path, ".aspire", "orders"));
         Assert.Equal(["n1", "n2", "n3"], folders.Select(Path.GetFileName).Order());
-        await RunAsync(store.Path, Servers, async application =>
-            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g1", "/orders/17/cancel"))
-        );
+        Assert.All(folders, folder => Assert.NotEmpty(Directory.EnumerateFileSystemEntries(folder)));
+
+        WriteOnceCluster Nodes(IDistributedApplicationBuilder builder) => builder.AddWriteOnceCluster<Orders>("orders", port: port);
 
         WriteOnceCluster Servers(IDistributedApplicationBuilder builder) =>
             builder.AddWriteOnceServers<Orders>("orders", port: port, command: PathOf("Server"));
