@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>The latest format, beside real processes of the last release that cannot read it.</summary>
-public sealed class FormatTests
+public sealed class FormatTests(Installations installed)
 {
     private const string Guest = UpgradeCluster.Guest,
         Waiter = "client 127.0.0.1",
@@ -26,11 +26,10 @@ public sealed class FormatTests
     [Fact(Explicit = true)]
     public async Task It_waits_for_the_nodes_guests_and_clients_of_the_release_and_then_keeps_them_out_also_of_a_restored_cluster()
     {
-        using TempDirectory program = new(),
-            data = new();
-        var (release, backup) = (Build.Unpack(Release.BeforeLatestFormat, program.Path), Path.Combine(data.Path, "backup"));
+        using var data = new TempDirectory();
+        var (release, backup) = (installed.Of(Release.BeforeLatestFormat), Path.Combine(data.Path, "backup"));
         Heard lost;
-        await using (var nodes = await UpgradeCluster.StartAsync(release, hasLoad: true))
+        await using (var nodes = await UpgradeCluster.StartAsync(installed, release, hasLoad: true))
         {
             await nodes.StartAsync(Guest, release);
             await using var load = await Load.StartAsync(nodes);
@@ -39,7 +38,8 @@ public sealed class FormatTests
             await nodes.ChangeAsync(Build.Present, "n1", "n2");
             await HoldLocksAsync(nodes, "n1");
             await HoldLocksAsync(nodes, Guest);
-            var waiter = nodes.Own("waiter", Programs.Start(Client(nodes, release, "n1-0")));
+            var waiter = Programs.Start(Client(nodes, release, "n1-0"));
+            nodes.Own(waiter);
             Assert.Equal("held", await waiter.StandardOutput.ReadLineAsync());
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
             await nodes.AskAsync("n2", HttpMethod.Post, "/format/hold");
@@ -68,7 +68,7 @@ public sealed class FormatTests
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, "n1"));
         }
 
-        await using var again = new UpgradeCluster(release.Release);
+        await using var again = new UpgradeCluster(installed, release.Release);
         await using (var restored = await StoredApplication.RestoreAsync(release.Release, again.Data, backup))
         {
             Assert.NotEqual(0, (await restored.Services.GetRequiredService<IGrainStates>().CountAsync("")).States);

@@ -4,7 +4,7 @@ using static Actors.Upgrade.Tests.UpgradeClient;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>Real processes of this build beside those of a later one, under load.</summary>
-public sealed class LaterFormatTests
+public sealed class LaterFormatTests(Installations installed)
 {
     /// <summary>The format of a version that does not exist yet.</summary>
     private static readonly int Later = FormatRange.Present.Max + 1;
@@ -14,7 +14,7 @@ public sealed class LaterFormatTests
     {
         var next = Build.Present with { Format = Later };
         // The smallest application is enough here.
-        await using var nodes = await UpgradeCluster.StartAsync(Build.Present with { Release = Release.All[0] }, hasLoad: true);
+        await using var nodes = await UpgradeCluster.StartAsync(installed, Build.Present with { Release = Release.All[0] }, hasLoad: true);
         using var client = await ConnectAsync(nodes.Addresses);
         await using var load = await Load.StartAsync(nodes);
         await nodes.ChangeAsync(next, "n1", "n2");

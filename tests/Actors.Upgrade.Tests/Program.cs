@@ -8,6 +8,9 @@ switch (args)
     case ["node", .. var node]:
         await UpgradeNode.RunAsync(node);
         return 0;
+    case ["nodes"]:
+        await NodeProcess.ServeAsync();
+        return 0;
     case ["client", var nodes]:
         Console.Write(await UpgradeClient.RunAsync(nodes));
         return 0;

@@ -6,7 +6,7 @@ using Actors.Protocol.Node.Identity;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>Servers and the application upgrade apart, from the last release.</summary>
-public sealed class ServersTests
+public sealed class ServersTests(Installations installed)
 {
     private const string Guest = UpgradeCluster.Guest,
         OfGrains = "/stored?kind=grain";
@@ -16,9 +16,8 @@ public sealed class ServersTests
     [Fact(Explicit = true)]
     public async Task A_guest_of_the_release_keeps_its_states_beside_later_servers_and_has_everything_once_it_is_upgraded()
     {
-        using var program = new TempDirectory();
-        var release = Build.Unpack(Release.Last, program.Path);
-        await using var nodes = await UpgradeCluster.StartAsync(release);
+        var release = installed.Of(Release.Last);
+        await using var nodes = await UpgradeCluster.StartAsync(installed, release);
         await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
         await nodes.StartAsync(Guest, release);
 
@@ -37,8 +36,7 @@ public sealed class ServersTests
     [Fact(Explicit = true)]
     public async Task A_later_guest_has_everything_on_servers_of_the_release()
     {
-        using var program = new TempDirectory();
-        await using var nodes = await UpgradeCluster.StartAsync(Build.Unpack(Release.Last, program.Path) with { IsServer = true });
+        await using var nodes = await UpgradeCluster.StartAsync(installed, installed.Of(Release.Last) with { IsServer = true });
         await nodes.StartAsync(Guest, Build.Present);
 
         await nodes.AskAsync(Guest, HttpMethod.Put, "/stored");
@@ -49,8 +47,7 @@ public sealed class ServersTests
     [Fact(Explicit = true)]
     public async Task A_later_guest_keeps_its_states_on_servers_of_0_6_whose_upgrade_works_off_their_backlog()
     {
-        using var program = new TempDirectory();
-        await using var nodes = await UpgradeCluster.StartAsync(Build.Unpack(new Release("0.6"), program.Path) with { IsServer = true });
+        await using var nodes = await UpgradeCluster.StartAsync(installed, installed.Of(new Release("0.6")) with { IsServer = true });
         await nodes.StartAsync(Guest, Build.Present);
 
         await nodes.AskAsync(Guest, HttpMethod.Put, OfGrains);

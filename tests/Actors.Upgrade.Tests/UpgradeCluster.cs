@@ -4,25 +4,25 @@ using System.Diagnostics;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>Three nodes, a process each, whose versions change one by one.</summary>
-internal sealed class UpgradeCluster : IAsyncDisposable
+internal sealed class UpgradeCluster(Installations installed, Release application) : IAsyncDisposable
 {
     /// <summary>The name of a silo that can be started beside the nodes.</summary>
     public const string Guest = "web";
 
     private const string CompactSoon = "--Orleans:Clustering:CompactWithin=00:00:10";
 
-    private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(40);
-
     private readonly TempDirectory _data = new();
-    private readonly ConcurrentDictionary<string, (Process Process, ConcurrentQueue<string?> Output)> _running = new();
-
-    public UpgradeCluster(Release application) => Application = application;
+    private readonly ConcurrentDictionary<string, NodeProcess> _running = new();
+    private readonly List<Process> _others = [];
 
     /// <summary>The release against which the application of all nodes is written: that of their first build.</summary>
-    public Release Application { get; }
+    public Release Application => application;
 
     /// <summary>Whether the nodes get a <see cref="Load"/>.</summary>
     public bool HasLoad { get; private init; }
+
+    /// <summary>Whether each start has a new process, which is as slow at first as in a real upgrade.</summary>
+    public bool IsCold { get; private init; }
 
     public static IReadOnlyList<string> Names { get; } = ["n1", "n2", "n3"];
 
@@ -41,9 +41,9 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     /// <summary>The nodes that a load balancer would send calls to: those that serve and are not about to stop.</summary>
     public ConcurrentDictionary<string, bool> Serving { get; } = new();
 
-    public static async Task<UpgradeCluster> StartAsync(Build build, bool hasLoad = false)
+    public static async Task<UpgradeCluster> StartAsync(Installations installed, Build build, bool hasLoad = false, bool isCold = false)
     {
-        var nodes = new UpgradeCluster(build.Release) { HasLoad = hasLoad };
+        var nodes = new UpgradeCluster(installed, build.Release) { HasLoad = hasLoad, IsCold = isCold };
         try
         {
             await Task.WhenAll(Names.Select(name => nodes.StartAsync(name, build)));
@@ -76,32 +76,21 @@ internal sealed class UpgradeCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts the process of a silo, and does not wait for it.</summary>
-    public Process Launch(string name, Build build)
+    /// <summary>Starts a silo, and does not wait for it.</summary>
+    public NodeProcess Launch(string name, Build build)
     {
         var (data, url) = (Path.Combine(Data, name), $"{Clients[name].BaseAddress}");
-        string[] arguments = build.IsServer
-            ? [build.Path, "--node", name, "--cluster", Addresses, "--data", data, "--urls", url, CompactSoon]
-            : [build.Path, "node", name, Addresses, data, url, $"{build.Format}", Application.Name, $"{HasLoad}"];
-        var process = Signals.Start(new("dotnet", arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
-        var (_, output) = _running[name] = (process, new());
-        process.OutputDataReceived += (_, line) => output.Enqueue(line.Data);
-        process.ErrorDataReceived += (_, line) => output.Enqueue(line.Data);
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
+        if (build.IsServer)
+            return _running[name] = new(build.Path, "--node", name, "--cluster", Addresses, "--data", data, "--urls", url, CompactSoon);
+        var process = _running[name] = (IsCold ? null : installed.Take(build)) ?? new(build.Path, "nodes");
+        process.Run(name, Addresses, data, url, $"{build.Format}", Application.Name, $"{HasLoad}");
         return process;
     }
 
     public Task PrintsAsync(string name, string text) =>
-        Eventually.IsAsync($"{name} prints '{text}'", () =>
-            Task.FromResult(_running[name].Output.Any(line => line?.Contains(text) == true))
-        );
+        Eventually.IsAsync($"{name} prints '{text}'", () => Task.FromResult(_running[name].Output.Any(line => line.Contains(text))));
 
-    public Task KillAsync(string name)
-    {
-        _running[name].Process.Kill();
-        return _running[name].Process.WaitForExitAsync();
-    }
+    public Task KillAsync(string name) => _running[name].KillAsync();
 
     /// <summary>Starts a node and returns when it votes and serves.</summary>
     /// <exception cref="InvalidOperationException">It has ended, with what it printed.</exception>
@@ -110,11 +99,8 @@ internal sealed class UpgradeCluster : IAsyncDisposable
         var process = Launch(name, build);
         await Eventually.IsAsync($"{name} serves", async () =>
         {
-            if (process.HasExited)
-            {
-                await process.WaitForExitAsync();
-                throw new InvalidOperationException(string.Join('\n', _running[name].Output));
-            }
+            if (process.Ended.IsCompleted)
+                throw new InvalidOperationException(string.Join('\n', process.Output));
             try
             {
                 return (await Clients[name].GetAsync(build.IsServer ? "/health/ready" : "/counter")).IsSuccessStatusCode;
@@ -128,20 +114,21 @@ internal sealed class UpgradeCluster : IAsyncDisposable
     }
 
     /// <summary>Ends another process together with the nodes.</summary>
-    public Process Own(string name, Process process) => (_running[name] = (process, new())).Process;
+    public void Own(Process process) => _others.Add(process);
 
     /// <summary>Stops a node in an orderly way, after no more calls are sent to it.</summary>
     public async Task StopAsync(string name)
     {
         Serving.Remove(name, out _);
-        var process = _running[name].Process;
-        Signals.Terminate(process);
-        await process.WaitForExitAsync().WaitAsync(StopsWithin);
-        _running.Remove(name, out _);
+        await _running[name].StopAsync();
+        if (_running.Remove(name, out var process))
+            installed.Keep(process);
     }
 
     public async ValueTask DisposeAsync()
     {
+        _others.ForEach(process => process.Kill());
+        await Task.WhenAll(Serving.Keys.Select(StopAsync)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var name in _running.Keys)
             await KillAsync(name);
         foreach (var client in Clients.Values)

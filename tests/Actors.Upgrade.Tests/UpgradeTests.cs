@@ -9,17 +9,16 @@ using static Actors.Upgrade.Tests.UpgradeClient;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>Real processes of two versions side by side, under load.</summary>
-public sealed class UpgradeTests
+public sealed class UpgradeTests(Installations installed)
 {
     /// <summary>Both releases have the same format, so a rollback stays possible after the last node is upgraded.</summary>
     [Fact(Explicit = true)]
     public async Task Nodes_of_the_last_release_are_upgraded_one_by_one_and_back_and_callers_notice_nothing()
     {
-        using TempDirectory program = new(),
-            backups = new();
-        var (release, backup) = (Build.Unpack(Release.Last, program.Path), Path.Combine(backups.Path, "mixed"));
+        using var backups = new TempDirectory();
+        var (release, backup) = (installed.Of(Release.Last), Path.Combine(backups.Path, "mixed"));
         long counted;
-        await using (var nodes = await UpgradeCluster.StartAsync(release, hasLoad: true))
+        await using (var nodes = await UpgradeCluster.StartAsync(installed, release, hasLoad: true, isCold: true))
         {
             using var client = await ConnectAsync(nodes.Addresses);
             await using var load = await Load.StartAsync(nodes);
@@ -58,9 +57,8 @@ public sealed class UpgradeTests
     [Fact(Explicit = true)]
     public async Task The_last_release_finds_all_that_this_build_has_stored()
     {
-        using var program = new TempDirectory();
-        var release = Build.Unpack(Release.Last, program.Path);
-        await using var nodes = await UpgradeCluster.StartAsync(Build.Present);
+        var release = installed.Of(Release.Last);
+        await using var nodes = await UpgradeCluster.StartAsync(installed, Build.Present);
         await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
         const string Sealed = "/states/Default/absent";
         await nodes.AskAsync("n1", HttpMethod.Delete, Sealed);
@@ -77,9 +75,8 @@ public sealed class UpgradeTests
     [Theory(Explicit = true), InlineData("0.3"), InlineData("0.4")]
     public async Task Silos_of_an_old_release_are_refused_and_the_steps_in_the_refusal_keep_all_data(string name)
     {
-        using var program = new TempDirectory();
-        var old = Build.Unpack(new Release(name), program.Path);
-        await using var nodes = await UpgradeCluster.StartAsync(old);
+        var old = installed.Of(new Release(name));
+        await using var nodes = await UpgradeCluster.StartAsync(installed, old);
         await nodes.AskAsync("n2", HttpMethod.Put, "/stored");
         await nodes.StopAsync("n1");
         foreach (var silo in new[] { "n1", UpgradeCluster.Guest })

@@ -1,0 +1,67 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+
+namespace Actors.Upgrade.Tests;
+
+/// <summary>The process of one silo. After an orderly stop, a process of the application can run another silo: see
+/// <see cref="Installations"/>.</summary>
+internal sealed class NodeProcess
+{
+    private const string Stopped = "The silo has stopped.";
+
+    private static readonly TimeSpan StopsWithin = TimeSpan.FromSeconds(40);
+
+    private readonly Process _process;
+    private readonly ConcurrentQueue<string> _output = new();
+
+    public NodeProcess(string program, params string[] arguments)
+    {
+        Program = program;
+        _process = Signals.Start(new("dotnet", [program, .. arguments]) { RedirectStandardInput = true, RedirectStandardError = true });
+        _process.OutputDataReceived += (_, line) => _output.Enqueue($"{line.Data}");
+        _process.ErrorDataReceived += (_, line) => _output.Enqueue($"{line.Data}");
+        _process.BeginOutputReadLine();
+        _process.BeginErrorReadLine();
+        Ended = _process.WaitForExitAsync();
+    }
+
+    public string Program { get; }
+
+    /// <summary>Completes when the process has ended, and its output is whole.</summary>
+    public Task Ended { get; }
+
+    /// <summary>What the latest silo has printed.</summary>
+    public IEnumerable<string> Output => _output;
+
+    /// <summary>Inside the process: runs a silo for each <see cref="Run"/>. A silo that fails ends the process.</summary>
+    public static async Task ServeAsync()
+    {
+        while (Console.ReadLine() is { } arguments)
+        {
+            await UpgradeNode.RunAsync(arguments.Split('\t'));
+            Console.WriteLine(Stopped);
+        }
+    }
+
+    /// <param name="arguments">Those of <see cref="UpgradeNode.RunAsync"/>.</param>
+    public void Run(params string[] arguments)
+    {
+        _output.Clear();
+        _process.StandardInput.WriteLine(string.Join('\t', arguments));
+    }
+
+    /// <summary>Sends SIGTERM, and waits until the silo has stopped.</summary>
+    public Task StopAsync()
+    {
+        Signals.Terminate(_process);
+        return Eventually
+            .IsAsync("the silo stops", () => Task.FromResult(Ended.IsCompleted || _output.Contains(Stopped)))
+            .WaitAsync(StopsWithin);
+    }
+
+    public Task KillAsync()
+    {
+        _process.Kill();
+        return Ended;
+    }
+}
