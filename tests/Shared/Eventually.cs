@@ -26,7 +26,8 @@ internal static class Eventually
         {
             if (waited.Elapsed > Hang.OfWait)
                 Assert.Fail($"Still not: {what()}.");
-            await Task.Delay(pauseMs, CancellationToken.None);
+            // A check may cost several nodes more than the work that it waits for. So a long wait checks less often.
+            await Task.Delay(Math.Clamp((int)waited.ElapsedMilliseconds / 20, pauseMs, 5 * pauseMs), CancellationToken.None);
         }
     }
 }
