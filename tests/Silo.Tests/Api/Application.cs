@@ -87,7 +87,7 @@ public class Application : IAsyncLifetime
     }
 }
 
-/// <summary>The application of the contracts: one that runs elsewhere, as <c>.ci/packages</c> has it, or else the one above.</summary>
+/// <summary>The application of the contracts: one that runs elsewhere, as <c>.ci/samples</c> has it, or else the one above.</summary>
 public sealed class MappedApi : Application
 {
     public const string Name = "mapped API",
