@@ -3,10 +3,11 @@ using System.Diagnostics;
 
 namespace Actors.Server.Settings;
 
-/// <summary>Finds the exception that has failed a host's start, among all that a process throws. Only its stack trace tells, which is
+/// <summary>Finds the exception that made a host's start fail, among all that a process throws. Only its stack trace tells, which is
 /// incomplete at the throw. So an exception is examined as late as possible.</summary>
 internal sealed class EarlyExceptions
 {
+    private const string Host = "Microsoft.Extensions.Hosting.Internal.Host";
     private const int UnexaminedMax = 256;
 
     /// <summary>A process may never start a host, and must not pay for each of its exceptions for ever.</summary>
@@ -28,7 +29,7 @@ internal sealed class EarlyExceptions
             _failure = oldest;
     }
 
-    /// <summary>Returns the last exception that has failed a host, or null, and forgets all exceptions.</summary>
+    /// <summary>Returns the last exception that made a start fail, or null, and forgets all exceptions.</summary>
     public Exception? TakeFailure()
     {
         var failure = _unexamined.LastOrDefault(HasFailed) ?? _failure;
@@ -37,10 +38,13 @@ internal sealed class EarlyExceptions
         return failure;
     }
 
-    /// <summary>Runs while another exception is thrown, so it must not throw. The text of a trace would open files.</summary>
+    /// <summary>Runs while another exception is thrown, so it must not throw. Formatting the trace would open PDB files.</summary>
     private static bool HasFailed(Exception exception) =>
         new StackTrace(exception)
             .GetFrames()
-            .Select(frame => DiagnosticMethodInfo.Create(frame)?.DeclaringTypeName)
-            .Any(type => type?.StartsWith("Microsoft.Extensions.Hosting.Internal.Host+<StartAsync>d", StringComparison.Ordinal) == true);
+            .Select(DiagnosticMethodInfo.Create)
+            .Any(method =>
+                method is { DeclaringTypeName: Host, Name: "StartAsync" }
+                || method?.DeclaringTypeName?.StartsWith($"{Host}+<StartAsync>d", StringComparison.Ordinal) == true
+            );
 }

@@ -81,7 +81,7 @@ public sealed class SettingsFallbackTests : IAsyncLifetime
     }
 
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task A_failed_start_counts_however_many_exceptions_follow()
+    public async Task A_failed_start_counts_although_many_exceptions_follow()
     {
         using (var host = _world.Build(builder => builder.Services.AddHostedService<Starter>()))
             await Assert.ThrowsAsync<InvalidOperationException>(() => host.StartAsync(Token));
