@@ -22,12 +22,12 @@ internal static class Eventually
         var (waited, output) = (Stopwatch.StartNew(), TestContext.Current.TestOutputHelper);
         // The test's own timeout comes first if the wait began late, or if a check hangs.
         using var timeout = TestContext.Current.CancellationToken.Register(() => output?.WriteLine($"Still not: {what()}."));
-        while (!await condition())
+        for (var check = Stopwatch.StartNew(); !await condition(); check.Restart())
         {
             if (waited.Elapsed > Hang.OfWait)
                 Assert.Fail($"Still not: {what()}.");
-            // A check may cost several nodes more than the work that it waits for. So a long wait checks less often.
-            await Task.Delay(Math.Clamp((int)waited.ElapsedMilliseconds / 20, pauseMs, 5 * pauseMs), CancellationToken.None);
+            // A slow check, such as a cluster's status, takes the cores from the awaited work.
+            await Task.Delay(Math.Clamp(3 * (int)check.ElapsedMilliseconds, pauseMs, 5 * pauseMs), CancellationToken.None);
         }
     }
 }
