@@ -30,6 +30,8 @@ internal sealed class NodeProcess
     /// <summary>Completes when the process has ended, and its output is whole.</summary>
     public Task Ended { get; }
 
+    public bool HasStopped => Ended.IsCompleted || _output.Contains(Stopped);
+
     /// <summary>What the latest silo has printed.</summary>
     public IEnumerable<string> Output => _output;
 
@@ -54,9 +56,14 @@ internal sealed class NodeProcess
     public Task StopAsync()
     {
         Signals.Terminate(_process);
-        return Eventually
-            .IsAsync("the silo stops", () => Task.FromResult(Ended.IsCompleted || _output.Contains(Stopped)))
-            .WaitAsync(StopsWithin);
+        return Eventually.IsAsync("the silo stops", () => Task.FromResult(HasStopped)).WaitAsync(StopsWithin);
+    }
+
+    /// <summary>Lets the program return after its silo has stopped, and demands that nothing keeps the process alive.</summary>
+    public Task ExitAsync()
+    {
+        _process.StandardInput.Close();
+        return Ended.WaitAsync(StopsWithin);
     }
 
     public Task KillAsync()

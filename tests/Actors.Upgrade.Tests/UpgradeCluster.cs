@@ -99,7 +99,7 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
         var process = Launch(name, build);
         await Eventually.IsAsync($"{name} serves", async () =>
         {
-            if (process.Ended.IsCompleted)
+            if (process.HasStopped)
                 throw new InvalidOperationException(string.Join('\n', process.Output));
             try
             {
@@ -121,6 +121,8 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
     {
         Serving.Remove(name, out _);
         await _running[name].StopAsync();
+        if (IsCold)
+            await _running[name].ExitAsync();
         if (_running.Remove(name, out var process))
             installed.Keep(process);
     }
@@ -128,6 +130,7 @@ internal sealed class UpgradeCluster(Installations installed, Release applicatio
     public async ValueTask DisposeAsync()
     {
         _others.ForEach(process => process.Kill());
+        // Only to keep the processes: the story is over.
         await Task.WhenAll(Serving.Keys.Select(StopAsync)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var name in _running.Keys)
             await KillAsync(name);
