@@ -10,7 +10,7 @@ internal sealed class EarlyExceptions
     private const string Host = "Microsoft.Extensions.Hosting.Internal.Host";
     private const int UnexaminedMax = 256;
 
-    /// <summary>A process may never start a host, and must not pay for each of its exceptions for ever.</summary>
+    /// <summary>A process may never start a host, so the work for its exceptions needs a limit.</summary>
     private const int OverflowsMax = 10_000;
 
     private readonly ConcurrentQueue<Exception> _unexamined = new();
