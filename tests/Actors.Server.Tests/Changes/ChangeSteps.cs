@@ -9,6 +9,9 @@ namespace Actors.Server.Tests;
 /// <summary>What an operator does with nodes, and how a test sees that they have forgotten nothing.</summary>
 internal static class ChangeSteps
 {
+    /// <summary>The refusals that tell an operator to wait for a node, a change or a format, and to retry.</summary>
+    private const string Temporary = "Another change |(does|do) not vote|Start it with an empty data directory|retry once it has begun";
+
     private static readonly RegisterKey[] Keys = [.. Enumerable.Range(0, 20).Select(number => new RegisterKey($"orders/{number}"))];
 
     public static async Task<string> AddAsync(BareNodes nodes, string driver, string? zone = null)
@@ -42,7 +45,10 @@ internal static class ChangeSteps
         {
             try
             {
-                return await change();
+                var answer = await change();
+                if (answer is not null)
+                    Assert.Matches(Temporary, answer);
+                return answer;
             }
             catch (ClusteringException timeout) when (timeout.InnerException is OperationCanceledException)
             {
