@@ -17,7 +17,6 @@ internal sealed class BenchOptions
         RoundsMax = 100,
         RaceCallers = 64,
         ReadCallers = 64,
-        CasCallers = 256,
         ExecuteCallers = 1,
         FailoverCallers = 16;
     private const double WindowSeconds = 5,
@@ -50,7 +49,7 @@ internal sealed class BenchOptions
         "--callers",
         "How many callers at a time.",
         "1, 16, 64 and 256 to decide and to append to one log, 64 and 256 for 64 logs, 64 to race "
-            + "and to read, 256 to compare and set, 3, 12 and 48 to put, 1 to execute, 16 while a server is killed",
+            + "and to read, 3, 12 and 48 to put, 1 to execute, 16 while a server is killed",
         CallersMax
     );
     private readonly Option<int?> _rounds = OptionKinds.Count(
@@ -207,7 +206,6 @@ internal sealed class BenchOptions
         {
             Workload.Decide or Workload.Append => DecideCallers,
             Workload.Append64 => ManyLogsCallers,
-            Workload.Cas => [CasCallers],
             Workload.Put or Workload.PutOne => PutCallers,
             Workload.Execute => [ExecuteCallers],
             Workload.Race => [RaceCallers],

@@ -42,7 +42,7 @@ internal sealed class BenchRun(BenchSettings settings, Progress progress) : Comp
         load.Workload switch
         {
             Workload.Put or Workload.PutOne => Workload.Put,
-            Workload.Append or Workload.Append64 or Workload.Cas or Workload.Execute => Workload.Append,
+            Workload.Append or Workload.Append64 or Workload.Execute => Workload.Append,
             Workload.Race => Workload.Race,
             _ => Workload.Decide,
         };

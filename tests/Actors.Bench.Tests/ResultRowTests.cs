@@ -67,10 +67,8 @@ public sealed class ResultRowTests
     [Fact]
     public void Other_systems_may_do_another_load()
     {
-        var own = One with { Workload = "append", Callers = 256 };
-        Measurement[] all = [own, own with { System = "etcd", OpsS = 3000 }, own with { System = "etcd", Workload = "cas", OpsS = 90 }];
-        Assert.Equal("90", Row("appends/s, 256 callers, etcd with CAS", all).Numbers[2]);
-        Assert.Equal("3,000", Row("appends to one log/s, 256 callers", all).Numbers[2]);
+        Measurement[] all = [One with { Workload = "firstread" }, One with { System = "etcd", Workload = "read", OpsS = 3000 }];
+        Assert.Equal(["9,000", "3,000"], Row("uncached reads/s, 64 callers", all).Numbers.Take(1..3));
     }
 
     [Theory]

@@ -30,7 +30,7 @@ internal sealed class Driver(RunningSystem running)
             ),
             Workload.Read => ReadAsync((IRegisterClient)client, load.Callers, times, ReadKeys, () => Random.Shared.Next(ReadKeys)),
             Workload.FirstRead => ReadAsync((IRegisterClient)client, load.Callers, times, FirstReadKeys, InTurn(FirstReadKeys)),
-            Workload.Append or Workload.Cas or Workload.PutOne or Workload.Execute => AppendAsync((ILogClient)client, load, 1, times),
+            Workload.Append or Workload.PutOne or Workload.Execute => AppendAsync((ILogClient)client, load, 1, times),
             Workload.Append64 => AppendAsync((ILogClient)client, load, ManyLogs, times),
             Workload.Put => AppendAsync((ILogClient)client, load, running.ProcessIds.Count, times),
             _ => RunAsync(load.Callers, Decide((IRegisterClient)client), times, () => KillSoon(times, victim)),

@@ -21,9 +21,6 @@ internal enum Workload
     /// <summary>Each appends to one of 64 logs, or puts to one of 64 keys.</summary>
     Append64,
 
-    /// <summary>Each replaces what the same key has by something of its own, if it still has what the caller read.</summary>
-    Cas,
-
     /// <summary>Each sets the same key of a map over HTTP, on one of the three servers. There are as many callers on each.</summary>
     Put,
 

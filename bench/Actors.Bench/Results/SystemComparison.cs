@@ -58,7 +58,6 @@ internal static class SystemComparison
                 new("appends to one log/s, 16 callers", Append, 16, one => one.OpsS, 0, Target.AtLeast(new Bound(1.2, DotNext))),
                 new("appends to one log/s, 64 callers", Append, 64, one => one.OpsS, 0, Target.AtLeast(new Bound(1.2, DotNext))),
                 new("appends to one log/s, 256 callers", Append, 256, one => one.OpsS, 0, Target.AtLeast(new(8, Etcd), new(1.2, DotNext))),
-                new("appends/s, 256 callers, etcd with CAS", Append, 256, one => one.OpsS, 0, OtherWorkload: "cas"),
                 new("p99 ms of an append, 1 caller", Append, 1, one => one.P99Ms, 2, Target.AtMost(new Bound(1, DotNext))),
                 new("p99 ms of an append, 16 callers", Append, 16, one => one.P99Ms, 2, Target.AtMost(new Bound(1, DotNext))),
                 new("p99 ms of an append, 64 callers", Append, 64, one => one.P99Ms, 2, Target.AtMost(new Bound(1, DotNext))),

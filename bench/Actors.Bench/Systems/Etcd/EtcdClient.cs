@@ -56,7 +56,6 @@ internal sealed class EtcdClient : IRegisterClient, ILogClient
     public IOrder Open(string name, Workload workload) =>
         workload switch
         {
-            Workload.Cas => new EtcdCasKey(this, name),
             Workload.Put => new EtcdHttpKey(_http, _urls[_opened++ % _urls.Count]),
             Workload.PutOne => new EtcdHttpKey(_http, _urls[0]),
             _ => new EtcdKey(this, name),

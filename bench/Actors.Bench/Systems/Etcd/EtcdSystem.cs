@@ -16,17 +16,7 @@ internal sealed class EtcdSystem(IReadOnlyList<string>? hosts = null) : IPlacedS
     public bool Compiles => false;
 
     public IReadOnlyCollection<Workload> Workloads { get; } =
-    [
-        Workload.Decide,
-        Workload.Race,
-        Workload.Read,
-        Workload.Failover,
-        Workload.Append,
-        Workload.Append64,
-        Workload.Cas,
-        Workload.Put,
-        Workload.PutOne,
-    ];
+    [Workload.Decide, Workload.Race, Workload.Read, Workload.Failover, Workload.Append, Workload.Append64, Workload.Put, Workload.PutOne];
 
     public async Task<string> VersionAsync(CancellationToken cancellationToken) =>
         (await Tool.RunAsync(Program, ["--version"], "etcd", "apt-get install etcd-server", cancellationToken)).Split('\n')[0].Trim();
