@@ -67,8 +67,11 @@ public sealed class ResultRowTests
     [Fact]
     public void Other_systems_may_do_another_load()
     {
-        Measurement[] all = [One with { Workload = "firstread" }, One with { System = "etcd", Workload = "read", OpsS = 3000 }];
+        var own = One with { Workload = "firstread" };
+        var etcd = One with { System = "etcd", OpsS = 90 };
+        Measurement[] all = [own, etcd, etcd with { Workload = "firstread" }, etcd with { Workload = "read", OpsS = 3000 }];
         Assert.Equal(["9,000", "3,000"], Row("uncached reads/s, 64 callers", all).Numbers.Take(1..3));
+        Assert.Equal("90", Row("decisions/s, 64 callers", all).Numbers[2]);
     }
 
     [Theory]
