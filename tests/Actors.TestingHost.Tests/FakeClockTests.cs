@@ -12,7 +12,7 @@ public sealed class FakeClockTests
     [Fact(Timeout = Hang.AfterMs)]
     public async Task Three_silos_work_while_the_clock_stands_and_a_state_expires_when_it_moves()
     {
-        var (clock, life) = (new FakeTimeProvider(), TimeSpan.FromDays(30));
+        var (clock, life) = (new FakeTimeProvider(), TimeSpan.FromDays(2));
         var builder = new InProcessTestClusterBuilder(3)
             .UseWriteOnceInMemory()
             .ConfigureHost(host => host.Services.AddSingleton<TimeProvider>(clock))
@@ -27,7 +27,7 @@ public sealed class FakeClockTests
 
         await Eventually.IsAsync("the state has expired", async () =>
         {
-            clock.Advance(TimeSpan.FromDays(2));
+            clock.Advance(TimeSpan.FromHours(4));
             return (await silo.GetRequiredService<IGrainStates>().CountAsync("tally", cancellationToken: Token)).States == 0;
         });
 
