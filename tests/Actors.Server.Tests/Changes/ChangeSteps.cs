@@ -30,15 +30,10 @@ internal static class ChangeSteps
         await SettledAsync(nodes[driver]);
     }
 
-    public static async Task UntilAcceptedAsync(Func<Task<string?>> change)
+    public static Task UntilAcceptedAsync(Func<Task<string?>> change)
     {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-        string? refusal;
-        while ((refusal = await TryAsync()) is not null)
-        {
-            Assert.False(late.IsCancellationRequested, refusal);
-            await Task.Delay(100, CancellationToken.None);
-        }
+        string? refusal = null;
+        return Eventually.IsAsync(() => $"the change is accepted ({refusal})", async () => (refusal = await TryAsync()) is null);
 
         // After a timeout the outcome is unknown, and an operator repeats the command.
         async Task<string?> TryAsync()
