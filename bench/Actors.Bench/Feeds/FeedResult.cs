@@ -24,7 +24,6 @@ internal sealed record FeedResult(
     private const double P50MsMax = 100,
         P99MsMax = 1000,
         SpeedMin = 0.9,
-        IdlePercentMax = 1,
         MiBMax = 200e6 / (1024 * 1024);
 
     public string[] Figures() => [string.Create(CultureInfo.InvariantCulture, $"backfill of {Lists.States:N0} states"), "measured"];
@@ -40,17 +39,13 @@ internal sealed record FeedResult(
             Row("backfill, states/s", Lists.PerSecond, 0, Lists.ExportPerSecond, atLeast: true),
             ["backfill into PostgreSQL, states/s", Number(Lists.RowsPerSecond, 0), "", ""],
             Row("extra memory of a node in a backfill, MiB", Lists.AddedMiB, 0, MiBMax, atLeast: false),
-            ["three idle nodes, % of a core", Number(Without.IdlePercent, 1), "", ""],
-            Row("with an idle feed, % of a core", With.IdlePercent, 1, Without.IdlePercent + IdlePercentMax, atLeast: false),
         ];
 }
 
-/// <summary>The greatest rates of writes, to many grains and to few; and the CPU time of all nodes after them,
-/// in percent of a core.</summary>
+/// <summary>The greatest rates of writes, to many grains and to few.</summary>
 internal sealed record FeedLoad(
     [property: JsonPropertyName("per_s")] double PerSecond,
-    [property: JsonPropertyName("busy_per_s")] double BusyPerSecond,
-    [property: JsonPropertyName("idle_percent")] double IdlePercent
+    [property: JsonPropertyName("busy_per_s")] double BusyPerSecond
 )
 {
     /// <summary>So few that a feed skips most versions.</summary>

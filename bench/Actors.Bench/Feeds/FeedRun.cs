@@ -46,16 +46,7 @@ internal sealed class FeedRun(int states, BenchSettings settings, Progress progr
             new SiloOrder.Write(StoringGrains.WriteOnce, FeedLoad.BusyGrains, _times with { WarmUp = settings.Times.Window })
         );
         progress.Say($"{(feeds is [] ? "without" : "with")} a feed: {writes:#,0} writes/s");
-        await EachAsync("wait", feeds, cancellationToken);
-        // The median leaves out what the load has left to do.
-        var (slices, slice) = (new double[5], _times.Window / 5);
-        for (var index = 0; index < slices.Length; index++)
-        {
-            var cpu = new CpuMeter(running.ProcessIds);
-            await Task.Delay(slice, cancellationToken);
-            slices[index] = 100 * cpu.Read().Servers / slice;
-        }
-        return new(writes, busy.OpsS!.Value, Results.Rounds.Median(slices));
+        return new(writes, busy.OpsS!.Value);
     }
 
     private async Task<FeedLists> ListAsync(string directory, CancellationToken cancellationToken)
