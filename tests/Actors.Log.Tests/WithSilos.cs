@@ -13,7 +13,7 @@ public sealed class WithSilos
 
     /// <summary>A grain call may also lose its silo, or meet a second activation.</summary>
     internal static Task<T> RepeatGrainCallAsync<T>(Func<Task<T>> call, [CallerArgumentExpression(nameof(call))] string what = "") =>
-        RepeatAsync(call, what, failure => failure is RegisterException or OrleansException or TimeoutException);
+        RepeatAsync(call, what, failure => failure is RegisterException || GrainCallFailures.IsTransient(failure));
 
     private static async Task<T> RepeatAsync<T>(Func<Task<T>> call, string what, Predicate<Exception> isTransient)
     {

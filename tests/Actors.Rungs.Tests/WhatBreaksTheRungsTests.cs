@@ -101,7 +101,7 @@ public sealed class WhatBreaksTheRungsTests
                 return await call();
             }
             catch (Exception failure)
-                when (failure is RegisterException or OrleansException or TimeoutException && DateTime.UtcNow < deadline)
+                when ((failure is RegisterException || GrainCallFailures.IsTransient(failure)) && DateTime.UtcNow < deadline)
             {
                 await Task.Yield();
             }

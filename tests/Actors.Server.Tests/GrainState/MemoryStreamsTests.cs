@@ -27,7 +27,7 @@ public sealed class MemoryStreamsTests
                     var streams = cluster.Services("n2").GetRequiredKeyedService<IStreamProvider>(ListenerGrain.Provider);
                     await streams.GetStream<int>(StreamId.Create(ListenerGrain.Namespace, listener)).OnNextAsync(number);
                 }
-                catch (Exception exception) when (exception is OrleansException or TimeoutException) { }
+                catch (Exception exception) when (GrainCallFailures.IsTransient(exception)) { }
                 return ListenerGrain.HasHeard(listener, number);
             });
     }

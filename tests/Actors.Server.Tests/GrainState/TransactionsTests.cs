@@ -158,7 +158,7 @@ public sealed class TransactionsTests
             await transaction();
             return true;
         }
-        catch (Exception exception) when (exception is OrleansException or TimeoutException)
+        catch (Exception exception) when (GrainCallFailures.IsTransient(exception))
         {
             return false;
         }

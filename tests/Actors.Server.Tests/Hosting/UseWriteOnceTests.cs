@@ -143,7 +143,7 @@ public sealed class UseWriteOnceTests
                 await BasketOf(client.Services).AddAsync("pen", 2);
                 return await CartOf(client.Services).AddAsync(0) == 1;
             }
-            catch (Exception exception) when (exception is OrleansException or TimeoutException)
+            catch (Exception exception) when (GrainCallFailures.IsTransient(exception))
             {
                 return false;
             }
