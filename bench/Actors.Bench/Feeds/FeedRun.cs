@@ -46,6 +46,7 @@ internal sealed class FeedRun(int states, BenchSettings settings, Progress progr
             new SiloOrder.Write(StoringGrains.WriteOnce, FeedLoad.BusyGrains, _times with { WarmUp = settings.Times.Window })
         );
         progress.Say($"{(feeds is [] ? "without" : "with")} a feed: {writes:#,0} writes/s");
+        await EachAsync("wait", feeds, cancellationToken);
         return new(writes, busy.OpsS!.Value);
     }
 
