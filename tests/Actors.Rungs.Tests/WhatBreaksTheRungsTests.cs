@@ -1,3 +1,5 @@
+using static Actors.Testing.GrainCallFailures;
+
 namespace Actors.Rungs.Tests;
 
 /// <summary>Each of the first three rungs, and exactly what breaks it.</summary>
@@ -36,7 +38,7 @@ public sealed class WhatBreaksTheRungsTests
         await cluster.StopSiloAsync(cluster.Silo(Coordinator));
 
         // The next greatest node takes over and knows nothing: a second value is decided.
-        Assert.Equal("cancel", (await Eventually(() => variable.TryInitializeAsync("cancel"))).Value);
+        Assert.Equal("cancel", (await RepeatGrainCallAsync(() => variable.TryInitializeAsync("cancel"))).Value);
     }
 
     [Fact]
@@ -56,7 +58,7 @@ public sealed class WhatBreaksTheRungsTests
         await cluster.KillSiloAsync(cluster.Silo(Coordinator));
 
         foreach (var variable in variables)
-            Assert.Equal("ship", (await Eventually(() => variable.TryInitializeAsync("cancel"))).Value);
+            Assert.Equal("ship", (await RepeatGrainCallAsync(() => variable.TryInitializeAsync("cancel"))).Value);
     }
 
     /// <summary>Two threads go through the same fresh variables side by side, some thousands at a time, until both win one.</summary>
@@ -89,22 +91,5 @@ public sealed class WhatBreaksTheRungsTests
                 return true;
         }
         return false;
-    }
-
-    private static async Task<TResult> Eventually<TResult>(Func<Task<TResult>> call)
-    {
-        var deadline = DateTime.UtcNow.AddMinutes(5);
-        while (true)
-        {
-            try
-            {
-                return await call();
-            }
-            catch (Exception failure)
-                when ((failure is RegisterException || GrainCallFailures.IsTransient(failure)) && DateTime.UtcNow < deadline)
-            {
-                await Task.Yield();
-            }
-        }
     }
 }

@@ -17,6 +17,29 @@ internal static class Eventually
     public static Task IsAsync(Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
         PollAsync(() => what, () => Task.FromResult(condition()), pauseMs: 1);
 
+    /// <summary>Repeats a call for as long as its failures are transient.</summary>
+    public static async Task<T> SucceedsAsync<T>(string what, Func<Task<T>> call, Predicate<Exception> isTransient)
+    {
+        var (result, last) = (default(T)!, default(Exception));
+        await IsAsync(
+            () => $"{what} succeeds: {last}",
+            async () =>
+            {
+                try
+                {
+                    result = await call();
+                    return true;
+                }
+                catch (Exception failure) when (isTransient(failure))
+                {
+                    last = failure;
+                    return false;
+                }
+            }
+        );
+        return result;
+    }
+
     private static async Task PollAsync(Func<string> what, Func<Task<bool>> condition, int pauseMs)
     {
         var (waited, output) = (Stopwatch.StartNew(), TestContext.Current.TestOutputHelper);

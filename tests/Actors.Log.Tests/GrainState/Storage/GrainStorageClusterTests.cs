@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using static Actors.Log.Tests.WithSilos;
+using static Actors.Testing.GrainCallFailures;
 
 namespace Actors.Log.Tests;
 
