@@ -16,7 +16,9 @@ refused() {
   ! said=$(actors "${@:2}" --json) && [[ $said = *"$1"* ]] || fail "'actors ${*:2}' does not say '$1': $said"
 }
 lists() { [[ $(actors status --json || true) = *"\"name\":\"$1\""* ]]; }
-timeline() { actors status --json | jq -er .timeline; }
+# A status lacks the timeline until the node has read it once.
+timeline() { await "the status has the timeline" known_timeline; }
+known_timeline() { { actors status --json || true; } | jq -er '.timeline // empty'; }
 # Waits until the follower says something after line $1 of its log.
 says() { await "the follower says '$2'" awk -v from="$1" -v text="$2" 'NR > from && index($0, text) { found = 1 } END { exit !found }' follower.log; }
 small_volume() { mkdir backups; mount -t tmpfs -o "size=$1" none backups; }
