@@ -170,17 +170,21 @@ public sealed class ScheduleServiceTests : IAsyncDisposable
         await _nodes.UntilAsync("it is done", status => status.Occurrences is [{ State: OccurrenceState.Done }]);
     }
 
+    /// <summary>The clocks move by less than the lease: an attempt that loses its lock may be repeated at any time.</summary>
     [Fact(Timeout = Hang.AfterMs)]
-    public async Task Occurrences_overlap_only_if_they_may()
+    public async Task Occurrences_that_may_overlap_run_at_the_same_time()
     {
+        const string twice = "0 18,19 * * *";
         var end = new TaskCompletionSource();
         _nodes.Work = (_, _, _) => end.Task;
-        await _nodes.StartAsync(Daily, o => o.MayOverlap = true);
-        await _nodes.UntilKnownAsync(Daily);
+        await _nodes.StartAsync(twice, o => o.MayOverlap = true);
+        await _nodes.UntilKnownAsync(twice);
         _nodes.Move(TimeSpan.FromHours(6));
-        await Eventually.IsAsync("one runs", () => Task.FromResult(_nodes.Begun.Count == 1));
-        _nodes.Move(TimeSpan.FromHours(24));
-        await Eventually.IsAsync("two run", () => Task.FromResult(_nodes.Begun.Count == 2));
+        await _nodes.UntilBegunAsync(1);
+        _nodes.Move(TimeSpan.FromHours(1));
+        await _nodes.UntilBegunAsync(2);
+        Assert.Equal([OccurrenceState.Running, OccurrenceState.Running], (await _nodes.ShowAsync()).Occurrences.Select(each => each.State));
+        Assert.Equal([(First, 1), (First.AddHours(1), 1)], _nodes.Begun.Select(begun => (begun.Attempt.Planned, begun.Attempt.Number)));
         end.SetResult();
     }
 
