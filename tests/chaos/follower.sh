@@ -18,7 +18,7 @@ refused() {
 lists() { [[ $(actors status --json || true) = *"\"name\":\"$1\""* ]]; }
 # A status lacks the timeline until the node has read it once.
 timeline() { await "the status has the timeline" known_timeline; }
-known_timeline() { { actors status --json || true; } | jq -er '.timeline // empty'; }
+known_timeline() { local status; status=$(actors status --json) && jq -er '.timeline // empty' <<< "$status"; }
 # Waits until the follower says something after line $1 of its log.
 says() { await "the follower says '$2'" awk -v from="$1" -v text="$2" 'NR > from && index($0, text) { found = 1 } END { exit !found }' follower.log; }
 small_volume() { mkdir backups; mount -t tmpfs -o "size=$1" none backups; }
