@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>The latest format, beside real processes of the last release that cannot read it.</summary>
+[Collection(nameof(Installations))]
 public sealed class FormatTests(Installations installed)
 {
     private const string Guest = UpgradeCluster.Guest,

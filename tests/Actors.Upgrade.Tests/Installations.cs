@@ -1,8 +1,11 @@
 using System.Collections.Concurrent;
 
-[assembly: AssemblyFixture(typeof(Actors.Upgrade.Tests.Installations))]
-
 namespace Actors.Upgrade.Tests;
+
+/// <summary>The stories with processes run one at a time. A load goes on until its story ends, so two stories at once would do more
+/// work.</summary>
+[CollectionDefinition(nameof(Installations))]
+public sealed class InstallationsCollection : ICollectionFixture<Installations>;
 
 /// <summary>What all stories share: the unpacked releases, and the processes whose silos have stopped. A new process spends most of a story
 /// on loading and compiling code.</summary>

@@ -4,6 +4,7 @@ using static Actors.Upgrade.Tests.UpgradeClient;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>Real processes of this build beside those of a later one, under load.</summary>
+[Collection(nameof(Installations))]
 public sealed class LaterFormatTests(Installations installed)
 {
     /// <summary>The format of a version that does not exist yet.</summary>

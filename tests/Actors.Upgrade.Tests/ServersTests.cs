@@ -6,6 +6,7 @@ using Actors.Protocol.Node.Identity;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>Servers and the application upgrade apart, from the last release.</summary>
+[Collection(nameof(Installations))]
 public sealed class ServersTests(Installations installed)
 {
     private const string Guest = UpgradeCluster.Guest,

@@ -9,6 +9,7 @@ using static Actors.Upgrade.Tests.UpgradeClient;
 namespace Actors.Upgrade.Tests;
 
 /// <summary>Real processes of two versions side by side, under load.</summary>
+[Collection(nameof(Installations))]
 public sealed class UpgradeTests(Installations installed)
 {
     /// <summary>Both releases have the same format, so a rollback stays possible after the last node is upgraded.</summary>

@@ -67,6 +67,7 @@ internal sealed class StoredApplication : IAsyncDisposable
     /// <param name="data">The directory of this node.</param>
     public static void Configure(IHostApplicationBuilder builder, Release release, string node, string nodes, string data)
     {
+        builder.Services.AddSmallCaches();
         builder.UseOrleans(silo =>
         {
             if (node == UpgradeCluster.Guest)
