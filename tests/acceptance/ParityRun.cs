@@ -6,7 +6,9 @@ public abstract class ParityRun(string name, bool usesRedis, bool isBusy) : IAsy
 {
     private const string Redis = "redis-server";
 
-    private readonly Cluster _cluster = new(new(name, Nodes: ["localhost"], Guests: [], UsesTls: false) { Program = "parity/Parity" });
+    private readonly Cluster _cluster = new(
+        new(name, Nodes: ["localhost"], Guests: [], UsesTls: false) { Program = "parity/Parity", Optimizes = true }
+    );
     private readonly int _redisPort = FreePorts.One();
 
     public Dictionary<string, string> Observed { get; } = [];

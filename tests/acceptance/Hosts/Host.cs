@@ -14,6 +14,9 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
     /// <summary>The application, among the programs that <c>run</c> has built.</summary>
     public string Program { get; init; } = "application/Branch";
 
+    /// <summary>Whether hot methods are optimized. That pays only under load.</summary>
+    public bool Optimizes { get; init; }
+
     public bool IsLocal => Nodes.Length == 1;
 
     public bool HasServers => Guests.Length > 0;
@@ -49,8 +52,14 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
         new(Path.Combine(Installed, program), arguments)
         {
             WorkingDirectory = PathOf(""),
-            // Otherwise each process hears of every write to a store, and collects garbage on every core.
-            Environment = { ["DOTNET_USE_POLLING_FILE_WATCHER"] = "1", ["DOTNET_gcServer"] = "0" },
+            Environment =
+            {
+                // Otherwise each process hears of every write to a store, and collects garbage on every core.
+                ["DOTNET_USE_POLLING_FILE_WATCHER"] = "1",
+                ["DOTNET_gcServer"] = "0",
+                ["DOTNET_TieredCompilation"] = Optimizes ? "1" : "0",
+                ["DOTNET_JITMinOpts"] = Optimizes ? "0" : "1",
+            },
         };
 
     private string[] TlsOptions(string holder) =>
