@@ -14,7 +14,7 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
     /// <summary>The application, among the programs that <c>run</c> has built.</summary>
     public string Program { get; init; } = "application/Branch";
 
-    /// <summary>Whether hot methods are optimized. That pays only under load.</summary>
+    /// <summary>Whether hot methods are optimized, despite <c>processes.runsettings</c>. That pays only under load.</summary>
     public bool Optimizes { get; init; }
 
     public bool IsLocal => Nodes.Length == 1;
@@ -48,19 +48,21 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
 
     private string AddressOf(string node) => $"127.0.0.1:{_ports[node]}";
 
-    private ProcessStartInfo Command(string program, string[] arguments) =>
-        new(Path.Combine(Installed, program), arguments)
+    private ProcessStartInfo Command(string program, string[] arguments)
+    {
+        var start = new ProcessStartInfo(Path.Combine(Installed, program), arguments)
         {
             WorkingDirectory = PathOf(""),
-            Environment =
-            {
-                // Otherwise each process hears of every write to a store, and collects garbage on every core.
-                ["DOTNET_USE_POLLING_FILE_WATCHER"] = "1",
-                ["DOTNET_gcServer"] = "0",
-                ["DOTNET_TieredCompilation"] = Optimizes ? "1" : "0",
-                ["DOTNET_JITMinOpts"] = Optimizes ? "0" : "1",
-            },
+            // Otherwise each process hears of every write to a store, and collects garbage on every core.
+            Environment = { ["DOTNET_USE_POLLING_FILE_WATCHER"] = "1", ["DOTNET_gcServer"] = "0" },
         };
+        if (Optimizes)
+        {
+            start.Environment.Remove("DOTNET_TieredCompilation");
+            start.Environment.Remove("DOTNET_JITMinOpts");
+        }
+        return start;
+    }
 
     private string[] TlsOptions(string holder) =>
         UsesTls ? ["--tls-ca=certificates/ca.pem", $"--tls-cert=certificates/{holder}.pem", $"--tls-key=certificates/{holder}.key"] : [];
