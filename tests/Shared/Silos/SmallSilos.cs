@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Orleans.Statistics;
 
 namespace Actors.Testing;
 
@@ -8,12 +9,19 @@ internal static class SmallSilos
 {
     private const int CachedGrains = 1 << 10;
 
+    /// <summary>Orleans' own provider, which describes the whole process. Each new instance forces a garbage collection.</summary>
+    private static readonly IEnvironmentStatisticsProvider Statistics = (IEnvironmentStatisticsProvider)
+        Activator.CreateInstance(Type.GetType("Orleans.Statistics.EnvironmentStatisticsProvider, Orleans.Core", throwOnError: true)!)!;
+
     /// <summary>By default, each silo reserves a million places for the addresses of grains, and passes over all of them when another silo
     /// comes or goes.</summary>
     public static IServiceCollection AddSmallCaches(this IServiceCollection services) =>
         services
             .Configure<GrainDirectoryOptions>(options => options.CacheSize = CachedGrains)
             .AddKeyedSingleton<TimeProvider>(TimeProviderNames.GrainDirectory, new WithoutTimers());
+
+    /// <summary>Must follow <c>UseOrleans</c>, because the last registration wins.</summary>
+    public static IServiceCollection AddSharedStatistics(this IServiceCollection services) => services.AddSingleton(Statistics);
 
     /// <summary>A silo whose start fails never ends the timer that sweeps this cache every four minutes. It would stay in
     /// memory by it, and slow the collection of all garbage with which each later silo starts.</summary>
