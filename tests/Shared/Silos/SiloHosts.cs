@@ -23,7 +23,7 @@ public abstract class SiloHosts : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder.Services.AddSmallCaches().AddSingleton<IFatalErrorHandler, SurvivedErrors>();
         configure(builder);
-        builder.Services.AddSharedStatistics();
+        builder.Services.AddSharedServices();
         return builder.Build();
     }
 

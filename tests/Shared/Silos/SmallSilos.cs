@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Orleans.Serialization.TypeSystem;
 using Orleans.Statistics;
 
 namespace Actors.Testing;
@@ -13,6 +14,9 @@ internal static class SmallSilos
     private static readonly IEnvironmentStatisticsProvider Statistics = (IEnvironmentStatisticsProvider)
         Activator.CreateInstance(Type.GetType("Orleans.Statistics.EnvironmentStatisticsProvider, Orleans.Core", throwOnError: true)!)!;
 
+    /// <summary>Orleans' cache of types by name. Each new instance searches all assemblies for hundreds of names.</summary>
+    private static readonly TypeResolver Types = new CachedTypeResolver();
+
     /// <summary>By default, each silo reserves a million places for the addresses of grains, and passes over all of them when another silo
     /// comes or goes.</summary>
     public static IServiceCollection AddSmallCaches(this IServiceCollection services) =>
@@ -21,7 +25,8 @@ internal static class SmallSilos
             .AddKeyedSingleton<TimeProvider>(TimeProviderNames.GrainDirectory, new WithoutTimers());
 
     /// <summary>Must follow <c>UseOrleans</c>, because the last registration wins.</summary>
-    public static IServiceCollection AddSharedStatistics(this IServiceCollection services) => services.AddSingleton(Statistics);
+    public static IServiceCollection AddSharedServices(this IServiceCollection services) =>
+        services.AddSingleton(Statistics).AddSingleton(Types);
 
     /// <summary>A silo whose start fails never ends the timer that sweeps this cache every four minutes. It would stay in
     /// memory by it, and slow the collection of all garbage with which each later silo starts.</summary>

@@ -13,7 +13,7 @@ internal static class TestClusters
     public static async Task<InProcessTestCluster> DeployAsync(this InProcessTestClusterBuilder builder)
     {
         builder.Options.ConfigureFileLogging = builder.Options.InitializeClientOnDeploy = false;
-        var cluster = builder.ConfigureSilo((_, silo) => silo.Services.AddSharedStatistics()).Build();
+        var cluster = builder.ConfigureSilo((_, silo) => silo.Services.AddSharedServices()).Build();
         await cluster.DeployAsync(TestContext.Current.CancellationToken);
         await Eventually.IsAsync("the silos know each other", () => Task.FromResult(cluster.Silos.All(KnowsAll)));
         return cluster;
