@@ -24,7 +24,7 @@ internal static class StartupHook
         RuntimeHelpers.RunModuleConstructor(image.ManifestModule.ModuleHandle);
     }
 
-    /// <summary>An image has inlined code of other assemblies. The runtime ends a process that loads another build of one of them.</summary>
+    /// <summary>An image inlines code of other assemblies. The runtime ends a process that loads another build of any of them.</summary>
     private static bool Fits(string list)
     {
         var files = new Dictionary<string, string>();
