@@ -63,8 +63,8 @@ class Collections:
         return path
 
     def next_queue(self):
-        """The latest project comes first, and so ends soon: its shared silos take processor time for as long as it lives."""
-        return next(filter(None, reversed(self.queues.values())), None)
+        """The earliest project comes first. A long project that ended last could not fill the cores, because its tests often wait."""
+        return next(filter(None, self.queues.values()), None)
 
     def serve(self, limit):
         """Keeps up to `limit` collections running, for one interval."""
