@@ -23,7 +23,8 @@ MIN_COLLECTIONS = 2
 MAX_PROJECTS = 6
 # The seconds after which the load of a new collection shows.
 INTERVAL = 0.5
-MIN_IDLE_SHARE = 0.15
+# About this share of the cores stays unused once no work of a lower priority is left.
+MIN_IDLE_SHARE = 0.08
 
 
 class Cores:
