@@ -17,7 +17,7 @@ internal sealed record FormatRange(int Min, int Max)
     /// lineages of states, incremental backups and feeds. No release has run in formats 11 to 13.</summary>
     public const int Third = 14;
 
-    /// <summary>The format of 0.7 and 0.8. Everything that 0.6 cannot read waits for it.</summary>
+    /// <summary>The format of 0.7 to 0.9. Everything that 0.6 cannot read waits for it.</summary>
     public const int Fourth = 15;
 
     /// <summary>What to do about a running silo of 0.4 or earlier. Its program, stores and backups work with this release.</summary>
@@ -29,7 +29,7 @@ internal sealed record FormatRange(int Min, int Max)
     public static FormatRange Present { get; } = new(First, Fourth);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
-    public static (string Name, int Format) LastRelease { get; } = ("0.7", Fourth);
+    public static (string Name, int Format) LastRelease { get; } = ("0.8", Fourth);
 
     /// <summary>The refusal of a silo of 0.4 or earlier.</summary>
     public static string TooOld(string silo) =>
