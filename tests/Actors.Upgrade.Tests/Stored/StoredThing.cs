@@ -159,6 +159,7 @@ internal sealed record StoredThing(
         StoredItems.Thing,
         StoredFeed.Thing,
         StoredDocument.Thing,
+        .. StoredSeals.Things,
     ];
 
     /// <summary>The first release that can store it.</summary>
