@@ -40,9 +40,9 @@ public sealed class UpgradeStatusTests
             Nodes = [new() { Name = "n1", LatestFormat = 16 }],
             EarlierGuests = ["web"],
         };
-        Assert.Equal("Rollback to 0.7 is still possible.", status.WayBack);
+        Assert.Equal("Rollback to 0.8 is still possible.", status.WayBack);
         Assert.EndsWith("It waits for guest web.", status.Next, StringComparison.Ordinal);
-        Assert.Equal("Rollback to 0.7 is no longer possible: that release cannot read format 16.", (status with { Format = 16 }).WayBack);
+        Assert.Equal("Rollback to 0.8 is no longer possible: that release cannot read format 16.", (status with { Format = 16 }).WayBack);
         Assert.Empty((status with { BeganWithThisRelease = true }).WayBack);
         Assert.Empty((status with { Nodes = [new() { Name = "n1", LatestFormat = 15 }] }).WayBack);
     }
