@@ -41,7 +41,7 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
         }
         try
         {
-            if (best.Changes is not [] && TryOwn(input, lenient) is var other && other.Changes.Count < best.Changes.Count)
+            if (best.Faults is not (0, 0) && TryOwn(input, lenient) is var other && other.Faults.CompareTo(best.Faults) < 0)
                 best = other;
         }
         catch (JsonException) when (setup.SystemTextJsonTypes.Count == 0 || !best.Changes.Exists(change => change.IsDropped))
@@ -53,7 +53,11 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
     }
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge)
+    /// <remarks>The form does not tell which of the two writers has stored a state.</remarks>
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge, bool isSameForm = false) =>
+        Read<T>(input, judge, FormattedDates.All);
+
+    private T? Read<T>(BinaryData input, Action<ReadReport> judge, FormattedDates formatted)
     {
         // The application's ids may look like the storage's, and stand for objects outside the state.
         var hasOwnIds = settings.ReferenceResolverProvider is not null;
@@ -61,7 +65,10 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
             return own.Deserialize<T>(input, judge);
         var read = own.ReadByJsonNet<T>(input);
         var hasIds = settings.PreserveReferencesHandling.HasFlag(PreserveReferencesHandling.Objects);
-        var (again, changes, report, isWhole) = own.ReadAgain(input, read, hasIds);
+        // Json.NET would have given each array an id.
+        if (settings.PreserveReferencesHandling is PreserveReferencesHandling.All && StoredObjects.FromFirstId(input).IsEmpty)
+            formatted &= FormattedDates.Keys;
+        var (again, changes, report, isWhole) = own.ReadAgain(input, read, hasIds, formatted);
         judge(report);
         return isWhole && changes.Exists(change => change.IsDropped || !hasOwnIds) ? again : read;
     }
@@ -82,7 +89,17 @@ internal sealed class ChosenJson(JsonSerializerSettings settings, StateJson own,
         return Try(state, json);
     }
 
-    private Trial Try<T>(T? state, BinaryData json) => new(json, own.Compare(state, Deserialize<T>(json, static _ => { })));
+    private Trial Try<T>(T? state, BinaryData json)
+    {
+        var formatted = FormattedDates.None;
+        var changes = own.Compare(state, Deserialize<T>(json, report => formatted = report.Formatted));
+        // Release 0.7 may run beside this one. It would read the key 03/04/2026 as 4 March, and an untyped time as a text.
+        var earlier = formatted is FormattedDates.None ? changes : own.Compare(state, Read<T>(json, static _ => { }, FormattedDates.None));
+        return new(json, changes, (changes.Count, earlier.Count));
+    }
 
-    private sealed record Trial(BinaryData Json, List<MemberChange> Changes);
+    /// <param name="Json">A form of the state.</param>
+    /// <param name="Changes">The members that read back changed.</param>
+    /// <param name="Faults">How many these are, and how many in release 0.7.</param>
+    private sealed record Trial(BinaryData Json, List<MemberChange> Changes, (int Present, int Earlier) Faults);
 }

@@ -15,6 +15,21 @@ internal enum DateOrder
     MonthFirst = 2,
 }
 
+/// <summary>Where a reader applies the <c>DateFormatString</c> of the settings, beside members that are declared as times.</summary>
+[Flags]
+internal enum FormattedDates
+{
+    /// <summary>Nowhere, as release 0.7 reads.</summary>
+    None = 0,
+
+    Keys = 1,
+
+    /// <summary>In places of <c>object</c>, if Json.NET may have written the state. It stores a time and its text alike.</summary>
+    Untyped = 2,
+
+    All = Keys | Untyped,
+}
+
 /// <summary>Finds where Json.NET has changed a value to make it fit its member, which was retyped or edited.</summary>
 internal static partial class Conversions
 {

@@ -15,7 +15,7 @@ internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, II
     /// <inheritdoc/>
     public BinaryData Serialize<T>(T? input)
     {
-        var (bytes, isTaken) = detour.Run<T, BinaryData>(json, judge: null, () => check.Serializer.Serialize(input));
+        var (bytes, isTaken) = Run<T, BinaryData>(() => check.Serializer.Serialize(input));
         if (isTaken && (_proven.ContainsKey(typeof(T)) || Prove<T>(bytes)))
             return bytes;
         if (isTaken)
@@ -25,21 +25,29 @@ internal sealed class DecoratedJson(SerializerCheck check, JsonDetour detour, II
     }
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge)
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge, bool isSameForm = false)
     {
-        var (state, isTaken) = Read<T>(input, (report, inner) =>
+        var (state, isTaken) = Read<T>(input, Judge, isSameForm);
+        if (!isTaken)
+            judge(check.ReportOf(input, state));
+        return state;
+
+        void Judge(ReadReport report, BinaryData inner)
         {
             // The decorator has opened the envelope, whose names are the recorded ones.
             report.HasOtherNames &= inner.Length == input.Length;
             judge(report);
-        });
-        if (!isTaken)
-            judge(check.ReportOf(input, state));
-        return state;
+        }
     }
 
-    private (T? State, bool IsTaken) Read<T>(BinaryData bytes, Action<ReadReport, BinaryData>? judge = null) =>
-        detour.Run<T, T?>(json, judge, () => check.Serializer.Deserialize<T>(bytes));
+    private (T? State, bool IsTaken) Read<T>(BinaryData bytes, Action<ReadReport, BinaryData>? judge = null, bool isSameForm = false) =>
+        Run<T, T?>(() => check.Serializer.Deserialize<T>(bytes), judge, isSameForm);
+
+    private (TResult, bool IsTaken) Run<T, TResult>(
+        Func<TResult> work,
+        Action<ReadReport, BinaryData>? judge = null,
+        bool isSameForm = false
+    ) => detour.Run(json.Serialize, bytes => json.Deserialize<T>(bytes, report => judge?.Invoke(report, bytes), isSameForm), work);
 
     private bool Prove<T>(BinaryData bytes)
     {

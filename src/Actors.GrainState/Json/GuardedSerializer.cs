@@ -22,13 +22,15 @@ internal sealed class GuardedSerializer(IInspectedSerializer inner, bool isCusto
     public T? Deserialize<T>(BinaryData input, SerializerForm? writer)
     {
         var isSame = writer is not null && writer == Form;
-        return inner.Deserialize<T>(input, report =>
+        return inner.Deserialize<T>(input, Judge, isSame);
+
+        void Judge(ReadReport report)
         {
             if (!isSame && RefusalOf(report, writer) is { } refusal)
                 throw new JsonSerializationException(refusal);
             if (report.Losses.Count > 0)
                 warnings.Say(report.Losses);
-        });
+        }
     }
 
     /// <summary>What a read would find in bytes that are not stored yet. No loss is listed.</summary>

@@ -30,20 +30,15 @@ internal sealed class JsonDetour(JsonSerializerSettings orleans) : JsonConverter
     }
 
     /// <summary>Runs a serializer. If the first value that it gives to Json.NET, or asks of it, is the state, then
-    /// <paramref name="json"/> does the work, and <paramref name="judge"/> gets the report and the JSON of a read.</summary>
+    /// <paramref name="write"/> or <paramref name="read"/> does the work.</summary>
     public (TResult Result, bool IsTaken) Run<TState, TResult>(
-        IInspectedSerializer json,
-        Action<ReadReport, BinaryData>? judge,
+        Func<TState?, BinaryData> write,
+        Func<BinaryData, TState?> read,
         Func<TResult> serializer
     )
     {
         var outer = Current;
-        var call = Current = new(
-            this,
-            typeof(TState),
-            state => json.Serialize((TState?)state),
-            bytes => json.Deserialize<TState>(bytes, report => judge?.Invoke(report, bytes))
-        );
+        var call = Current = new(this, typeof(TState), state => write((TState?)state), bytes => read(bytes));
         try
         {
             return (serializer(), call.IsTaken);

@@ -50,13 +50,13 @@ internal sealed class LenientJson(StateJson own, StateWarnings warnings) : IInsp
     }
 
     /// <inheritdoc/>
-    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge)
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge, bool isSameForm = false)
     {
         ReadReport? report = null;
         T? state;
         try
         {
-            state = own.Deserialize<T>(input, found => report = found);
+            state = own.Deserialize<T>(input, found => report = found, isSameForm);
         }
         catch (JsonSerializationException) when (!StateJson.IsOwn(input))
         {

@@ -7,7 +7,8 @@ internal interface IInspectedSerializer
 
     /// <param name="judge">Refuses the read by throwing. It runs inside a decorator, so that Orleans' fallback serializer gets its
     /// turn.</param>
-    T? Deserialize<T>(BinaryData input, Action<ReadReport> judge);
+    /// <param name="isSameForm">Whether the version records the form of this serializer, so that no release before 0.8 wrote it.</param>
+    T? Deserialize<T>(BinaryData input, Action<ReadReport> judge, bool isSameForm = false);
 }
 
 /// <summary>How a state that was read differs from its JSON.</summary>
@@ -29,6 +30,9 @@ internal sealed class ReadReport
 
     /// <summary>How the dates were read that may begin with the day or with the month.</summary>
     public DateOrder Dates { get; set; }
+
+    /// <summary>Where the reader has made times with the format of the settings.</summary>
+    public FormattedDates Formatted { get; set; }
 
     /// <summary>The first path of each loss that is a guess at an ambiguous number or date.</summary>
     public Dictionary<Loss, string> Guesses => field ??= [];

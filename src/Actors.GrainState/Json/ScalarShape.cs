@@ -37,10 +37,13 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
     public bool IsExact { get; } = Type.GetTypeCode(type) > TypeCode.DBNull || Exact.Contains(type);
 
     /// <summary>The type that Json.NET makes of a value's JSON where the place does not tell one.</summary>
-    public Type Untyped(object value) =>
+    /// <param name="hasIds">Whether an id shows readers who wrote the state. Otherwise they take a text in the format of the settings for a
+    /// time that Json.NET has stored.</param>
+    public Type Untyped(object value, bool hasIds) =>
         value switch
         {
-            string text => LooksLikeDate(text) ? typeof(DateTime) : typeof(string),
+            string text when LooksLikeDate(text) => typeof(DateTime),
+            string text when !hasIds && Conversions.HasDateFormat(text, json) => GuessOf(text),
             double number when !double.IsFinite(number) => typeof(string),
             bool or double or DateTime => Type,
             _ => _code is >= TypeCode.SByte and <= TypeCode.UInt64 ? typeof(long) : typeof(string),
@@ -87,6 +90,8 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
     public static bool LooksLikeDate(string text) =>
         ((text.Length >= 19 && text[10] == 'T') || text.StartsWith("/Date(", StringComparison.Ordinal))
         && JToken.Parse(JsonConvert.ToString(text)).Type is JTokenType.Date;
+
+    private Type GuessOf(string text) => json.Deserialize(new StringReader(JsonConvert.ToString(text)), typeof(object))!.GetType();
 
     /// <summary>A time with the kind that the settings demand.</summary>
     private DateTime InZone(DateTime time) =>

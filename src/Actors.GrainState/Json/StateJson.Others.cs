@@ -42,7 +42,12 @@ internal sealed partial class StateJson
     /// <summary>Reads a state that another serializer has read, and names the stored members that differ. None does if only the other
     /// serializer understands the bytes.</summary>
     /// <param name="expectsIds">See <see cref="StateReader.ExpectsIds"/>.</param>
-    public (T? State, List<MemberChange> Changes, ReadReport Report, bool IsWhole) ReadAgain<T>(BinaryData stored, T? read, bool expectsIds)
+    public (T? State, List<MemberChange> Changes, ReadReport Report, bool IsWhole) ReadAgain<T>(
+        BinaryData stored,
+        T? read,
+        bool expectsIds,
+        FormattedDates formatted = FormattedDates.All
+    )
     {
         if (stored.ToMemory().Span is not [(byte)'{' or (byte)'[', ..])
             return (read, [], new(), false);
@@ -54,8 +59,11 @@ internal sealed partial class StateJson
                 Found = [],
                 Unread = [],
                 ExpectsIds = expectsIds,
+                Formatted = formatted,
             };
             var again = (T?)reader.ReadState(document.RootElement, new(typeof(T)));
+            if (reader.HasMistakenTexts)
+                return ReadAgain(stored, read, expectsIds, FormattedDates.Keys);
             reader.Found.ExceptWith(reader.Unread);
             var changes = Compare(again, read).FindAll(change => change.Member is null || reader.Found.Contains(change.Member));
             return (again, changes, reader.Report, reader.Unread.Count == 0);

@@ -61,9 +61,9 @@ internal sealed partial class StateJson : IInspectedSerializer
 
     /// <inheritdoc/>
     /// <exception cref="JsonSerializationException">The state does not fit its class.</exception>
-    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge)
+    public T? Deserialize<T>(BinaryData input, Action<ReadReport> judge, bool isSameForm = false)
     {
-        var state = Read<T>(input.ToMemory(), out var reader);
+        var state = Read<T>(input.ToMemory(), isSameForm ? FormattedDates.Keys : FormattedDates.All, out var reader);
         if (reader is not null)
             judge(reader.Report);
         return state;
@@ -112,7 +112,7 @@ internal sealed partial class StateJson : IInspectedSerializer
         StateReader? reader = null;
         try
         {
-            var read = Read<T>(json, out reader);
+            var read = Read<T>(json, FormattedDates.All, out reader);
             var check = new StateDifference(_shapes, Comparison.Refused, PartnerOf) { IsHanded = writer.HasHanded };
             return new(
                 writer,
@@ -130,22 +130,25 @@ internal sealed partial class StateJson : IInspectedSerializer
         object? PartnerOf(object written) => writer.IdOf(written) is { } id ? reader?.ObjectOf(id) : null;
     }
 
-    private T? Read<T>(ReadOnlyMemory<byte> json, out StateReader? reader)
+    private T? Read<T>(ReadOnlyMemory<byte> json, FormattedDates formatted, out StateReader? reader)
     {
         using var document = Parse(json);
         reader = null;
         // A converter may write what only Json.NET takes for JSON, such as "new Date(0)".
         if (document is null)
             return ReadByJsonNet<T>(new(json));
-        reader = new(_shapes, _names, _warnings, document.RootElement);
+        reader = new(_shapes, _names, _warnings, document.RootElement) { Formatted = formatted };
         try
         {
-            return (T?)reader.ReadState(document.RootElement, new(typeof(T)));
+            var state = (T?)reader.ReadState(document.RootElement, new(typeof(T)));
+            if (!reader.HasMistakenTexts)
+                return state;
         }
         catch (Exception exception)
         {
             throw Failure(reader.Path, "cannot be read", exception);
         }
+        return Read<T>(json, FormattedDates.Keys, out reader);
     }
 
     private static JsonDocument? Parse(ReadOnlyMemory<byte> json)

@@ -6,6 +6,23 @@ namespace Actors.GrainState.Json;
 
 internal sealed partial class StateReader
 {
+    private bool _showsStateWriter;
+
+    public FormattedDates Formatted { get; init; }
+
+    /// <summary>Whether texts were read as times, and then a state without ids showed that Json.NET has not written it. Release 0.7 stored
+    /// such texts bare, so the state must be read again.</summary>
+    public bool HasMistakenTexts => Report.Formatted.HasFlag(FormattedDates.Untyped) && _showsStateWriter && !_objects.HasIds;
+
+    /// <summary>Whether only <see cref="StateWriter"/> makes an object without an id of such a value.</summary>
+    private bool IsUnlikeJsonNet(Shape shape) =>
+        shape switch
+        {
+            ScalarShape => shape.Type != typeof(byte[]),
+            ObjectShape members => ExpectsIds && shape.Type.IsValueType && members.Contract.IsReference is not false,
+            _ => ExpectsIds && shape is IDictionaryShape and CollectionShape { IsMutable: false },
+        };
+
     /// <summary>Whether nothing tells the type of a value. An object with only an id is an <c>object</c>, such as a lock.</summary>
     private static bool IsUntyped(JsonElement node, Header header, Shape declared, Present present) =>
         node.ValueKind switch
@@ -22,10 +39,7 @@ internal sealed partial class StateReader
         node.ValueKind switch
         {
             JsonValueKind.Object or JsonValueKind.Array => node.ToToken(Serializer),
-            JsonValueKind.String
-                when node.Text() is var text
-                    && !ScalarShape.LooksLikeDate(text)
-                    && !(_objects.IsEarlier && Conversions.HasDateFormat(text, _shapes.Formats)) => text,
+            JsonValueKind.String when node.Text() is var text && !ScalarShape.LooksLikeDate(text) && !TakesForTime(text) => text,
             JsonValueKind.Number when node.TryGetInt64(out var number) => number,
             // StateWriter names each type that Json.NET would not guess with its usual settings.
             _ when !_objects.IsEarlier
@@ -33,6 +47,13 @@ internal sealed partial class StateReader
                 ((JValue)JToken.Parse(node.GetRawText())).Value,
             _ => Serializer.Deserialize(node.NewReader(Serializer)),
         };
+
+    private bool TakesForTime(string text)
+    {
+        var isTime = Formatted.HasFlag(FormattedDates.Untyped) && _objects.IsEarlier && Conversions.HasDateFormat(text, _shapes.Formats);
+        Report.Formatted |= isTime ? FormattedDates.Untyped : FormattedDates.None;
+        return isTime;
+    }
 
     /// <summary>A null may stand for a value, such as an empty option.</summary>
     private object? ReadNull(JsonElement node, Place place)

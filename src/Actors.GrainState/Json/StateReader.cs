@@ -75,6 +75,7 @@ internal sealed partial class StateReader
             return present.Value;
         if (named is null && IsUntyped(node, header, declared, present))
             return ReadUntyped(node) is var value && declared.Type.IsInstanceOfType(value) ? value : throw Mismatch(node, declared);
+        _showsStateWriter |= header.Id is null && node.ValueKind is JsonValueKind.Object && IsUnlikeJsonNet(named ?? declared);
         return (named ?? declared) switch
         {
             ForeignShape foreign => ReadForeign(node, place, foreign, present),

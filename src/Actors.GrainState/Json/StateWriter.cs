@@ -1,4 +1,5 @@
 using Newtonsoft.Json;
+using Newtonsoft.Json.Linq;
 
 namespace Actors.GrainState.Json;
 
@@ -31,6 +32,17 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     public string? FirstNewForm { get; private set; }
 
     private JsonSerializer Serializer => field ??= shapes.NewSerializer(_objects);
+
+    /// <summary>A reader finds the times in a token only in ISO 8601.</summary>
+    private JsonSerializer TokenSerializer
+    {
+        get
+        {
+            field ??= shapes.NewSerializer(_objects);
+            (field.DateFormatString, field.DateFormatHandling) = (null!, DateFormatHandling.IsoDateFormat);
+            return field;
+        }
+    }
 
     /// <inheritdoc cref="WrittenObjects.IdOf"/>
     public string? IdOf(object value) => _objects.IdOf(value);
@@ -90,7 +102,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
             FirstNewForm ??= $"{Path}";
         // Json.NET asks no converter of a declared class for a derived one, such as that of IPAddress.Loopback.
         var isAsked = converter is { CanWrite: true } && (place.Converter is not null || ForeignShape.IsExact(converter));
-        json.Serialize(Serializer, value, place.Type, isAsked ? converter : null);
+        json.Serialize(value is JToken && converter is null ? TokenSerializer : Serializer, value, place.Type, isAsked ? converter : null);
     }
 
     private bool Hands(Type type) => form.IsHanded(type) && (Handed.ContainsKey(type) || Handed.TryAdd(type, $"{Path}"));
@@ -130,7 +142,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     private void WriteScalar(object value, ScalarShape shape, Shape declared)
     {
         _isUncertain |= !shape.IsExact || (declared != shape && declared.Type != typeof(object));
-        if (declared is ScalarShape || (shape.Untyped(value) is var untyped && untyped == shape.Type))
+        if (declared is ScalarShape || (shape.Untyped(value, _objects.HasIds) is var untyped && untyped == shape.Type))
         {
             shape.Write(json, value);
             return;

@@ -17,6 +17,8 @@ internal sealed class StoredObjects(JsonElement root, Func<JsonElement, object?>
     /// out.</summary>
     public bool IsEarlier { get; } = FromFirstId(JsonMarshal.GetRawUtf8Value(root)) is var id && (id.IsEmpty || id.StartsWith("\"1\""u8));
 
+    public bool HasIds => !FromFirstId(JsonMarshal.GetRawUtf8Value(root)).IsEmpty;
+
     /// <summary>The JSON from the value of the first id on; empty if there is no id.</summary>
     public static ReadOnlySpan<byte> FromFirstId(ReadOnlySpan<byte> json) =>
         json.IndexOf("\"$id\":"u8) is >= 0 and var first ? json[(first + "\"$id\":".Length)..].TrimStart((byte)' ') : [];

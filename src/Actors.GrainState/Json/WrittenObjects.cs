@@ -19,6 +19,9 @@ internal sealed class WrittenObjects : IReferenceResolver
     /// <summary>Whether an object has occurred twice.</summary>
     public bool HasRepeats { get; private set; }
 
+    /// <summary>Whether an id has been written, which shows a reader that Json.NET is not the writer.</summary>
+    public bool HasIds => _next > 0;
+
     /// <summary>The id under which an object was written; null if it was not.</summary>
     public string? IdOf(object value) => _written.GetValueOrDefault(value).Id;
 

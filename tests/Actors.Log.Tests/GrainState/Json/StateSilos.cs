@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Reflection;
 using System.Runtime.Loader;
 using System.Text;
+using Actors.GrainState.Json;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
@@ -24,7 +25,8 @@ internal sealed class StateSilos : IDisposable
 
     private static readonly Lazy<Assembly> Log04 = new(() => Load("0.4", "Actors.Log.dll")),
         GrainState06 = new(() => Load("0.6", "Actors.GrainState.dll")),
-        GrainState07 = new(() => Load("0.7", "Actors.GrainState.dll"));
+        GrainState07 = new(() => Load("0.7", "Actors.GrainState.dll")),
+        GrainState08 = new(() => Load("0.8", "Actors.GrainState.dll"));
 
     private readonly MemoryRegisters _registers = new();
     private readonly List<IHost> _silos = [];
@@ -61,6 +63,9 @@ internal sealed class StateSilos : IDisposable
 
     public IGrainStorage Release07(Action<IServiceCollection> add) => Released(add, Serializer07);
 
+    /// <summary>Its versions record no form.</summary>
+    public IGrainStorage Release08(Action<IServiceCollection> add) => Released(add, Serializer08);
+
     /// <summary>The serializer that release 0.6 chooses among these services, from the assembly of the release.</summary>
     public static IGrainStorageSerializer Serializer06(IServiceProvider services)
     {
@@ -72,18 +77,39 @@ internal sealed class StateSilos : IDisposable
     }
 
     /// <summary>The same for release 0.7, with its guards.</summary>
-    public static IGrainStorageSerializer Serializer07(IServiceProvider services)
+    public static IGrainStorageSerializer Serializer07(IServiceProvider services) => Guarded(GrainState07.Value, services, []);
+
+    /// <summary>The same for release 0.8, without its notices.</summary>
+    public static IGrainStorageSerializer Serializer08(IServiceProvider services) => Guarded(GrainState08.Value, services, [null]);
+
+    /// <summary>The same for the present release.</summary>
+    public static IGrainStorageSerializer PresentOf(IServiceProvider services)
+    {
+        var setup = new StateSetup("Default", new Dictionary<string, Type>(), [], int.MaxValue, () => false);
+        var serializers = new StateSerializers(setup, SettingsOf(services), NullLogger.Instance);
+        var shared = services.GetRequiredService<IGrainStorageSerializer>();
+        return shared is JsonGrainStorageSerializer ? serializers.Json() : serializers.Around(shared);
+    }
+
+    /// <summary>The form that a serializer of release 0.8 or later records in each version.</summary>
+    public static int? FormOf(IGrainStorageSerializer serializer) =>
+        (int?)
+            ((string[])["Present", "Form", "Bits"]).Aggregate((object?)serializer, (owner, name) =>
+                owner?.GetType().GetProperty(name)?.GetValue(owner)
+            );
+
+    private static IGrainStorageSerializer Guarded(Assembly release, IServiceProvider services, object?[] further)
     {
         var setup = New("StateSetup", "Default", new Dictionary<string, Type>(), new List<Type>(), BytesMax, () => false);
-        var serializers = New("StateSerializers", setup, SettingsOf(services), NullLogger.Instance);
+        var serializers = New("StateSerializers", [setup, SettingsOf(services), NullLogger.Instance, .. further]);
         var shared = services.GetRequiredService<IGrainStorageSerializer>();
         return shared is JsonGrainStorageSerializer ? Call("Json") : Call("Around", shared);
 
         IGrainStorageSerializer Call(string method, params object[] arguments) =>
             (IGrainStorageSerializer)serializers.GetType().GetMethod(method)!.Invoke(serializers, arguments)!;
 
-        static object New(string type, params object[] arguments) =>
-            Activator.CreateInstance(GrainState07.Value.GetType($"Actors.GrainState.Json.{type}", throwOnError: true)!, arguments)!;
+        object New(string type, params object?[] arguments) =>
+            Activator.CreateInstance(release.GetType($"Actors.GrainState.Json.{type}", throwOnError: true)!, arguments)!;
     }
 
     /// <summary>What the newest silo lists about its states.</summary>
@@ -139,6 +165,12 @@ internal sealed class StateSilos : IDisposable
             .Services.GetRequiredService<IOptionsMonitor<WriteOnceGrainStorageOptions>>()
             .Get("Default")
             .GrainStorageSerializer;
+    }
+
+    public IServiceProvider ServicesOf(Action<IServiceCollection> add)
+    {
+        Build(add);
+        return _silos[^1].Services;
     }
 
     public void Dispose() => _silos.ForEach(static silo => silo.Dispose());

@@ -4,6 +4,7 @@ using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Newtonsoft.Json.Linq;
 
 namespace Actors.Log.Tests;
 
@@ -74,20 +75,40 @@ internal sealed class StateZoo(Random random, bool isInitial = false)
         ])
         .ToDictionary();
 
+    /// <summary>Times, and texts that look like times. If there are any, they are most of the values that may be one of them.</summary>
+    public object[] Times { get; init; } = [];
+
     /// <summary>A class with a member.</summary>
     public Type NextClass(int depth) => Pick(Members).MakeGenericType(NextType(depth - 1));
 
     /// <summary>A class with a dictionary whose keys are times, which several settings of Json.NET affect.</summary>
     public Type NextCalendar() =>
         typeof(Positional<>).MakeGenericType(
-            typeof(Dictionary<,>).MakeGenericType(Pick([typeof(DateTime), typeof(DateTimeOffset)]), Pick([typeof(object), NextType(0)]))
+            typeof(Dictionary<,>).MakeGenericType(Pick(Times).GetType(), Pick([typeof(object), NextType(0)]))
         );
+
+    /// <summary>A type that leads to places of <c>object</c> or to tokens. Lists, arrays and structs give a state no id.</summary>
+    public Type NextUntyped(int depth) =>
+        depth == 0 ? Pick([typeof(object), typeof(object), typeof(object), typeof(JToken)])
+        : NextUntyped(depth - 1) is var inner && random.Next(7) is var kind && kind == 0 ? inner.MakeArrayType()
+        : kind switch
+        {
+            1 => typeof(List<>).MakeGenericType(inner),
+            2 => Pick([typeof(Dictionary<,>), typeof(ImmutableDictionary<,>)]).MakeGenericType(typeof(string), inner),
+            3 => typeof(Struct<>).MakeGenericType(inner),
+            4 => typeof(ValueTuple<,>).MakeGenericType(inner, NextType(0)),
+            _ => Pick(Members).MakeGenericType(inner),
+        };
 
     public object? Next(Type type, bool mayBeNull = true)
     {
         if (mayBeNull && !isInitial && random.Next(6) == 0)
             return type.IsValueType ? Array.CreateInstance(type, 1).GetValue(0) : null;
         type = Nullable.GetUnderlyingType(type) ?? type;
+        if (Array.FindAll(Times, type.IsInstanceOfType) is [_, ..] times && (type == typeof(TimeOnly) || random.Next(3) > 0))
+            return Pick(times);
+        if (type == typeof(JToken))
+            return new JArray(Some(typeof(object), mayBeNull: false).Where(each => each is string or DateTime or DateTimeOffset or long));
         if (type == typeof(object))
             return NextOf(Pick(Scalars));
         if (Array.Find(Scalars, values => values[0].GetType() == type) is { } scalars)
