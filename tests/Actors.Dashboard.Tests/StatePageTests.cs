@@ -60,6 +60,7 @@ public sealed class StatePageTests(Application application)
 
     [Theory]
     [InlineData("?grain=shown/absent&state=cart", "never written")]
+    [InlineData("?grain=shown/absent&state=cart%20", "ends with white space")]
     [InlineData("?grain=cut-off/1&state=cart", "see the cluster page")]
     [InlineData("?grain=shown&state=cart", "names no state")]
     [InlineData("", "names no state")]

@@ -31,6 +31,7 @@ internal sealed record TypeRename(string From, string To)
     public string? Problem() =>
         Old.Length == 0 || New.Length == 0 ? "Name the old and the new grain type, as in: cart basket."
         : (FromState is null) != (ToState is null) || FromState is "" || ToState is "" ? "Name the old and the new state: OLD=NEW."
+        : PaddedNames.CauseOf(New, ToState) is [_, .. var padding] ? $"{padding} Remove the white space from the new name."
         : (IsOpen(Old) || IsOpen(New)) && ArityOf(Old) != ArityOf(New)
             ? $"'{Old}' and '{New}' differ in their type parameters. Rename each type with its arguments, as 'state types' shows it."
         : Concerns(New) ? $"The ids of '{Old}' and '{New}' would begin alike. Choose another type."

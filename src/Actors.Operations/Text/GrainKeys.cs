@@ -8,6 +8,7 @@ internal static class GrainKeys
     /// <summary>The grain types that a person may mean by the name of a class or an interface.</summary>
     public static IEnumerable<string> TypesLike(string type)
     {
+        type = PaddedNames.Trim(type);
         var name = type[(type.LastIndexOf('.') + 1)..];
         var lower = name.ToLowerInvariant();
         var plain = lower.Length > "grain".Length && lower.EndsWith("grain", StringComparison.Ordinal) ? lower[..^"grain".Length] : lower;

@@ -61,6 +61,7 @@ internal sealed class FeedSelections(DeclaredSilos silos, IClusterManifestProvid
         var nearest = meant ?? types.Where(type => Distance(type) <= EditsMax).MinBy(Distance);
         return new(
             $"The selection '{FeedDefinition.Describe(FeedDefinition.SelectionOf(query))}' matches no grain class and no state."
+                + PaddedNames.CauseOf(query)
                 + (nearest is null ? "" : $" Do you mean {nearest}?"),
             IsTypo: meant is not null
         );
@@ -97,15 +98,13 @@ internal sealed class FeedSelections(DeclaredSilos silos, IClusterManifestProvid
     private static string? SpellingOf(string typed, List<string> types) =>
         types.Select(type => type.Split('`')[0]).Intersect(GrainKeys.TypesLike(typed), StringComparer.OrdinalIgnoreCase).FirstOrDefault();
 
-    /// <summary>A declared name of a state or a storage that differs from the selected one only in its case.</summary>
+    /// <summary>A declared name of a state or a storage that differs from the selected one only in its case or padding.</summary>
     private string? SpellingOf(StateQuery query, List<string> types)
     {
         var declared = types.SelectMany(type => classes.Of(GrainType.Create(type)));
         return Like(query.State, declared.Select(each => each.State)) ?? Like(query.Storage, declared.Select(each => each.Storage));
 
         static string? Like(string? typed, IEnumerable<string> names) =>
-            typed is null || names.Contains(typed)
-                ? null
-                : names.FirstOrDefault(name => name.Equals(typed, StringComparison.OrdinalIgnoreCase));
+            typed is null || names.Contains(typed) ? null : names.FirstOrDefault(name => PaddedNames.IsTypoOf(typed, name));
     }
 }

@@ -51,5 +51,5 @@ internal static class GrainNames
         grain.Split('/', 2) is [var type, var key] && GrainKeys.OfNumber(key) is { } other && other != key ? $"{type}/{other}" : null;
 
     private static IEnumerable<string> KeysLike(string key) =>
-        [key, GrainKeys.OfGuid(key) ?? GrainKeys.OfNumber(key) ?? GrainKeys.OfHexadecimal(key) ?? key];
+        [key, GrainKeys.OfGuid(key) ?? GrainKeys.OfNumber(key) ?? GrainKeys.OfHexadecimal(key) ?? PaddedNames.Trim(key)];
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Actors.Operations;
 
@@ -18,6 +19,7 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
 
     private readonly Spool<ImportedState> _plan = new(ImportedState.Write, ImportedState.Read);
     private readonly long[] _steps = new long[Enum.GetValues<ImportStep>().Length];
+    private readonly ConcurrentDictionary<string, Task<IReadOnlyList<(string State, string Storage)>>> _namesOfTypes = new();
 
     /// <inheritdoc cref="Import" path="/param[@name='keepsNewer']"/>
     public bool KeepsNewer => keepsNewer;
@@ -68,8 +70,10 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
         {
             var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellationToken };
             await Parallel.ForAsync(0, results.Length, options, async (at, token) =>
-                results[at] = await RestoreDigitsAsync(results[at].State, results[at].Result, token)
-            );
+            {
+                var (state, result) = results[at];
+                results[at] = await RestoreDigitsAsync(state, await CheckPaddingAsync(state.Id, result, token), token);
+            });
             foreach (var (state, result) in results)
                 Note(state, result);
             tell($"Checked {done += results.Length:N0} of {Amounts.Of(states.Count, "state")}.");
@@ -177,6 +181,27 @@ internal sealed class Import(ILiveData data, bool overwrites, bool keepsNewer, b
             Newer.Add(state.Line, $"The {state.Id} has ETag {result.ETag}; the file has {state.ETag ?? "none"}.");
         else if (step != ImportStep.Leave && result.CheckedAs is null)
             Unchecked++;
+    }
+
+    /// <summary>Where no silo knows the class, the stored states of the grain type tell a name with padding from a new name.</summary>
+    private async Task<StateChangeResult> CheckPaddingAsync(GrainStateId id, StateChangeResult result, CancellationToken cancellationToken)
+    {
+        if (result is not { Outcome: StateChangeOutcome.Created, CheckedAs: null } || PaddedNames.CauseOf(id) is not [_, ..] cause)
+            return result;
+        var meant = PaddedNames.Trim(id);
+        return await IsInUseAsync(meant) && !await IsInUseAsync(id)
+            ? new(
+                StateChangeOutcome.Refused,
+                null,
+                $"The {id} would be the first of its name.{cause} Do you mean the {meant}? If not, create it with 'actors state set "
+                    + "--if-absent'."
+            )
+            : result;
+
+        async Task<bool> IsInUseAsync(GrainStateId named) =>
+            (
+                await _namesOfTypes.GetOrAdd(GrainNames.TypeOf($"{named.Grain}"), new StateSearch(data, cancellationToken).FindNamesAsync)
+            ).Contains((named.State, named.Storage));
     }
 
     /// <summary>A line may lack the exact bytes. If the stored version is the exported one, that has them.</summary>

@@ -52,7 +52,8 @@ internal static class StateChangeCommands
                 return Answer.Failure(
                     ExitCode.Lost,
                     "missing",
-                    $"{query.Prefix} has no state. Do you mean {meant}? {GrainNames.Rules} To create {query.Prefix}, add --if-absent."
+                    $"{query.Prefix} has no state.{PaddedNames.CauseOf(query)} Do you mean {meant}? {GrainNames.Rules} "
+                        + $"To create {query.Prefix}, add --if-absent."
                 );
             var id = present?.Id ?? await NewIdAsync(search, query, mayBeFirst: parsed.GetValue(ifAbsent));
             return await ChangeAsync(
@@ -150,9 +151,10 @@ internal static class StateChangeCommands
         if (query.State is not { } state || (used.Count > 0 && !mayBeFirst))
             throw new UsageException(
                 used.Count == 0
-                    ? $"No grain of the type '{type}' has a state: see 'actors state types'. To create the first one, name it with --state."
-                    : $"Grains of the type '{type}' have only {StateSearch.TextOf(used)}.{StateSearch.SuggestionOf(query, used)} "
-                        + "To create another state, give --state and --if-absent."
+                    ? $"No grain of the type '{type}' has a state: see 'actors state types'.{PaddedNames.CauseOf(query)} "
+                        + "To create the first one, name it with --state."
+                    : $"Grains of the type '{type}' have only {StateSearch.TextOf(used)}.{PaddedNames.CauseOf(query)}"
+                        + $"{StateSearch.SuggestionOf(query, used)} To create another state, give --state and --if-absent."
             );
         return query.Storage is { } storage ? new(grain, state, storage) : new(grain, state);
     }

@@ -22,11 +22,18 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
     public static string TextOf(IEnumerable<(string State, string Storage)> names) =>
         string.Join(", ", names.Select(name => $"'{name.State}' in '{name.Storage}'"));
 
-    /// <summary>A question, after a space, if a query has one of the state names in another letter case; else empty.</summary>
+    /// <summary>A question, after a space, if a query has one of the names with padding or in another letter case; else empty.</summary>
     public static string SuggestionOf(StateQuery query, IEnumerable<(string State, string Storage)> names) =>
         names
-            .Where(name => name.State != query.State && name.State.Equals(query.State, StringComparison.OrdinalIgnoreCase))
-            .Select(name => $" Do you mean --state '{name.State}'?")
+            .SelectMany(name =>
+                new[]
+                {
+                    (Option: "state", Typed: query.State, Name: name.State),
+                    (Option: "storage", Typed: query.Storage, Name: name.Storage),
+                }
+            )
+            .Where(each => PaddedNames.IsTypoOf(each.Typed, each.Name))
+            .Select(each => $" Do you mean --{each.Option} '{each.Name}'?")
             .FirstOrDefault("");
 
     public async Task<Answer> MissingAsync(StateQuery query) => Answer.Failure(ExitCode.Lost, "missing", await WhyEmptyAsync(query));
@@ -41,6 +48,7 @@ internal sealed class StateSearch(IStoredData data, CancellationToken cancellati
             query.IsExact ? $"{query.Prefix} has no {what}."
             : query.Prefix.Length == 0 ? $"There is no {what}."
             : $"No grain whose id begins with '{query.Prefix}' has a {what}.";
+        fact += PaddedNames.CauseOf(query);
         return data is BackupReader { IsPipe: true } ? fact : $"{fact} {await InsteadAsync(query)}".TrimEnd();
     }
 

@@ -218,9 +218,13 @@ public sealed class FeedTests(FeedTests.Silos silos) : IClassFixture<FeedTests.S
     {
         Assert.Contains("Do you mean cart?", (await InPhaseAsync(new("typo"), FeedPhase.Failing)).Detail);
         var selections = Silo.GetRequiredService<FeedSelections>();
-        foreach (var typed in (string[])["ICartGrain", "carts", "Cart/eu-"])
+        foreach (var typed in (string[])["ICartGrain", "carts", "Cart/eu-", "   cart\u00a0"])
             Assert.Contains("Do you mean cart?", (await selections.FindUnmatchedAsync(typed, End))!.Detail);
         Assert.Contains("mean Default?", (await selections.FindUnmatchedAsync(new() { Storage = "default" }, End))!.Detail);
+        Assert.Contains(
+            "(U+0020). Do you mean Default?",
+            (await selections.FindUnmatchedAsync(new() { Storage = "Default " }, End))!.Detail
+        );
         Assert.Null(await selections.FindUnmatchedAsync("cart/none", End));
     }
 

@@ -41,6 +41,24 @@ public sealed class ImportTests : DataTests
         };
 
     [Theory]
+    [InlineData("cart/bob", " cart ", "Default")]
+    [InlineData("cart/bob", "cart", "Default\u00a0")]
+    [InlineData("\ufeffcart/bob", "cart", "Default")]
+    public async Task White_space_around_a_name_in_use_is_refused_until_a_state_has_it(string grain, string state, string storage)
+    {
+        var line = $$"""{"grain":"{{grain}}","state":"{{state}}","storage":"{{storage}}","value":1}""";
+        Data.Class = null;
+        await ImportAsync(0, line, " --dry-run");
+        Data.Put("cart/ada", "1");
+        await ImportAsync(1, line, "", "with white space", "Do you mean the state 'cart' of cart/bob in 'Default'?");
+        Assert.Equal(0, Data.Writes);
+
+        Data.Put(grain.Replace("bob", "eve"), "1", state, storage);
+        await ImportAsync(0, line, "");
+        Assert.Equal(1, Data.Writes);
+    }
+
+    [Theory]
     [MemberData(nameof(Values))]
     public async Task An_import_gives_the_bytes_that_were_exported(string value, bool isShownAsJson)
     {

@@ -116,6 +116,20 @@ public sealed class StateTests : DataTests
     }
 
     [Fact]
+    public async Task White_space_around_a_name_is_named_as_the_cause()
+    {
+        await ExpectAsync(1, "state get cart/ada --state cart\u00a0", "ends with white space (U+00A0)", "Do you mean --state 'cart'?");
+        await ExpectAsync(1, "state clear cart/ada --storage \ufeffDefault", "(U+FEFF)", "Do you mean --storage 'Default'?");
+        await ExpectAsync(2, "state set cart/ada 1 --state \tcart", "(U+0009)", "Do you mean --state 'cart'?");
+        await ExpectAsync(1, "state set \ufeffcart/ada\u00a0 1", "(U+FEFF)", "Do you mean cart/ada?");
+        await ExpectAsync(2, "state set cart\u200b/bob 1", "(U+200B)");
+        await ExpectAsync(0, "state list cart\u00a0", "(U+00A0)", "Do you mean cart?");
+        await ExpectAsync(2, "state rename cart basket\u00a0", "(U+00A0)");
+        await ExpectAsync(2, "state rename cart basket --state cart=\u00a0cart", "(U+00A0)");
+        Assert.Equal(0, Data.Writes);
+    }
+
+    [Fact]
     public async Task Where_nothing_is_found_it_says_what_exists()
     {
         Data.Usages.Enqueue(Data.Usages.Dequeue() with { Groups = [Group("cart", "cart", 1), Group("seat", "row", 0)] });

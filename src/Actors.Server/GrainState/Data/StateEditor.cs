@@ -26,7 +26,8 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         if (services.GetKeyedService<OwnStorage>(id.Storage)?.Storage is not { } own)
             return Refuse(
                 change,
-                $"The application has no grain storage '{id.Storage}' in the registers. Check the name, and that a silo with it runs."
+                $"The application has no grain storage '{id.Storage}' in the registers.{PaddedNames.CauseOf(id.Storage)} Check the name, "
+                    + "and that a silo with it runs."
             );
         var move = own as MovingGrainStorage;
         var storage = move?.Here ?? (WriteOnceGrainStorage)own;
@@ -37,6 +38,8 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
             );
         var declared = classes.Of(id);
         var (type, wrapper) = await StoredClassAsync(id, declared, own, storage);
+        if (type is null && await FindPaddingAsync(change with { Id = id }, storage) is { } padding)
+            return Refuse(change, padding);
         if (change.IsRevert && (classes.IsTransactional(id) || (type is not null && TransactionRecords.Is(type))))
             return Refuse(change, RevertRefusals.Transactional);
         if (change is { IsRevert: true, Bytes: null } && move is not null)
@@ -99,11 +102,30 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
     public static StateChangeResult Refuse(StateChange change, string reason) =>
         new(StateChangeOutcome.Refused, null, $"The {change.Id} was not changed. {reason}");
 
-    /// <summary>The warning for a state whose grain declares the name in another letter case; null for any other state.</summary>
+    /// <summary>The warning for a name with padding, or one that the grain declares in another letter case; null for any other.</summary>
     private string? SpellingOf(GrainStateId id) =>
-        classes.Of(id.Grain.Type).FirstOrDefault(each => each.State != id.State && ClassMembers.AreAlike(each.State, id.State)) is { } meant
-            ? $"The grain {id.Grain} declares no state '{id.State}'. Do you mean '{meant.State}'?"
+        classes.Of(id.Grain.Type).FirstOrDefault(each => PaddedNames.IsTypoOf(id.State, each.State)) is { } meant
+            ? $"The grain {id.Grain} declares no state '{id.State}'.{PaddedNames.CauseOf(id)} Do you mean '{meant.State}'?"
+        : PaddedNames.CauseOf(id) is [_, .. var cause] ? cause
+        : null;
+
+    /// <summary>The refusal to create a state whose name is a declared one with padding; null for any other change. A revert, a copy and
+    /// the application's code type no names.</summary>
+    private async Task<string?> FindPaddingAsync(StateChange change, WriteOnceGrainStorage storage)
+    {
+        if (
+            change is not { Bytes: not null, IsRevert: false, IsCopy: false, IsStrict: false }
+            || PaddedNames.CauseOf(change.Id) is not [_, ..] cause
+        )
+            return null;
+        var id = PaddedNames.Trim(change.Id);
+        return
+            classes.Of(id.Grain.Type).FirstOrDefault(each => ClassMembers.AreAlike(each.State, id.State)) is { } meant
+            && await storage.ChangeAsync(change with { IsDryRun = true }) is { Outcome: StateChangeOutcome.Created }
+            ? $"No grain declares it.{cause} Do you mean the {new GrainStateId(id.Grain, meant.State, meant.Storage)}? If the grain uses "
+                + "both names, call the grain first."
             : null;
+    }
 
     /// <summary>A change that is repeated after an unknown outcome finds its own version.</summary>
     private async Task<StateChangeResult> DeactivateAsync(StateChange change, StateChangeResult result) =>

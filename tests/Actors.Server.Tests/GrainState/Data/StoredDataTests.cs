@@ -151,6 +151,37 @@ public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
         Assert.EndsWith($"Do you mean '{id.State}'?", result.Warning, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("shopper", " wishes ", "Default", "begins with white space (U+0020). Do you mean the state 'wishes' of shopper/padded")]
+    [InlineData("shopper", "wishes\u00a0", "Default", "ends with white space (U+00A0)")]
+    [InlineData("shopper", "Wishes\t", "Default", "Do you mean the state 'wishes'")]
+    [InlineData("\ufeffshopper", "wishes", "Default", "(U+FEFF)")]
+    [InlineData("shopper", "wishes", "Default ", "'Default ' ends with white space")]
+    public async Task White_space_around_a_declared_name_creates_no_state(string type, string state, string storage, string cause)
+    {
+        var change = new StateChange(new(GrainId.Create(type, "padded"), state, storage), "{}"u8.ToArray(), null);
+        var exported = change with { ETag = "1-0123456789abcdef", IsDryRun = true, MayHaveMore = true };
+        foreach (var result in (await shop.Operator.ImportAsync([exported], End)).Append(await shop.Operator.ChangeStateAsync(change, End)))
+        {
+            Assert.Equal(StateChangeOutcome.Refused, result.Outcome);
+            Assert.Contains(cause, result.Refusal, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task A_state_that_has_white_space_around_its_name_stays_reachable()
+    {
+        var id = WishesOf("really padded") with { State = " wishes " };
+        await shop.Get<IGrainStates>().WriteAsync(id, new Wishes(), null, End);
+        var stored = await shop.Get<IGrainStates>().FindAsync<Wishes>(id, End);
+        var set = await shop.Operator.ChangeStateAsync(new(id, """{"Note":"tea"}"""u8.ToArray(), stored!.ETag), End);
+        Assert.Equal(StateChangeOutcome.Replaced, set.Outcome);
+        Assert.Equal(StateChangeOutcome.Cleared, (await shop.Operator.ChangeStateAsync(new(id, null, set.ETag), End)).Outcome);
+
+        var unknown = await shop.Operator.ChangeStateAsync(new(id with { State = "other " }, "{}"u8.ToArray(), null, IsDryRun: true), End);
+        Assert.Equal((StateChangeOutcome.Created, "'other ' ends with white space (U+0020)."), (unknown.Outcome, unknown.Warning));
+    }
+
     [Fact]
     public async Task A_state_of_an_earlier_class_keeps_its_further_members()
     {
