@@ -27,6 +27,10 @@ internal sealed class Shapes(JsonSerializerSettings settings, StateTypeNames nam
     /// <summary>Whether the settings ask for new objects instead of filling those of initializers.</summary>
     public bool Replaces => _json.ObjectCreationHandling is ObjectCreationHandling.Replace;
 
+    /// <summary>Whether the settings ask for times in another format than ISO 8601.</summary>
+    public bool HasDateFormat =>
+        _json.DateFormatHandling is not DateFormatHandling.IsoDateFormat || _json.DateFormatString != new JsonSerializer().DateFormatString;
+
     /// <summary>Json.NET with only those settings that tell the meaning of a text: formats and the time zone.</summary>
     public JsonSerializer Formats =>
         field ??= new()
@@ -76,10 +80,12 @@ internal sealed class Shapes(JsonSerializerSettings settings, StateTypeNames nam
         || (member is { Access: Access.Private, IsArgument: false } && !IsFilledByJsonNet(owner.Of(member).Value));
 
     /// <summary>Json.NET for a part of a state, with the ids of the whole state.</summary>
-    public JsonSerializer NewSerializer(IReferenceResolver ids)
+    public JsonSerializer NewSerializer(IReferenceResolver ids, bool isIso = false)
     {
         var json = JsonSerializer.CreateDefault(settings);
         (json.ReferenceResolver, json.MaxDepth, json.ContractResolver) = (ids, settings.MaxDepth, _ofParts);
+        if (isIso)
+            (json.DateFormatString, json.DateFormatHandling) = (null!, DateFormatHandling.IsoDateFormat);
         return json;
     }
 

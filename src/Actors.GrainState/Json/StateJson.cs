@@ -82,6 +82,8 @@ internal sealed partial class StateJson : IInspectedSerializer
     private Draft Choose<T>(T? state, StateForm form)
     {
         var whole = Write(state, form);
+        if (whole.IsChanged && _shapes.HasDateFormat && Write(state, form with { IsIso = true }) is var iso && iso.Changes < whole.Changes)
+            (whole, form) = (iso, form with { IsIso = true });
         if (!whole.IsChanged)
             return whole;
         var (best, omitted, tried) = (whole, Array.Empty<Member>(), new HashSet<Member>());
@@ -190,6 +192,9 @@ internal sealed partial class StateJson : IInspectedSerializer
         IEnumerable<Member> Suspects
     )
     {
-        public bool IsChanged => Refusal is not null || Losses.Any(loss => loss.Kind is LossKind.Changed);
+        /// <summary>How many members read back changed. A refusal outweighs them all.</summary>
+        public int Changes => Refusal is null ? Losses.Count(loss => loss.Kind is LossKind.Changed) : int.MaxValue;
+
+        public bool IsChanged => Changes > 0;
     }
 }

@@ -1,5 +1,4 @@
 using Newtonsoft.Json;
-using Newtonsoft.Json.Linq;
 
 namespace Actors.GrainState.Json;
 
@@ -31,18 +30,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
     /// <summary>The path of the first value that release 0.6 cannot read; null if there is none.</summary>
     public string? FirstNewForm { get; private set; }
 
-    private JsonSerializer Serializer => field ??= shapes.NewSerializer(_objects);
-
-    /// <summary>A reader finds the times in a token only in ISO 8601.</summary>
-    private JsonSerializer TokenSerializer
-    {
-        get
-        {
-            field ??= shapes.NewSerializer(_objects);
-            (field.DateFormatString, field.DateFormatHandling) = (null!, DateFormatHandling.IsoDateFormat);
-            return field;
-        }
-    }
+    private JsonSerializer Serializer => field ??= shapes.NewSerializer(_objects, form.IsIso);
 
     /// <inheritdoc cref="WrittenObjects.IdOf"/>
     public string? IdOf(object value) => _objects.IdOf(value);
@@ -102,7 +90,7 @@ internal sealed partial class StateWriter(Shapes shapes, StateTypeNames names, S
             FirstNewForm ??= $"{Path}";
         // Json.NET asks no converter of a declared class for a derived one, such as that of IPAddress.Loopback.
         var isAsked = converter is { CanWrite: true } && (place.Converter is not null || ForeignShape.IsExact(converter));
-        json.Serialize(value is JToken && converter is null ? TokenSerializer : Serializer, value, place.Type, isAsked ? converter : null);
+        json.Serialize(Serializer, value, place.Type, isAsked ? converter : null);
     }
 
     private bool Hands(Type type) => form.IsHanded(type) && (Handed.ContainsKey(type) || Handed.TryAdd(type, $"{Path}"));
@@ -186,6 +174,9 @@ internal sealed record StateForm(Func<Type, bool> IsHanded)
 {
     /// <summary>Whether to leave out marked members, and defaults that the initializers give.</summary>
     public bool IsShort { get; init; }
+
+    /// <summary>Whether tokens and converters write times in ISO 8601 too. Their readers do not get the format of the settings.</summary>
+    public bool IsIso { get; init; }
 
     /// <summary>Members to leave out wherever Json.NET would skip them.</summary>
     public Member[] Omitted { get; init; } = [];

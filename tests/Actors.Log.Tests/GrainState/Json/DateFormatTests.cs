@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Actors.GrainState.Json;
 using Microsoft.Extensions.DependencyInjection;
+using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 using Orleans.Serialization;
 using Orleans.Storage;
@@ -46,6 +47,7 @@ public sealed class DateFormatTests : IDisposable
         await ExchangeAsync(Hold(new Dictionary<DateTimeOffset, int> { [new(Day)] = 1 }), with06);
         await ExchangeAsync(Hold(new Dictionary<DateOnly, int> { [DateOnly.FromDateTime(Day)] = 1 }), with06);
         await ExchangeAsync(Hold<object>(Day), with06);
+        await ExchangeAsync(Hold(new Due(Day)), with06);
         await ExchangeAsync(Hold<object>(Text), silos);
         await ExchangeAsync(Hold(new JObject { ["time"] = Day, ["text"] = Text }), silos);
         Assert.Empty(_silos.Warnings);
@@ -104,4 +106,15 @@ public sealed class DateFormatTests : IDisposable
 
     private IGrainStorage[] SilosOf(string setting) =>
         [_silos.Build(SetupOf(setting)), _silos.Release08(SetupOf(setting)), _silos.Release07(SetupOf(setting))];
+
+    [JsonConverter(typeof(DueConverter))]
+    private sealed record Due(DateTime At);
+
+    private sealed class DueConverter : JsonConverter<Due>
+    {
+        public override void WriteJson(JsonWriter writer, Due? value, JsonSerializer serializer) => new JArray(value!.At).WriteTo(writer);
+
+        public override Due ReadJson(JsonReader reader, Type type, Due? present, bool hasPresent, JsonSerializer serializer) =>
+            new((DateTime)JArray.Load(reader)[0]);
+    }
 }

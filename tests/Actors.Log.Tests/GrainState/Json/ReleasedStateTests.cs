@@ -111,7 +111,8 @@ public sealed class ReleasedStateTests
                     && version switch
                     {
                         "0.6" => loss.Contains("= JArray") && state.FindLoss(release, releases[1].Item2, out _) is not null,
-                        "0.7" => Regex.IsMatch(loss, "= String .*, not .* = DateTime") && state.IsAlsoOf(verbatim06, plain07),
+                        "0.7" => Regex.IsMatch(loss, ", not .* = DateTime")
+                            && (settings.Exists(each => each.Key is "no ids") || state.IsAlsoOf(verbatim06, plain07)),
                         _ => false,
                     };
             }
