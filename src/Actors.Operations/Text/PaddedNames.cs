@@ -10,7 +10,7 @@ internal static class PaddedNames
 
     /// <summary>Trims the grain type, the state and the storage. A key is the application's data.</summary>
     public static GrainStateId Trim(GrainStateId id) =>
-        new(GrainId.Create(GrainType.Create(Trim($"{id.Grain.Type}")), id.Grain.Key), Trim(id.State), Trim(id.Storage));
+        new(GrainId.Create(new GrainType(IdSpan.Create(Trim($"{id.Grain.Type}"))), id.Grain.Key), Trim(id.State), Trim(id.Storage));
 
     /// <summary>Whether a typed name differs from another, but only in its padding or its letter case.</summary>
     public static bool IsTypoOf(string? typed, string name) =>

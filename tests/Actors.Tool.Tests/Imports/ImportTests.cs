@@ -48,7 +48,7 @@ public sealed class ImportTests : DataTests
     {
         var line = $$"""{"grain":"{{grain}}","state":"{{state}}","storage":"{{storage}}","value":1}""";
         Data.Class = null;
-        await ImportAsync(0, line, " --dry-run");
+        await ImportAsync(0, line + """{"grain":" /blank","state":" ","value":1}""", " --dry-run");
         Data.Put("cart/ada", "1");
         await ImportAsync(1, line, "", "with white space", "Do you mean the state 'cart' of cart/bob in 'Default'?");
         Assert.Equal(0, Data.Writes);
