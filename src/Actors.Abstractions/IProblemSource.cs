@@ -53,6 +53,7 @@ internal static class ProblemNames
         StateRefused = "state-refused",
         StateUnreadable = "state-unreadable",
         StateLossy = "state-lossy",
+        StateLarge = "state-large",
         UnderReplicated = "under-replicated",
         ReplicasDiffer = "replicas-differ",
         SweepBehind = "sweep-behind",
@@ -94,6 +95,7 @@ internal static class ProblemNames
                 or SingleNode
                 or ClassMissing
                 or StateLossy
+                or StateLarge
                 or BackupMissing
                 or BackupKept
                 or OrleansUntested

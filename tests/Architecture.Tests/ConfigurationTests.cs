@@ -56,7 +56,7 @@ public sealed partial class ConfigurationTests
         ("keys in a transaction of the map", "Actors.Log.KeyValues.KeyValueTransaction.KeysMax", ""),
         ("name of a lock", "Actors.Log.Locks.LockService.NameMax", "characters"),
         ("name of a job that runs once", "Actors.Log.Locks.LockService.RunNameMax", "characters"),
-        ("state of a grain, with `StateBytesMax` raised", "Actors.GrainState.Versions.StateLog.StateBytesMax", "bytes"),
+        ("state of a grain", "Actors.GrainState.Versions.StateLog.StateBytesMax", "bytes"),
     ];
 
     /// <summary>Limits of what nodes accept from each other and from clients.</summary>
@@ -85,6 +85,7 @@ public sealed partial class ConfigurationTests
         using var host = Build(new AskedSettings(), builder =>
             builder
                 .UseOrleans(silo => silo.UseWriteOnce(AsNode).AddWriteOnceStreams("events").UseSiloLease())
+                .UseOrleans(silo => silo.AddWriteOnceGrainStorageAsDefault(options => options.StateBytesMax = 4096))
                 .Services.AddSchedule<Job>("job", "* * * * *")
                 .AddClusterSingleton<Job>("job")
         );

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Actors.GrainState.Json;
 using Actors.GrainState.Transactions;
+using Actors.GrainState.Versions;
 using Microsoft.Extensions.Logging;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
@@ -17,7 +18,7 @@ namespace Actors.GrainState.Storage;
 /// <param name="activators">Makes the state of a grain that has none.</param>
 /// <param name="problems">Keeps what is wrong with states, for the list of problems.</param>
 /// <param name="time">The clock.</param>
-/// <param name="loggers">Hear of states that are refused, unreadable or nearly too large.</param>
+/// <param name="loggers">Hear of states that are refused, unreadable or large.</param>
 internal sealed class StateCodec(
     string storage,
     IGrainStorageSerializer serializer,
@@ -28,12 +29,12 @@ internal sealed class StateCodec(
     ILoggerFactory loggers
 )
 {
-    private const string SizeRemedy = "Raise StateBytesMax in its options, or split the state.",
+    private const string LargeRemedy = "Each write stores the whole state. If the state keeps growing, split it over several grains.",
         TransactionRemedy =
             "Orleans stores the committed state together with a copy for each transaction that is being prepared, so "
-            + "a transactional state needs at least twice its size. "
-            + SizeRemedy;
-    private const int SaidMax = 10_000;
+            + "a transactional state needs at least twice its size.";
+    private const int LargeAbove = 1024 * 1024,
+        SaidMax = 10_000;
 
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);
 
@@ -103,12 +104,8 @@ internal sealed class StateCodec(
             throw new ArgumentException(Say(StateProblem.Refused, stateName, grainId, refusal, cause), Sendable(cause));
         }
         var isList = stateName == SubscriptionLists.StateName;
-        if (bytes.Length >= bytesMax * 0.8)
-            CheckSize(
-                id,
-                bytes.Length,
-                isList ? _lists.LimitOf(state) : (bytesMax, TransactionRecords.Is(typeof(T)) ? TransactionRemedy : SizeRemedy)
-            );
+        if (IsNearLimit(bytes.Length) || bytes.Length > LargeAbove)
+            CheckSize(id, bytes.Length, isList ? _lists.LimitOf(state) : (bytesMax, RemedyOf(typeof(T))));
         else
             problems.OnWritten(id);
         if (isList)
@@ -138,14 +135,29 @@ internal sealed class StateCodec(
         }
     }
 
+    private bool IsNearLimit(int state) => state >= bytesMax * 0.8;
+
+    private string RemedyOf(Type state)
+    {
+        var remedy = bytesMax < StateLog.StateBytesMax ? "Raise StateBytesMax in its options, or split the state." : "Split the state.";
+        return TransactionRecords.Is(state) ? $"{TransactionRemedy} {remedy}" : remedy;
+    }
+
     private void CheckSize(GrainStateId id, int state, (int BytesMax, string Remedy) limit)
     {
-        var problem = state > limit.BytesMax ? StateProblem.TooLarge : StateProblem.NearlyTooLarge;
-        problems.Note(id, problem, $"{state} bytes, and the storage takes at most {bytesMax}", limit.Remedy);
-        var size = $"has {state} bytes; storage '{storage}' takes at most {bytesMax}. {limit.Remedy}";
+        var (problem, what, remedy) =
+            state > limit.BytesMax ? (StateProblem.TooLarge, "was not written", limit.Remedy)
+            : IsNearLimit(state) ? (StateProblem.NearlyTooLarge, "is nearly too large", limit.Remedy)
+            : (StateProblem.Large, "is large", LargeRemedy);
+        problems.Note(id, problem, $"{state} bytes, and the storage takes at most {bytesMax}", remedy);
+        var text = Say(
+            problem,
+            id.State,
+            id.Grain,
+            $"{what}: it has {state} bytes; storage '{storage}' takes at most {bytesMax}. {remedy}"
+        );
         if (problem is StateProblem.TooLarge)
-            throw new ArgumentException(Say(problem, id.State, id.Grain, $"was not written: it {size}"), nameof(state));
-        Say(problem, id.State, id.Grain, $"is nearly too large: it {size}");
+            throw new ArgumentException(text, nameof(state));
     }
 
     /// <summary>Refuses a class of which the serializer reads nothing back. It asks once for each class, with the first state that
@@ -186,7 +198,7 @@ internal sealed class StateCodec(
         if (!_said.TryGetValue((problem, stateName, grainId), out var at) || time.GetElapsedTime(at) >= RepeatAfter)
         {
             _said[(problem, stateName, grainId)] = time.GetTimestamp();
-            var level = problem is StateProblem.NearlyTooLarge ? LogLevel.Warning : LogLevel.Error;
+            var level = problem is StateProblem.NearlyTooLarge or StateProblem.Large ? LogLevel.Warning : LogLevel.Error;
             _logger.Log(
                 level,
                 new((int)problem, problem.ToString()),

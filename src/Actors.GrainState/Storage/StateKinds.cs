@@ -41,11 +41,14 @@ internal sealed class StateKinds
     /// <summary>The kind of a state, as the class of its grain declares it.</summary>
     public static StateKind Declared(Type grain, string stateName)
     {
-        for (var type = grain; type is not null && stateName == grain.FullName; type = type.BaseType)
-            if ($"{type.Namespace}.{type.Name}" == JournaledGrain)
-                return StateKind.Journaled;
+        if (stateName == grain.FullName && IsJournaled(grain))
+            return StateKind.Journaled;
         return TransactionalParameter(grain, stateName) is null ? StateKind.Plain : StateKind.Transactional;
     }
+
+    /// <summary>Whether a class is a <c>JournaledGrain</c>.</summary>
+    public static bool IsJournaled(Type? grain) =>
+        grain is not null && ($"{grain.Namespace}.{grain.Name}" == JournaledGrain || IsJournaled(grain.BaseType));
 
     /// <summary>The parameter by which a grain class declares a transactional state; null if it has none of that name.</summary>
     public static ParameterInfo? TransactionalParameter(Type grain, string stateName)

@@ -13,10 +13,11 @@ internal enum StateProblem
     Refused,
     Unreadable,
     Damaged,
+    Large,
 }
 
-/// <summary>The states that a silo has lately refused or could not read. It keeps no message of an exception, which may have their
-/// content.</summary>
+/// <summary>The states that a silo has lately refused, found large or could not read. It keeps no message of an exception, which may
+/// have their content.</summary>
 internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSource
 {
     /// <summary>The grain may never be called again.</summary>
@@ -39,7 +40,7 @@ internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSour
         var now = time.GetTimestamp();
         var isKnown = _entries.TryGetValue(state, out var known);
         if (!isKnown && _entries.Count >= KeptMax)
-            foreach (var oldest in _entries.ToArray().OrderBy(entry => entry.Value.SeenAt).Take(KeptMax / 10))
+            foreach (var oldest in _entries.ToArray().OrderBy(entry => (!entry.Value.IsNotice, entry.Value.SeenAt)).Take(KeptMax / 10))
                 _entries.TryRemove(oldest);
         var since = known?.Problem == problem && !IsOver(known) ? known.Since : time.GetUtcNow();
         _entries[state] = new(problem, fact, sizeRemedy, since, now);
@@ -82,7 +83,8 @@ internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSour
         await Detached.FromCaller();
         var entries = _entries.ToArray();
         Random.Shared.Shuffle(entries);
-        await Task.WhenAll(entries.Take(LooksMax).Select(DropAsync)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var looks = entries.OrderBy(entry => entry.Value.IsNotice).Take(LooksMax).Select(DropAsync);
+        await Task.WhenAll(looks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         Volatile.Write(ref _looking, 0);
 
         async Task DropAsync(KeyValuePair<GrainStateId, Entry> entry)
@@ -98,10 +100,14 @@ internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSour
     {
         public (StateLog Log, long Version)? Of { get; init; }
 
+        /// <summary>Notices may be many, and must not crowd out the problems.</summary>
+        public bool IsNotice => Problem is StateProblem.Large;
+
         public Finding ToFinding(string subject)
         {
             var (kind, detail, remedy) = Problem switch
             {
+                StateProblem.Large => (ProblemNames.StateLarge, $"The state has {Fact}.", SizeRemedy),
                 StateProblem.NearlyTooLarge => (ProblemNames.QuotaNearlyFull, $"The state has {Fact}.", SizeRemedy),
                 StateProblem.TooLarge => (ProblemNames.StateRefused, $"A write was refused: the state has {Fact}.", SizeRemedy),
                 StateProblem.Refused => (

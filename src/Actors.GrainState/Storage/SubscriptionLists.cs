@@ -27,10 +27,13 @@ internal sealed class SubscriptionLists(int bytesMax)
     {
         var (count, own) = (CountOf(state), Math.Min(bytesMax, StateLog.StateBytesMax - AgentBytes));
         var before = state is not null && _counts.TryGetValue(state, out var stored) ? (int)stored : 0;
-        const string Remedy = "Raise StateBytesMax in its options, or spread the subscribers over several streams.";
+        var remedy =
+            bytesMax < StateLog.StateBytesMax
+                ? "Raise StateBytesMax in its options, or spread the subscribers over several streams."
+                : "Spread the subscribers over several streams.";
         return count > before
-            ? (own, $"The stream has {before} subscriptions, and one beyond this size is refused; the others go on. {Remedy}")
-            : (own + AgentBytes, Remedy);
+            ? (own, $"The stream has {before} subscriptions, and one beyond this size is refused; the others go on. {remedy}")
+            : (own + AgentBytes, remedy);
     }
 
     private static int CountOf(object? state) =>

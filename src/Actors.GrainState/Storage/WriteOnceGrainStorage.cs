@@ -30,6 +30,7 @@ internal sealed class WriteOnceGrainStorage(
     private readonly StatePositions _positions = new();
     private readonly StateKinds _kinds = new();
     private readonly OpenWrites _open = new();
+    private readonly FailedWrites _failed = new(logs.Time);
     private readonly ConcurrentDictionary<(GrainType, string State), Type> _classes = new();
 
     public string Name => name;
@@ -91,6 +92,7 @@ internal sealed class WriteOnceGrainStorage(
             await logs.RequireRoomAsync().ConfigureAwait(false);
             await AdmitAsync(grainId, log, state.Length, WritePriority(stateName, grainId, grainState, caller), WriteAsync)
                 .ConfigureAwait(false);
+            _failed.OnWritten(WriterOf(grainId, caller), stateName);
 
             async Task WriteAsync()
             {
@@ -107,6 +109,7 @@ internal sealed class WriteOnceGrainStorage(
             // If this fails too, the transactions end at their timeout.
             if (!isEncoded && TransactionRecords.Is(typeof(T)))
                 await AbortAsync(stateName, grainId, grainState.State, failure).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await _failed.PauseAsync(WriterOf(grainId, caller), stateName).ConfigureAwait(false);
             throw;
         }
         finally
@@ -231,6 +234,10 @@ internal sealed class WriteOnceGrainStorage(
     /// <summary>Whether a caller outside of all grains may be the grain itself, behind a wrapper that has left its scheduler. Any other
     /// such caller only looks: if it settled the state, the grain's next write would be refused.</summary>
     private bool MayBeLoading(GrainId grainId, StateLog log) => ActivationOf is null || OpenWrites.IsUnsettled(ActivationOf(grainId), log);
+
+    /// <summary>The activation that writes, also behind a wrapper that has left its scheduler.</summary>
+    private IGrainContext? WriterOf(GrainId grainId, IGrainContext? caller) =>
+        caller is null || caller.GrainId.IsClient() ? ActivationOf?.Invoke(grainId) : caller;
 
     private bool HasOpenTransaction<T>(string stateName, GrainId grainId, T? state, IGrainContext? caller) =>
         _kinds.Of<T>(stateName, grainId, caller) is StateKind.Transactional && TransactionRecords.MayBeOpen(state);

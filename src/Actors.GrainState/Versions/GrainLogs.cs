@@ -10,6 +10,9 @@ internal sealed class GrainLogs(Func<IRegisters> registers, TimeSpan timeout, Ti
     /// <inheritdoc cref="Infrastructure.ClusterRoom.RequireAsync"/>
     public ValueTask RequireRoomAsync() => Infrastructure.ClusterRoom.RequireAsync(registers());
 
+    /// <summary>The clock of the library, which the application's tests do not stop.</summary>
+    public TimeProvider Time => time;
+
     /// <summary>By default, each call is admitted at once.</summary>
     public StateAdmission Admission { get; } = admission ?? new(static () => null, default);
 

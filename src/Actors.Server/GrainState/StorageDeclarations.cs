@@ -1,3 +1,4 @@
+using Actors.GrainState.Versions;
 using Actors.Protocol.Declarations;
 using Actors.Server.Declarations;
 using Actors.Server.Hosting;
@@ -26,16 +27,22 @@ internal static class StorageDeclarations
         var options = services.GetRequiredService<IOptionsMonitor<WriteOnceGrainStorageOptions>>().Get(name);
         var formerNames = Names.Of(options.FormerNames.Select(former => $"{former.Key} = {former.Value.Name}"));
         var handed = Names.Of(options.SystemTextJsonTypes.Select(type => type.Name));
+        var isLowered = options.StateBytesMax < StateLog.StateBytesMax;
+        // Up to release 0.8, the default is 1 MiB. A silo that does not declare a setting differs from no other silo in it.
+        (string, object?)[] lowered = isLowered ? [(nameof(options.StateBytesMax), options.StateBytesMax)] : [];
         return Feature.Of(
             FeatureKinds.Storage,
             name,
-            (SettingNames.Provider, SettingNames.OurProvider),
-            (SettingNames.ExpireAfter, options.ExpireAfter),
-            (SettingNames.MoveFrom, options.MoveFrom),
-            (nameof(options.StateBytesMax), options.StateBytesMax),
-            (nameof(options.GrainStorageSerializer), options.GrainStorageSerializer.GetType().Name),
-            (nameof(options.FormerNames), formerNames.Length == 0 ? null : formerNames),
-            (nameof(options.SystemTextJsonTypes), handed.Length == 0 ? null : handed)
+            [
+                (SettingNames.Provider, SettingNames.OurProvider),
+                (SettingNames.ExpireAfter, options.ExpireAfter),
+                (SettingNames.MoveFrom, options.MoveFrom),
+                .. lowered,
+                ($"{nameof(options.StateBytesMax)} is lowered", isLowered),
+                (nameof(options.GrainStorageSerializer), options.GrainStorageSerializer.GetType().Name),
+                (nameof(options.FormerNames), formerNames.Length == 0 ? null : formerNames),
+                (nameof(options.SystemTextJsonTypes), handed.Length == 0 ? null : handed),
+            ]
         );
     }
 }

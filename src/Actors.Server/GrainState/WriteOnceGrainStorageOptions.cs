@@ -1,3 +1,4 @@
+using Actors.GrainState.Versions;
 using Orleans.Storage;
 
 namespace Actors.Server.Hosting;
@@ -5,10 +6,11 @@ namespace Actors.Server.Hosting;
 /// <summary>Options of one grain storage in write-once registers.</summary>
 public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOptions
 {
-    /// <summary>The maximum size of a serialized state in bytes, 1 to 16 MiB. Default: 1 MiB.</summary>
+    /// <summary>The maximum size of a serialized state in bytes, 1 to 16 MiB. Default: 16 MiB.</summary>
     /// <remarks>A write of a larger one throws <see cref="ArgumentException"/>, inside an <see cref="OrleansException"/>. Up to 64 KiB, a
-    /// write takes one decision; each further 60 KiB take another one.</remarks>
-    public int StateBytesMax { get; set; } = 1024 * 1024;
+    /// write takes one decision; each further 60 KiB take another one. A write of more than 1 MiB raises the notice
+    /// <c>state-large</c>.</remarks>
+    public int StateBytesMax { get; set; } = StateLog.StateBytesMax;
 
     /// <summary>Serializes the states. Default: the service of this type with the storage's name as its key, or else the silo's default
     /// serializer, which writes JSON.</summary>

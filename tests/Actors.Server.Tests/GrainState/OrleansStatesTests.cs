@@ -1,9 +1,12 @@
+using Actors.ClusterClient.Orleans10;
 using Actors.GrainState.Storage;
 using Actors.GrainState.Versions;
+using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Register;
 using Actors.Server.Declarations;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 using Orleans.Configuration;
 using Orleans.Serialization;
 using Orleans.Storage;
@@ -115,6 +118,54 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
                 });
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_log_of_more_than_1_MiB_is_stored_by_default_and_a_notice_names_its_grain()
+    {
+        var diary = DiaryOf(typeof(RoomyLog), "long");
+
+        await diary.AddAsync(events: 14_000, new('x', 90)).WaitAsync(TestContext.Current.CancellationToken);
+
+        var found = await silo.Services.GetRequiredService<StateProblems>().FindProblemsAsync(TestContext.Current.CancellationToken);
+        var notice = Assert.Single(found, each => each.Subject.Contains($"{diary.GetGrainId()}", StringComparison.Ordinal));
+        Assert.Equal(("state-large", true), (notice.Kind, ProblemNames.IsNotice(notice.Kind)));
+    }
+
+    /// <summary>Orleans reads after a failed write, and takes the success of the read for the end of the trouble.</summary>
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData(typeof(LogDiary), Entry.TooLarge)]
+    [InlineData(typeof(LogDiary), Entry.Unwritable)]
+    [InlineData(typeof(StateDiary), Entry.TooLarge)]
+    [InlineData(typeof(StateDiary), Entry.Unwritable)]
+    [InlineData(typeof(WrappedDiary), Entry.TooLarge)]
+    [InlineData(typeof(CustomDiary), Entry.TooLarge)]
+    public async Task A_JournaledGrain_repeats_a_refused_write_with_growing_pauses_until_it_is_stored(Type type, string trouble)
+    {
+        var took = await DiaryOf(type, trouble).AddAsync(events: 1, trouble);
+
+        Assert.InRange(took, TimeSpan.FromSeconds(1), TimeSpan.MaxValue);
+    }
+
+    [Theory]
+    [InlineData(typeof(PlainNotebook), false)]
+    [InlineData(typeof(JournaledNotebook), true)]
+    public async Task Only_a_JournaledGrain_waits_for_a_failure_and_never_for_its_first(Type type, bool waits)
+    {
+        var (notebook, time) = (NotebookOf(type, "paced"), new FakeTimeProvider());
+        await notebook.LoadAsync();
+        var (failed, writer) = (new FailedWrites(time), new LocalActivations(silo.Services).Find(notebook.GetGrainId()));
+
+        Assert.True(failed.PauseAsync(writer, "state").IsCompleted);
+        for (var failure = 0; failure < 20; failure++)
+        {
+            var pause = failed.PauseAsync(writer, "state");
+            Assert.Equal(waits, !pause.IsCompleted);
+            time.Advance(TimeSpan.FromSeconds(10));
+            Assert.True(pause.IsCompleted);
+        }
+        failed.OnWritten(writer, "state");
+        Assert.True(failed.PauseAsync(writer, "state").IsCompleted);
+    }
+
     [Theory(Timeout = Hang.AfterMs)]
     [MemberData(nameof(Records))]
     public async Task An_unfinished_transaction_is_found_without_class_and_serializer(string storage, string has, int bytes)
@@ -171,6 +222,9 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
     private INotebookGrain NotebookOf(Type type, string key) =>
         silo.Services.GetRequiredService<IGrainFactory>().GetGrain<INotebookGrain>(key, type.FullName);
 
+    private IDiaryGrain DiaryOf(Type type, string key) =>
+        silo.Services.GetRequiredService<IGrainFactory>().GetGrain<IDiaryGrain>(key, type.FullName);
+
     private IGrainStorage StorageOf(string name) => silo.Services.GetRequiredKeyedService<IGrainStorage>(name);
 
     public sealed class OneSilo : IAsyncLifetime
@@ -186,6 +240,9 @@ public sealed class OrleansStatesTests(OrleansStatesTests.OneSilo silo) : IClass
                         .Configure<TransactionalStateOptions>(o => o.PrepareTimeout = TimeSpan.FromDays(1))
                         .AddStateStorageBasedLogConsistencyProvider()
                         .AddLogStorageBasedLogConsistencyProvider()
+                        .AddCustomStorageBasedLogConsistencyProvider("CustomStorage")
+                        .AddWriteOnceGrainStorageAsDefault(o => o.StateBytesMax = 1024 * 1024)
+                        .AddWriteOnceGrainStorage(RoomyLog.Storage)
                         .AddWriteOnceGrainStorage(Binary)
                         .Services.AddKeyedSingleton<IGrainStorageSerializer>(Binary, (services, _) =>
                             new OrleansGrainStorageSerializer(services.GetRequiredService<Serializer>())

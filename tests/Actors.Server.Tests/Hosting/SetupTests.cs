@@ -152,7 +152,7 @@ public sealed class SetupTests
         var options = host.Services.GetRequiredService<IOptionsMonitor<WriteOnceGrainStorageOptions>>();
         Assert.Equal((100_000, serializer), (options.Get("carts").StateBytesMax, options.Get("carts").GrainStorageSerializer));
         Assert.NotSame(serializer, options.Get("others").GrainStorageSerializer);
-        Assert.Equal(1024 * 1024, options.Get("Default").StateBytesMax);
+        Assert.Equal(16 * 1024 * 1024, options.Get("Default").StateBytesMax);
         Assert.Contains(host.Services.GetServices<IConfigurationValidator>(), validator =>
             Record.Exception(validator.ValidateConfiguration) is { Message: var message } && message.Contains("is 17825792")
         );

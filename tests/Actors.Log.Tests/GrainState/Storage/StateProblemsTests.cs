@@ -123,6 +123,25 @@ public sealed class StateProblemsTests
         Assert.InRange((await FindAsync()).Count, StateProblems.KeptMax / 2, StateProblems.KeptMax);
     }
 
+    [Fact]
+    public async Task Large_states_do_not_crowd_out_a_problem()
+    {
+        _problems.Note(new(CartStorage.Grain, "damaged", "registers"), StateProblem.Damaged);
+        _time.Advance(TimeSpan.FromSeconds(1));
+        for (var i = 0; i < 2 * StateProblems.KeptMax; i++)
+            _problems.Note(new(CartStorage.Grain, $"{i}", "registers"), StateProblem.Large);
+        Assert.Contains(await FindAsync(), found => found.Kind == ProblemNames.StateUnreadable);
+    }
+
+    [Fact]
+    public async Task At_the_highest_limit_the_remedy_is_not_to_raise_it()
+    {
+        var storage = new CartStorage(_registers).Open(stateBytesMax: StateLog.StateBytesMax);
+        _cart.State!.Note = new string('x', StateLog.StateBytesMax);
+        var refusal = await Assert.ThrowsAsync<ArgumentException>(() => storage.WriteStateAsync("cart", CartStorage.Grain, _cart));
+        Assert.Contains("at most 16777216. Split the state.", refusal.Message, StringComparison.Ordinal);
+    }
+
     private Task WriteAsync(int size)
     {
         _cart.State!.Note = new string('x', size);

@@ -135,7 +135,10 @@ public sealed partial class StoredDataTests(Shop shop) : IClassFixture<Shop>
     public async Task What_the_grain_could_not_read_is_refused(string storage, string? json, string reason)
     {
         var id = WishesOf("refused") with { Storage = storage };
-        var result = await shop.Operator.ChangeStateAsync(new(id, Encoding.UTF8.GetBytes(json ?? new string(' ', 5_000_000)), null), End);
+        var result = await shop.Operator.ChangeStateAsync(
+            new(id, Encoding.UTF8.GetBytes(json ?? new string(' ', (16 * 1024 * 1024) + 1)), null),
+            End
+        );
         Assert.Equal(StateChangeOutcome.Refused, result.Outcome);
         Assert.Contains(reason, result.Refusal, StringComparison.Ordinal);
         Assert.Null(await shop.Get<IGrainStates>().FindAsync<Wishes>(id, End));
