@@ -22,14 +22,12 @@ internal sealed class ClusterProposer : IDisposable
 
     private static readonly TimeSpan MessageTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>A register that no node writes, so a read of it always asks the nodes, and stores nothing.</summary>
-    private static readonly RegisterKey Probe = new($"{KeySpace.Future}probe");
-
     private readonly Routes _routes;
     private readonly ProposerLoop _proposer;
     private readonly SharedDecisions _decided;
     private readonly EndpointWaits? _waits;
     private readonly RelayListener? _relayed;
+    private readonly QuorumProbe _quorum;
     private readonly TimeProvider _time;
     private readonly string _name = ClientName.New();
     private volatile bool _isBroken;
@@ -65,6 +63,7 @@ internal sealed class ClusterProposer : IDisposable
             // The routes remember what the failed engine suspected, so calls go on with the next proposer.
             _ => End()
         );
+        _quorum = new(() => _proposer.ReadAsync(QuorumProbe.Key, MessageTimeout, CancellationToken.None), time, logger);
         // Last, because it looks for nodes at once, and ends the proposer when a node has another fingerprint.
         _routes = new Routes(routes, layout, endpoint, handshake, time, Dispose);
     }
@@ -146,7 +145,7 @@ internal sealed class ClusterProposer : IDisposable
     private async Task<Outcome> RecallAsync(Proposal known, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var began = _time.GetTimestamp();
-        var probe = await _proposer.ReadAsync(Probe, timeout, cancellationToken).ConfigureAwait(false);
+        var probe = await _proposer.ReadAsync(QuorumProbe.Key, timeout, cancellationToken).ConfigureAwait(false);
         return _routes.HeardAt >= began ? new Outcome(OutcomeKind.Decided, known, 0, 0)
             : probe.Kind == OutcomeKind.NoQuorum ? probe
             : Abandoned;
@@ -170,15 +169,15 @@ internal sealed class ClusterProposer : IDisposable
     private async Task<Proposal> LookAsync(RegisterKey key, CancellationToken cancellationToken)
     {
         var winner = await WaitRace
-            .RunAsync(
-                ended => _proposer.WaitAsync(key, ended),
-                ended => _waits!.WaitAsync(key, ended),
-                PauseAfterLoss,
-                _time,
-                cancellationToken
-            )
+            .RunAsync(ended => _proposer.WaitAsync(key, ended), AskNodeAsync, PauseAfterLoss, _time, cancellationToken)
             .ConfigureAwait(false);
         _decided.Add(key, winner);
         return winner;
+
+        async Task<Proposal?> AskNodeAsync(CancellationToken ended)
+        {
+            await _quorum.WaitAsync(ended).ConfigureAwait(false);
+            return await _waits!.WaitAsync(key, ended).ConfigureAwait(false);
+        }
     }
 }

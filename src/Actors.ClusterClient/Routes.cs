@@ -29,6 +29,7 @@ internal sealed class Routes : IDisposable
     private readonly string _fingerprint;
     private readonly TimeProvider _time;
     private readonly Action _onOver;
+    private readonly SilentPeers _silent;
 
     /// <summary>The route on which each node answered the handshake; null if none is known.</summary>
     private readonly Route?[] _own;
@@ -63,7 +64,7 @@ internal sealed class Routes : IDisposable
     )
     {
         (_routes, _layout, _fingerprint, _time, _onOver) = (routes, layout, handshake.Fingerprint, time, onOver);
-        _heardAt = time.GetTimestamp();
+        (_heardAt, _silent) = (time.GetTimestamp(), new(time));
         var first = new Route(endpoint, handshake.Node);
         _own = new Route?[layout.Nodes.Count];
         _used = [.. layout.Nodes.Select(_ => first)];
@@ -101,25 +102,25 @@ internal sealed class Routes : IDisposable
 
     private async Task<AcceptorAnswer?> CallAsync(int node, byte[] batch, CancellationToken cancellationToken)
     {
-        var route = Volatile.Read(ref _used[node]);
+        Route? route = null;
         try
         {
             // Waits no longer than the batch may take, because Orleans would wait for 30 s before it reports a silent route.
-            var answer = await route
-                .Endpoint.ProcessAsync(_fingerprint, _layout.Nodes[node], batch)
-                .WaitAsync(cancellationToken)
-                .ConfigureAwait(false);
+            var answer = await _silent.CallAsync(_layout.Nodes[node], Send, cancellationToken).ConfigureAwait(false);
             if (answer.Forwarded)
-                Doubt(node, route);
+                Doubt(node, route!);
             else if (LacksLink(node))
                 Search(afterPause: true);
             return answer.Batch is null ? null : BatchCodec.DecodeAnswer(answer.Batch);
         }
-        catch (Exception)
+        catch (Exception) when (route is not null)
         {
             Avoid(node, route);
             throw;
         }
+
+        Task<BatchAnswer> Send() =>
+            (route = Volatile.Read(ref _used[node])).Endpoint.ProcessAsync(_fingerprint, _layout.Nodes[node], batch);
     }
 
     public void Dispose()
@@ -242,6 +243,7 @@ internal sealed class Routes : IDisposable
             if (_isOver || !handshake.IsOfMember())
                 return;
             Link(endpoint, handshake);
+            _silent.OnHeard(handshake.Node);
             var index = _layout.IndexOf(handshake.Node);
             if (_used[index] == _own[index])
                 return;

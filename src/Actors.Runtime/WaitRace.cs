@@ -1,3 +1,4 @@
+using Actors.Protocol;
 using Actors.Protocol.Register;
 
 namespace Actors.Runtime;
@@ -6,10 +7,12 @@ namespace Actors.Runtime;
 /// end provides the winner.</summary>
 internal static class WaitRace
 {
+    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
+
     /// <param name="own">Waits here until there is a winner.</param>
     /// <param name="elsewhere">Asks another node: returns the winner, or null after some seconds without one. Called repeatedly, and may
     /// ask a different node each time.</param>
-    /// <param name="pauseAfterLoss">The pause after another node has failed to answer.</param>
+    /// <param name="pauseAfterLoss">The pause after another node has failed to answer. It doubles while the failures last.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends both waits.</param>
     public static async Task<Proposal> RunAsync(
@@ -21,21 +24,21 @@ internal static class WaitRace
     )
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var here = own(ended.Token);
+        var (here, pauses) = (own(ended.Token), new Backoff(pauseAfterLoss, PauseMax));
         try
         {
-            while (true)
+            // A cancellation may end the other wait first, and run this loop before it reaches the wait here.
+            while (!ended.IsCancellationRequested)
             {
                 var there = elsewhere(ended.Token);
                 if (await Task.WhenAny((Task)here, there).ConfigureAwait(false) == here)
                     break;
                 if (there.IsCompletedSuccessfully && there.Result is { } winner)
                     return winner;
+                if (there.IsCompletedSuccessfully)
+                    pauses.Reset();
                 // A node that is gone fails at once. Without a pause, this would be a tight loop.
-                if (
-                    !there.IsCompletedSuccessfully
-                    && await Task.WhenAny(here, Task.Delay(pauseAfterLoss, time, ended.Token)).ConfigureAwait(false) == here
-                )
+                else if (await Task.WhenAny(here, Task.Delay(pauses.Next(), time, ended.Token)).ConfigureAwait(false) == here)
                     break;
             }
             return await here.ConfigureAwait(false);

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Actors.ClusterClient;
 using Actors.ClusterClient.Orleans10;
+using Actors.Protocol.Register;
 using Actors.Streaming.Orleans10;
 using Actors.Streaming.Queues;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,6 +21,8 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
 {
     /// <summary>The pauses before the looks: an agent may remove a subscription a while after the client is back.</summary>
     private static readonly TimeSpan[] Pauses = [.. new[] { 0.5, 0.5, 4, 16, 64 }.Select(TimeSpan.FromSeconds)];
+
+    private static readonly TimeSpan ProbeMax = TimeSpan.FromSeconds(3);
 
     private readonly ILogger _logger = services.GetRequiredService<ILogger<Resubscriber>>();
     private readonly TimeProvider _time = services.OwnClock();
@@ -84,10 +88,13 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
     /// <summary>False if another look must follow soon.</summary>
     private async Task<bool> TryLookAsync(CancellationToken stopping)
     {
+        var subscriptions = ClientSubscription.AllOf(services, provider);
+        if (subscriptions.Count > 0 && await LacksQuorumAsync(stopping).ConfigureAwait(false))
+            return false;
         var isSettled = true;
         await Parallel
             .ForEachAsync(
-                ClientSubscription.AllOf(services, provider),
+                subscriptions,
                 new ParallelOptions { MaxDegreeOfParallelism = 8, CancellationToken = stopping },
                 async (subscription, token) =>
                 {
@@ -100,6 +107,27 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
         if (!_toWake.IsEmpty)
             await WakeAsync().WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return isSettled;
+    }
+
+    /// <summary>Without a quorum, dead silos stay in Orleans' directory, and the gateway would log each question for a
+    /// subscription as an error.</summary>
+    private async Task<bool> LacksQuorumAsync(CancellationToken stopping)
+    {
+        try
+        {
+            // Each key has its own route and acceptors, so a node that is cut off holds up only some of the looks.
+            var key = $"{QuorumProbe.Key}/{Random.Shared.Next(FirstRoutes.Count)}";
+            var read = services.GetRequiredService<IGrainFactory>().GetGrain<IWriteOnceGrain>(key).ReadAsync();
+            read.Ignore();
+            return (await read.WaitAsync(ProbeMax, _time, stopping).ConfigureAwait(false)).Kind
+                is OutcomeKind.NoQuorum
+                    or OutcomeKind.Unknown;
+        }
+        catch (Exception exception) when (!stopping.IsCancellationRequested)
+        {
+            // Any other failure, such as the refusal of a call filter, says nothing about the quorum.
+            return ClusterProposers.IsLost(exception);
+        }
     }
 
     private async Task<bool> TrySettleAsync(ClientSubscription subscription, CancellationToken cancellationToken)

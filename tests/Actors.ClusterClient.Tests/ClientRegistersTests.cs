@@ -359,6 +359,72 @@ public sealed class ClientRegistersTests
     }
 
     [Fact]
+    public async Task Waits_ask_no_node_without_a_quorum_and_ask_again_as_soon_as_there_is_one()
+    {
+        await FindAllNodesAsync();
+        var asked = 0;
+        _nodes.Gone.UnionWith(["n2", "n3"]);
+        _nodes.Waits = () =>
+        {
+            Interlocked.Increment(ref asked);
+            return _nodes.Gone.Count > 0 ? Task.FromException<Proposal?>(new SiloUnavailableException()) : Task.FromResult<Proposal?>(Own);
+        };
+        var wait = Registers.WaitAsync(Key, Cancel);
+
+        await PassAsync(TimeSpan.FromSeconds(20));
+        Assert.Equal(0, asked);
+
+        _nodes.Gone.Clear();
+        var back = _time.GetTimestamp();
+        Assert.Equal(Own, await AdvanceAsync(wait));
+        Assert.InRange(_time.GetElapsedTime(back), TimeSpan.Zero, TimeSpan.FromSeconds(3));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_wait_that_is_cancelled_without_a_quorum_ends()
+    {
+        await FindAllNodesAsync();
+        _nodes.Gone.UnionWith(["n2", "n3"]);
+        using var cancel = new CancellationTokenSource();
+        var wait = Registers.WaitAsync(Key, cancel.Token);
+        await PassAsync(TimeSpan.FromSeconds(3));
+
+        await cancel.CancelAsync().WaitAsync(TestContext.Current.CancellationToken);
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait);
+    }
+
+    [Fact]
+    public async Task A_wait_that_nodes_refuse_is_repeated_with_growing_pauses()
+    {
+        await FindAllNodesAsync();
+        var asked = 0;
+        _nodes.Waits = () => Task.FromException<Proposal?>(new SiloUnavailableException($"{Interlocked.Increment(ref asked)}"));
+        _ = Registers.WaitAsync(Key, Cancel);
+
+        await PassAsync(TimeSpan.FromSeconds(10));
+
+        Assert.InRange(asked, 2, 20);
+    }
+
+    /// <summary>Orleans would log each of these calls after 30 s.</summary>
+    [Fact]
+    public async Task Silent_nodes_get_few_batches_and_are_used_again_although_these_are_lost()
+    {
+        await FindAllNodesAsync();
+        _nodes.Silent.UnionWith(["n1", "n2", "n3"]);
+        var began = _time.GetTimestamp();
+        while (_time.GetElapsedTime(began) < TimeSpan.FromMinutes(1))
+            await AdvanceAsync(Registers.ReadAsync(Key, Cancel));
+
+        Assert.InRange(_nodes.Unanswered, 3, 3 * 20);
+        _nodes.Silent.Clear();
+        var back = _time.GetTimestamp();
+        while ((await AdvanceAsync(Registers.ProposeAsync(Key, Own, Cancel))).Proposal is null)
+            Assert.InRange(_time.GetElapsedTime(back), TimeSpan.Zero, TimeSpan.FromSeconds(7));
+    }
+
+    [Fact]
     public async Task Who_cancels_hears_so_at_once()
     {
         _nodes.Silent.UnionWith(["n1", "n2", "n3"]);
@@ -409,6 +475,9 @@ public sealed class ClientRegistersTests
             throw new TimeoutException($"{what} did not end.");
         }
     }
+
+    private Task<bool> PassAsync(TimeSpan time) =>
+        AdvanceAsync(Task.Delay(time, _time, Cancel).ContinueWith(_ => true, TaskScheduler.Default));
 
     private static bool IsPoolIdle()
     {

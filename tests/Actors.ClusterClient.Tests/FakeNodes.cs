@@ -38,6 +38,9 @@ internal sealed class FakeNodes
     /// <summary>Nodes whose gateway answers nothing, while the other nodes reach them.</summary>
     public HashSet<string> Silent { get; } = [];
 
+    /// <summary>How many batches got no answer, because their gateway was <see cref="Silent"/>.</summary>
+    public int Unanswered { get; private set; }
+
     public Func<Task> HandshakeDelay { get; set; } = () => Task.CompletedTask;
 
     /// <summary>What a node that is asked to wait answers with.</summary>
@@ -112,7 +115,10 @@ internal sealed class FakeNodes
                     if (Gone.Contains(endpoint) || Gone.Contains(to))
                         return Task.FromException<BatchAnswer>(Unavailable(to));
                     if (Silent.Contains(endpoint))
+                    {
+                        Unanswered++;
                         return new TaskCompletionSource<BatchAnswer>().Task;
+                    }
                     if (fingerprint != Fingerprint)
                         return Task.FromResult(default(BatchAnswer));
                     return Task.FromResult(new BatchAnswer(Process(to, endpoint, (byte[])arguments[2]!), to != endpoint));

@@ -4,6 +4,8 @@ using Actors.Operations;
 using Actors.Server.Clustering.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Streams;
@@ -18,8 +20,12 @@ internal sealed class ServedShop : IAsyncDisposable
         Often = "often";
 
     private readonly TempDirectory _copies = new();
+    private readonly List<string> _clients = [];
 
     public NodeSet Nodes { get; } = new();
+
+    /// <summary>Takes the log of a process, by the process's name.</summary>
+    public Func<string, LogLines>? Logs { get; init; }
 
     /// <summary>What the application has done, as in <c>g1 tick ada</c>.</summary>
     public ConcurrentQueue<string> Done { get; } = [];
@@ -34,7 +40,24 @@ internal sealed class ServedShop : IAsyncDisposable
             "ada@laptop"
         );
 
-    public Task StartNodesAsync() => Nodes.StartAsync((silo, node) => Only(null, silo.UseWriteOnce(o => Nodes.Fill(o, node))));
+    public Task StartNodesAsync() =>
+        Nodes.StartAsync((silo, node) => AddLog(node, Only(null, silo.UseWriteOnce(o => Nodes.Fill(o, node))).Services));
+
+    public async Task<IServiceProvider> StartClientAsync(string name)
+    {
+        var host = SiloHosts.Build(builder =>
+            builder.UseOrleansClient(client =>
+            {
+                client.Configure<ClusterOptions>(o => o.ServiceId = "shop").AddWriteOnceStreams(Provider);
+                foreach (var (node, address) in Nodes.Nodes)
+                    client.UseWriteOnce(o => o.Nodes[node] = address);
+                AddLog(name, client.Services);
+            })
+        );
+        await Nodes.StartAsync(name, host);
+        _clients.Add(name);
+        return host.Services;
+    }
 
     public Task StartShopAsync(string guest) => StartAsync(guest, "shop", typeof(Customer), silo =>
         {
@@ -81,6 +104,7 @@ internal sealed class ServedShop : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await Task.WhenAll(_clients.Select(client => Nodes.StopAsync(client, abruptly: true)));
         await Nodes.DisposeAsync();
         _copies.Dispose();
     }
@@ -98,7 +122,14 @@ internal sealed class ServedShop : IAsyncDisposable
             silo.Configure<ClusterOptions>(o => o.ServiceId = service);
             silo.Services.AddSingleton(Attempts).AddSingleton(new Diary(line => Done.Enqueue($"{guest} {line}")));
             configure(Only(grain, silo));
+            AddLog(guest, silo.Services);
         });
+
+    private void AddLog(string process, IServiceCollection services)
+    {
+        if (Logs is not null)
+            services.AddLogging(logging => logging.AddProvider(Logs(process)));
+    }
 
     private sealed class WrongClock(TimeSpan ahead) : TimeProvider
     {

@@ -7,11 +7,14 @@ using Orleans.Concurrency;
 namespace Actors.Server.Grains;
 
 /// <summary>The endpoint of a node for clients. It runs where the call arrives, and keeps no state.</summary>
-[StatelessWorker(1), Reentrant, GrainType("node")]
+[StatelessWorker(1), Reentrant, GrainType(TypeName)]
 internal sealed class ClientEndpointGrain(RegisterHost node, AcceptorEndpoint endpoint, NodeInspector inspector)
     : Grain,
         IClientEndpointGrain
 {
+    /// <summary>The name of the grain's type on the wire.</summary>
+    public const string TypeName = "node";
+
     public Task<Handshake> HandshakeAsync() => endpoint.HandshakeAsync();
 
     public Task<BatchAnswer> ProcessAsync(string fingerprint, string to, byte[] batch) => endpoint.ProcessAsync(fingerprint, to, batch);

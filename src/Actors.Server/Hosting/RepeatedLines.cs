@@ -17,6 +17,8 @@ internal static class RepeatedLines
         (OrleansConnections.TlsCategory, LogLevel.Error),
         ("Orleans.Runtime.Messaging.ConnectionManager", LogLevel.Error),
         ("Orleans.Runtime.MembershipService.SiloHealthMonitor", LogLevel.Error),
+        // The same failed probes, where a silo makes them for another one.
+        ("Orleans.Runtime.MembershipService.MembershipSystemTarget", LogLevel.Error),
     ];
 
     private static readonly string[] StartWarnings =

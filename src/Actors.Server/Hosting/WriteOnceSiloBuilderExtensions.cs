@@ -135,6 +135,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();
         builder.Services.AddPlacementDirector<NodePlacement, NodePlacementDirector>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<TimeProvider>(RepeatedLines.LeaveOut);
+        PlacementRetries.Quieten(builder.Services);
         SingleNodeStart.Add(builder.Services);
         builder.Services.Configure<ExceptionSerializationOptions>(static options =>
             options.SupportedNamespacePrefixes.UnionWith(WithoutOrleans)

@@ -6,6 +6,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
+using Actors.Protocol.Node.Proposing;
 using Actors.Protocol.Register;
 using Actors.Runtime;
 using Actors.Runtime.Tracing;
@@ -27,6 +28,10 @@ internal sealed partial class AcceptorEndpoint(
     INodeObserver? observer = null
 )
 {
+    /// <summary>The client has given up long before. After 5 s, Orleans would keep reporting the call to the client's log.</summary>
+    private static readonly TimeSpan ForwardMax = TimeSpan.FromSeconds(4);
+
+    private readonly GrainTransport _forwards = new(grains, nodes, () => host.Node.Layout, time);
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.Registers);
     private readonly LogThrottle _refused = new(time);
     private volatile string? _fingerprint;
@@ -66,9 +71,7 @@ internal sealed partial class AcceptorEndpoint(
             NoteClient(ClientName.FormatOf(request.From), direct);
         if (node == Name)
             return new BatchAnswer(await AnswerAsync(Node, request).ConfigureAwait(false), Forwarded: false);
-        nodes.Require(node);
-        var answer = await grains.GetGrain<IAcceptorBatchGrain>(node).ProcessAsync(batch.ToArray()).ConfigureAwait(false);
-        return new BatchAnswer(answer, Forwarded: true);
+        return new BatchAnswer(await ForwardAsync(node, batch).ConfigureAwait(false), Forwarded: true);
     }
 
     /// <inheritdoc cref="IClientEndpointGrain.RelayAsync"/>
@@ -92,6 +95,19 @@ internal sealed partial class AcceptorEndpoint(
         PageCodec.Encode(
             await ((ILogRegisters)host).ReadRangeAsync(RangeCodec.Decode(request), CancellationToken.None).ConfigureAwait(false)
         );
+
+    private async Task<byte[]> ForwardAsync(string node, ReadOnlyMemory<byte> batch)
+    {
+        using var deadline = new CancellationTokenSource(ForwardMax + Batch.TravelOf(batch.Length), time);
+        try
+        {
+            return await _forwards.SendAsync(node, batch.ToArray(), deadline.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (deadline.IsCancellationRequested)
+        {
+            throw new TimeoutException($"Node '{node}' has not answered the batch that '{Name}' was to forward.");
+        }
+    }
 
     private void NoteClient(int format, Origin? direct) =>
         membership?.Clients.Note(direct ?? new($"via {Name}", default), format, direct is null ? ClientSign.Gateway : ClientSign.Direct);

@@ -227,7 +227,7 @@ internal sealed class RegisterHost(
     /// <summary>The transport to other nodes: grain calls, and direct connections if the node has a cluster transport.</summary>
     private IAcceptorTransport Connect(Func<ClusterLayout> layout)
     {
-        var calls = new GrainTransport(grains, nodes, layout);
+        var calls = new GrainTransport(grains, nodes, layout, time);
         if (membership is not { Cluster: var cluster, Settings: var settings })
             return calls;
         Greeting Greet(string node) => new(node, cluster.Identity.Fingerprint, settings.Node);

@@ -8,14 +8,20 @@ namespace Actors.Server.Transport;
 /// <param name="grains">Makes the grains.</param>
 /// <param name="nodes">The nodes that are in the cluster.</param>
 /// <param name="layout">The present layout of this node.</param>
-internal sealed class GrainTransport(IGrainFactory grains, LiveNodes nodes, Func<ClusterLayout> layout) : IAcceptorTransport
+/// <param name="time">The clock.</param>
+internal sealed class GrainTransport(IGrainFactory grains, LiveNodes nodes, Func<ClusterLayout> layout, TimeProvider time)
+    : IAcceptorTransport
 {
-    // The token is not passed on: cancelling would cost another message, and the node may process the batch anyway.
-    public async Task<AcceptorAnswer> SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken)
+    private readonly SilentPeers _silent = new(time);
+
+    public async Task<AcceptorAnswer> SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>
+        BatchCodec.DecodeAnswer(await SendAsync(node, BatchCodec.Encode(request, layout()), cancellationToken).ConfigureAwait(false));
+
+    /// <summary>Sends an encoded request, and returns the encoded answer.</summary>
+    public Task<byte[]> SendAsync(string node, byte[] batch, CancellationToken cancellationToken)
     {
         nodes.Require(node);
-        return BatchCodec.DecodeAnswer(
-            await grains.GetGrain<IAcceptorBatchGrain>(node).ProcessAsync(BatchCodec.Encode(request, layout())).ConfigureAwait(false)
-        );
+        // The token is not passed on: cancelling would cost another message, and the node may process the batch anyway.
+        return _silent.CallAsync(node, () => grains.GetGrain<IAcceptorBatchGrain>(node).ProcessAsync(batch), cancellationToken);
     }
 }

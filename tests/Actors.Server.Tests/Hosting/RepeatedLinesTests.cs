@@ -1,7 +1,10 @@
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
+using Polly;
+using Polly.Registry;
 
 namespace Actors.Server.Tests;
 
@@ -18,6 +21,25 @@ public sealed class RepeatedLinesTests
         Assert.True(logs(null, null, LogLevel.Error));
         time.Advance(TimeSpan.FromMinutes(2));
         Assert.True(logs(null, null, LogLevel.Warning));
+    }
+
+    [Theory]
+    [InlineData("Orleans.Placement", false)]
+    [InlineData("payments", true)]
+    public void Polly_logs_the_retries_of_the_application_but_not_those_of_a_placement(string pipeline, bool isLogged)
+    {
+        var log = new LogLines();
+        using var host = SiloHosts.Build(builder =>
+            builder
+                .UseOrleans(silo => silo.UseLocalhostClustering().AddWriteOnce(_ => { }))
+                .Services.AddLogging(logging => logging.AddProvider(log))
+                .AddResiliencePipeline("retry", retry => retry.AddRetry(new() { Delay = TimeSpan.Zero }).Name = pipeline)
+        );
+        var retries = host.Services.GetRequiredService<ResiliencePipelineProvider<string>>().GetPipeline("retry");
+
+        Assert.Throws<TimeoutException>(() => retries.Execute(() => throw new TimeoutException()));
+
+        Assert.Equal(isLogged, log.All.Any(line => line.Category == "Polly"));
     }
 
     [Fact]

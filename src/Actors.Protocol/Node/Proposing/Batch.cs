@@ -31,7 +31,10 @@ internal sealed class Batch
     public int Bytes { get; }
 
     /// <summary>How much longer than a small batch it may take: the time that its bytes travel on a slow link. 1 s if full.</summary>
-    public TimeSpan Travel => TimeSpan.FromSeconds(Bytes / BytesPerSecondMin);
+    public TimeSpan Travel => TravelOf(Bytes);
+
+    /// <summary>The <see cref="Travel"/> of some bytes.</summary>
+    public static TimeSpan TravelOf(int bytes) => TimeSpan.FromSeconds(bytes / BytesPerSecondMin);
 
     /// <inheritdoc cref="AcceptorRequest.Seen"/>
     public StoreMark Seen { get; private set; }
