@@ -39,7 +39,7 @@ internal static class SiloClustering
         client.UseStaticClustering([.. gateways]);
         client.Configure<ClusterOptions>(Name);
         client.Services.AddClusterCertificates(_ => settings.Tls);
-        client.UseTlsToGateways(static services => services.GetService<ClusterCertificates>());
+        client.UseTlsToGateways(static services => services.FindCertificates());
         client.Configure<ClientMessagingOptions>(Limit);
     }
 

@@ -8,7 +8,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Microsoft.AspNetCore.Builder;
 
@@ -36,7 +35,7 @@ public static class WriteOnceHttpExtensions
     {
         kestrel.ConfigureHttpsDefaults(https =>
         {
-            if (kestrel.ApplicationServices.GetService<ClusterCertificates>() is not { } certificates)
+            if (kestrel.ApplicationServices.FindCertificates() is not { } certificates)
                 return;
             https.ServerCertificateSelector = (_, _) => certificates.Own;
             https.OnAuthenticate = (_, tls) => certificates.ShowTo(tls);
@@ -55,7 +54,7 @@ public static class WriteOnceHttpExtensions
     /// <returns>Null if the caller shows no certificate of the cluster.</returns>
     public static (ClusterRole Role, string Name)? GetClusterCaller(this HttpContext context) =>
         context.Connection.ClientCertificate is { } shown
-        && context.RequestServices.GetService<ClusterCertificates>() is { } certificates
+        && context.RequestServices.FindCertificates() is { } certificates
         && s_callers.GetValue(shown, _ => certificates.Identify(shown, [ClusterRole.Client], Port)) is { } caller
             ? (caller.Role, caller.Name)
             : null;

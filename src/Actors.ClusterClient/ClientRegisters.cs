@@ -196,7 +196,7 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
             ? new DirectLink(
                 address,
                 new Greeting(node.Node, node.Fingerprint),
-                services.GetService<ClusterCertificates>(),
+                services.FindCertificates(),
                 _time,
                 services.GetService<HostResolver>()
             )

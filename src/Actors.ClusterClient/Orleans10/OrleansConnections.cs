@@ -35,14 +35,14 @@ internal static class OrleansConnections
         return client;
     }
 
-    /// <summary>Has a silo use TLS at its ports, and to other silos, if <see cref="ClusterCertificates"/> are among its services.</summary>
+    /// <summary>Has a silo use TLS at its ports, and to other silos, if it has certificates.</summary>
     public static void UseTlsAtPorts(this ISiloBuilder silo) =>
         silo
             .Services.AddOptions<SiloConnectionOptions>()
             .Configure<IServiceProvider>(
                 static (options, services) =>
                 {
-                    if (services.GetService<ClusterCertificates>() is not { } certificates)
+                    if (services.FindCertificates() is not { } certificates)
                         return;
                     options.ConfigureSiloInboundConnection(port => port.UseTlsFrom(certificates, [ClusterRole.Node], "The silo port"));
                     options.ConfigureGatewayInboundConnection(port =>

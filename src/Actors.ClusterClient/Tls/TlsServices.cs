@@ -5,12 +5,18 @@ using Orleans.Configuration;
 
 namespace Actors.ClusterClient.Tls;
 
-/// <summary>The certificates as a service of a silo or client.</summary>
+/// <summary>The certificates of a silo or client. They are no service themselves, because Autofac refuses a service that is null.</summary>
+/// <param name="Certificates">Null without TLS.</param>
+internal sealed record OwnTls(ClusterCertificates? Certificates) : IDisposable
+{
+    public void Dispose() => Certificates?.Dispose();
+}
+
 internal static class TlsServices
 {
-    /// <summary>Adds <see cref="ClusterCertificates"/>, which is null without TLS.</summary>
+    /// <param name="tls">Returns null without TLS.</param>
     public static void AddClusterCertificates(this IServiceCollection services, Func<IServiceProvider, ClusterTlsOptions?> tls) =>
-        services.AddSingleton(services =>
+        services.AddSingleton(services => new OwnTls(
             tls(services) is { } options
                 ? new ClusterCertificates(
                     options,
@@ -18,6 +24,9 @@ internal static class TlsServices
                     services.GetRequiredService<ILogger<ClusterCertificates>>(),
                     services.OwnClock()
                 )
-                : null!
-        );
+                : null
+        ));
+
+    /// <summary>Null without TLS.</summary>
+    public static ClusterCertificates? FindCertificates(this IServiceProvider services) => services.GetService<OwnTls>()?.Certificates;
 }

@@ -111,7 +111,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetRequiredService<ILogger<MembershipGuest>>(),
             services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership),
             services.GetRequiredService<HostResolver>(),
-            services.GetService<ClusterCertificates>()
+            services.FindCertificates()
         ));
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceClusteringOptions>>().Value.Tls);
         builder.Services.AddSingleton<OpenPortsValidator>();
@@ -166,7 +166,7 @@ public static class WriteOnceClusteringSiloBuilderExtensions
             services.GetRequiredService<ILoggerFactory>(),
             // Orleans compares the times in the table with its own.
             services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership),
-            services.GetService<ClusterCertificates>()
+            services.FindCertificates()
         )
         {
             // Orleans checks the configuration once it has made the silo, and the silo's address comes from the node's store.

@@ -49,6 +49,6 @@ public static class WriteOnceClusteringClientBuilderExtensions
         builder.StayConnected();
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddClusterCertificates(services => services.GetRequiredService<IOptions<WriteOnceGatewayOptions>>().Value.Tls);
-        return builder.UseTlsToGateways(static services => services.GetService<ClusterCertificates>());
+        return builder.UseTlsToGateways(static services => services.FindCertificates());
     }
 }

@@ -25,7 +25,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
         IOptions<WriteOnceGatewayOptions> options,
         IOptions<GatewayOptions> gateways,
         IOptions<ClusterOptions> cluster,
-        ClusterCertificates? certificates,
+        OwnTls tls,
         HostResolver resolver
     )
     {
@@ -33,7 +33,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
         _timeout = options.Value.Timeout;
         _path = $"{Wire.FindGateways}?cluster={Uri.EscapeDataString(cluster.Value.ClusterId)}&format={FormatRange.Present.Max}";
         _resolver = resolver;
-        _client = new NodeClient(_timeout, certificates, byName: false, resolver);
+        _client = new NodeClient(_timeout, tls.Certificates, byName: false, resolver);
         MaxStaleness = gateways.Value.GatewayListRefreshPeriod;
     }
 

@@ -15,10 +15,10 @@ internal sealed class GuestTarget(
     MembershipGuest guest,
     IOptions<WriteOnceClusteringOptions> options,
     HostResolver resolver,
-    ClusterCertificates? certificates = null
+    OwnTls tls
 ) : OperationTarget, IDisposable
 {
-    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false, resolver);
+    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, tls.Certificates, byName: false, resolver);
 
     /// <summary>The node that has begun the latest backup or restore for a caller of the HTTP API. It alone can go on with it.</summary>
     private volatile OperatorClient? _keeper;
@@ -53,7 +53,7 @@ internal sealed class GuestTarget(
     {
         var (first, status) = await FindAsync(cancellationToken);
         return status.Nodes.FirstOrDefault(node => node.Votes) is { } voter && guest.Addresses.TryGetValue(voter.Name, out var address)
-            ? OperatorClient.At(address.ToString(), _way, certificates is not null, guest.Name)
+            ? OperatorClient.At(address.ToString(), _way, tls.Certificates is not null, guest.Name)
             : first;
     }
 
@@ -65,7 +65,7 @@ internal sealed class GuestTarget(
         (OperatorClient, ClusterStatus)? earlier = null;
         foreach (var address in guest.Addresses.Values)
         {
-            var node = OperatorClient.At(address.ToString(), _way, certificates is not null, guest.Name);
+            var node = OperatorClient.At(address.ToString(), _way, tls.Certificates is not null, guest.Name);
             try
             {
                 var status = await node.GetStatusAsync(cancellationToken);

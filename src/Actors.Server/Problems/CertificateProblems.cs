@@ -4,11 +4,10 @@ using Actors.Infrastructure;
 namespace Actors.Server.Problems;
 
 /// <summary>Reports the certificates of this silo that end soon, and new files that it cannot use.</summary>
-/// <param name="certificates">Null without TLS.</param>
-internal sealed class CertificateProblems(ClusterCertificates? certificates = null) : IProblemSource
+internal sealed class CertificateProblems(OwnTls tls) : IProblemSource
 {
     public Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<Finding>>(certificates is null ? [] : [.. Find(certificates)]);
+        Task.FromResult<IReadOnlyList<Finding>>(tls.Certificates is { } certificates ? [.. Find(certificates)] : []);
 
     private static IEnumerable<Finding> Find(ClusterCertificates certificates)
     {

@@ -16,10 +16,10 @@ internal sealed class NodeLists(
     ProblemPatience patience,
     [OwnClock] TimeProvider time,
     HostResolver resolver,
-    ClusterCertificates? certificates = null
+    OwnTls tls
 ) : IDisposable
 {
-    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, certificates, byName: false, resolver);
+    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, tls.Certificates, byName: false, resolver);
 
     /// <summary>The list of the node that all silos ask; null if no node has one.</summary>
     /// <param name="before">Nodes that do not vote there come last: one that is paused would delay each answer.</param>
@@ -42,7 +42,7 @@ internal sealed class NodeLists(
         {
             if (!membership.Addresses.TryGetValue(name, out var address))
                 continue;
-            using var node = OperatorClient.At($"{address}", _way, certificates is not null, Uri.EscapeDataString(membership.Name));
+            using var node = OperatorClient.At($"{address}", _way, tls.Certificates is not null, Uri.EscapeDataString(membership.Name));
             using var late = new CancellationTokenSource(patience.OfCluster, time);
             using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
             try

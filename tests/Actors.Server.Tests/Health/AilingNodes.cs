@@ -52,7 +52,7 @@ internal sealed class AilingNodes(bool hasTls) : IAsyncDisposable
         {
             var brief = _certificates.Authority.Issue(new(ClusterRole.Node, Ailing), [], DateTimeOffset.UtcNow, TimeSpan.FromSeconds(2));
             _certificates.Write(brief);
-            var own = Nodes.Services(Ailing).GetRequiredService<ClusterCertificates>();
+            var own = Nodes.Services(Ailing).FindCertificates()!;
             own.ReadAgain();
             return Task.FromResult(own.Own.Thumbprint == brief.Thumbprint);
         });

@@ -35,7 +35,7 @@ public sealed class GatewaysTests
             Options.Create(new WriteOnceGatewayOptions { Nodes = { $"{nodes.AddressOf("n1")}" }, Timeout = TimeSpan.FromMinutes(1) }),
             Options.Create(new GatewayOptions()),
             Options.Create(new ClusterOptions { ClusterId = "test" }),
-            certificates: null,
+            new(Certificates: null),
             HostResolver.Shared
         );
         Assert.Empty(await client.GetGateways());

@@ -56,7 +56,7 @@ public sealed class CertificateProblemsTests : IDisposable
         Assert.All(ended, finding => Assert.Contains("expired on", finding.Detail, StringComparison.Ordinal));
 
         Task<IReadOnlyList<Finding>> FindAsync() =>
-            new CertificateProblems(certificates).FindProblemsAsync(TestContext.Current.CancellationToken);
+            new CertificateProblems(new(certificates)).FindProblemsAsync(TestContext.Current.CancellationToken);
 
         int Warnings() => _log.All.Count(line => line.Level == LogLevel.Warning);
     }

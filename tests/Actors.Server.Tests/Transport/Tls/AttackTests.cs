@@ -45,7 +45,7 @@ public sealed class AttackTests(TlsNodes cluster)
             return;
         }
         // The client tries again and again.
-        var gateway = cluster.Nodes.Services("n1").GetRequiredService<ClusterCertificates>();
+        var gateway = cluster.Nodes.Services("n1").FindCertificates()!;
         await Eventually.IsAsync("the gateway refuses it", () =>
             Task.FromResult(gateway.LastRefusal?.Contains("client 'thief'", StringComparison.Ordinal) == true)
         );

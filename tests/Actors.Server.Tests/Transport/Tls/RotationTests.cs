@@ -73,7 +73,7 @@ public sealed class RotationTests(TlsNodes cluster)
         void ReadAgain()
         {
             foreach (var process in processes)
-                process.GetRequiredService<ClusterCertificates>().ReadAgain();
+                process.FindCertificates()!.ReadAgain();
         }
     }
 
