@@ -15,8 +15,6 @@ namespace Actors.Testing;
 /// </summary>
 public sealed class MemoryCluster
 {
-    internal const string Sizes = "A cluster needs one node, or three or more: two survive no failure.";
-
     private readonly Lock _lock = new();
     private readonly Dictionary<MemoryNode, bool> _runs = [];
     private volatile RegisterFault? _fault;
@@ -27,7 +25,11 @@ public sealed class MemoryCluster
     public MemoryCluster(int nodes)
     {
         if (nodes is not (1 or >= 3))
-            throw new ArgumentOutOfRangeException(nameof(nodes), nodes, Sizes);
+            throw new ArgumentOutOfRangeException(
+                nameof(nodes),
+                nodes,
+                "A cluster needs one node, or three or more: two survive no failure."
+            );
         Nodes = [.. Enumerable.Range(1, nodes).Select(number => new MemoryNode($"n{number}"))];
     }
 

@@ -21,10 +21,11 @@ public static class UseWriteOnceInMemoryExtensions
     /// The application may call <c>UseWriteOnce</c> or <c>UseWriteOnceLocalhost</c> too, before or after this call: its nodes, directory
     /// and certificates are replaced. The silos use the membership of production.
     /// </summary>
-    /// <param name="builder">A test cluster of one silo, or of three or more.</param>
-    /// <param name="cluster">The nodes, for a test that sets faults. Default: a new node for each of the first silos.</param>
+    /// <param name="builder">The test cluster.</param>
+    /// <param name="cluster">The nodes, for a test that sets faults. Default: a new node for each of the first silos; of two
+    /// silos, the second is a guest.</param>
     /// <returns>The same builder.</returns>
-    /// <exception cref="ArgumentException">The test cluster has two silos, or fewer than <paramref name="cluster"/> has nodes.</exception>
+    /// <exception cref="ArgumentException">The test cluster has fewer silos than <paramref name="cluster"/> has nodes.</exception>
     public static InProcessTestClusterBuilder UseWriteOnceInMemory(this InProcessTestClusterBuilder builder, MemoryCluster? cluster = null)
     {
         cluster = NodesFor(builder.Options.InitialSilosCount, cluster);
@@ -60,12 +61,14 @@ public static class UseWriteOnceInMemoryExtensions
 
     private static MemoryCluster NodesFor(int silos, MemoryCluster? cluster)
     {
-        const string where = "to the constructor of the builder, whose default is 2";
-        if (cluster is null && silos is not (1 or >= 3))
-            throw new ArgumentException($"The test cluster has {silos} silos. {MemoryCluster.Sizes} Pass 1 or 3 {where}.");
-        if (cluster?.Nodes.Count is { } nodes && silos < nodes)
-            throw new ArgumentException($"The test cluster has {silos} silos for {nodes} nodes. Pass {nodes} {where}.");
-        return cluster ?? new MemoryCluster(silos);
+        // Two nodes would survive no failure, so the second silo is a guest.
+        cluster ??= new MemoryCluster(silos < 3 ? 1 : silos);
+        var nodes = cluster.Nodes.Count;
+        return silos >= nodes
+            ? cluster
+            : throw new ArgumentException(
+                $"The test cluster has {silos} silos for {nodes} nodes. Pass {nodes} to the constructor of the builder, whose default is 2."
+            );
     }
 
     /// <summary>Orleans keeps this option internal. With it, the test cluster replaces our membership after all configuration.</summary>

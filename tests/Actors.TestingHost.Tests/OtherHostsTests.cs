@@ -46,6 +46,31 @@ public sealed class OtherHostsTests
         await Eventually.IsAsync("the primary's copy has the grain", async () => await directory.Lookup(grain.GetGrainId()) is not null);
     }
 
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_TestCluster_of_the_default_size_has_a_node_and_a_guest()
+    {
+        await using var cluster = new TestClusterBuilder().UseWriteOnceInMemory().Build();
+        await cluster.DeployAsync(Token);
+        await AddOneToEachAsync(cluster.GrainFactory, sum: 1);
+
+        await cluster.RestartSiloAsync(Assert.Single(cluster.SecondarySilos));
+
+        await AddOneToEachAsync(cluster.GrainFactory, sum: 2);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task An_InProcessTestCluster_of_the_default_size_has_a_node_and_a_guest()
+    {
+        await using var cluster = new InProcessTestClusterBuilder().UseWriteOnceInMemory().Build();
+        await cluster.DeployAsync(Token);
+        Assert.Equal(2, cluster.Silos.Count);
+        await AddOneToEachAsync(cluster.Client, sum: 1);
+
+        await cluster.RestartSiloAsync(cluster.Silos[1]);
+
+        await AddOneToEachAsync(cluster.Client, sum: 2);
+    }
+
     [Theory(Timeout = Hang.AfterMs), InlineData("Primary"), InlineData("Secondary")]
     public async Task A_TestCluster_reports_why_a_silo_does_not_start(string failing)
     {
@@ -74,6 +99,12 @@ public sealed class OtherHostsTests
             await app.StopAsync(Token);
         }
         Assert.False(Directory.Exists("data"));
+    }
+
+    private static async Task AddOneToEachAsync(IGrainFactory grains, int sum)
+    {
+        var sums = await Task.WhenAll(Enumerable.Range(0, 20).Select(key => grains.GetGrain<ITally>($"{key}").AddAsync(1)));
+        Assert.All(sums, each => Assert.Equal(sum, each));
     }
 
     private sealed class Strong : ISiloConfigurator

@@ -10,9 +10,8 @@ public sealed class RefusalTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void Two_silos_are_no_cluster()
+    public void Two_nodes_are_no_cluster()
     {
-        Assert.Contains("1 or 3", Assert.Throws<ArgumentException>(() => new InProcessTestClusterBuilder().UseWriteOnceInMemory()).Message);
         Assert.Contains("Pass 3", Assert.Throws<ArgumentException>(() => new TestClusterBuilder().UseWriteOnceInMemory(new(3))).Message);
         Assert.Throws<ArgumentOutOfRangeException>(() => new MemoryCluster(2));
     }
