@@ -49,7 +49,7 @@ internal sealed class HostResolver(TimeProvider time, HostNames? names = null)
 
     /// <param name="node">Where the node listens.</param>
     /// <param name="certificates">Those of this process; null without TLS.</param>
-    /// <param name="timeout">The limit for connecting, without the lookup.</param>
+    /// <param name="timeout">The limit for connecting to each address, without the lookup.</param>
     /// <param name="cancellationToken">Ends the wait, but not the lookup.</param>
     /// <exception cref="IOException">The name does not resolve, and the node is not at its last good address.</exception>
     /// <exception cref="SocketException">The connection was refused, or has timed out.</exception>
@@ -61,7 +61,7 @@ internal sealed class HostResolver(TimeProvider time, HostNames? names = null)
     )
     {
         if (IPAddress.TryParse(node.Host, out var address))
-            return await OpenAsync([address], node.Port, timeout, cancellationToken).ConfigureAwait(false);
+            return await OpenAsync(address, node.Port, timeout, cancellationToken).ConfigureAwait(false);
         var host = LookupsOf(node.Host);
         var lookup = host.FindAsync();
         for (var wait = host.UntilLag; ; wait = RetryInterval)
@@ -71,7 +71,7 @@ internal sealed class HostResolver(TimeProvider time, HostNames? names = null)
             cancellationToken.ThrowIfCancellationRequested();
             var found = lookup.IsCompleted ? await lookup.ConfigureAwait(false) : null;
             if (found is { Problem: null })
-                return await OpenAsync(found.Addresses, node.Port, timeout, cancellationToken).ConfigureAwait(false);
+                return await OpenAnyAsync(found.Addresses, node.Port, timeout, cancellationToken).ConfigureAwait(false);
             var (socket, failures) = await TryLastGoodAsync(node, certificates, timeout, cancellationToken).ConfigureAwait(false);
             if (socket is not null)
                 return socket;
@@ -88,37 +88,45 @@ internal sealed class HostResolver(TimeProvider time, HostNames? names = null)
         CancellationToken cancellationToken
     )
     {
-        var failures = "";
         if (!_identities.TryGetValue(node.ToString(), out var known))
-            return (null, failures);
-        foreach (var address in LookupsOf(node.Host).LastGood)
+            return (null, "");
+        var race = AddressRace.RunAsync(LookupsOf(node.Host).LastGood, OpenIfKnownAsync, cancellationToken);
+        var (first, failures) = await race.ConfigureAwait(false);
+        return (first, string.Concat(failures.Select(at => $"; at its last address {at.Address}: {Silence.ReasonOf(at.Failure)}")));
+
+        async Task<Socket> OpenIfKnownAsync(IPAddress address, CancellationToken token)
         {
-            Socket? socket = null;
+            // Connect first: a stranger could take the address between a check and a later connection.
+            var socket = await OpenAsync(address, node.Port, timeout, token).ConfigureAwait(false);
             try
             {
-                // Connect first: a stranger could take the address between a check and a later connection.
-                socket = await OpenAsync([address], node.Port, timeout, cancellationToken).ConfigureAwait(false);
-                var shown = NodeIdentity.AskAsync(new(address, node.Port), certificates, timeout, cancellationToken);
-                return await shown.ConfigureAwait(false) == known ? (socket, "") : throw new IOException("Another node or program answers");
+                var shown = await NodeIdentity.AskAsync(new(address, node.Port), certificates, timeout, token).ConfigureAwait(false);
+                return shown == known ? socket : throw new IOException("Another node or program answers");
             }
-            catch (Exception exception)
+            catch
             {
-                socket?.Dispose();
-                cancellationToken.ThrowIfCancellationRequested();
-                failures += $"; at its last address {address}: {Silence.ReasonOf(exception)}";
+                socket.Dispose();
+                throw;
             }
         }
-        return (null, failures);
     }
 
-    private static async Task<Socket> OpenAsync(IPAddress[] addresses, int port, TimeSpan timeout, CancellationToken cancellationToken)
+    /// <summary>Throws the failure at the address where a node would listen. A missing route to another address would hide the cause.</summary>
+    private static async Task<Socket> OpenAnyAsync(IPAddress[] addresses, int port, TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        var race = AddressRace.RunAsync(addresses, (address, token) => OpenAsync(address, port, timeout, token), cancellationToken);
+        var (socket, failures) = await race.ConfigureAwait(false);
+        return socket ?? throw failures.MinBy(at => at.Address.AddressFamily).Failure;
+    }
+
+    private static async Task<Socket> OpenAsync(IPAddress address, int port, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         deadline.CancelAfter(timeout);
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(addresses, port, deadline.Token).ConfigureAwait(false);
+            await socket.ConnectAsync(address, port, deadline.Token).ConfigureAwait(false);
             return socket;
         }
         catch (Exception exception)

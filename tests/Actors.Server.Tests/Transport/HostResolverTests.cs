@@ -57,6 +57,30 @@ public sealed class HostResolverTests : IDisposable
         Assert.True(isCalled ? failure is null : NodeCalls.IsSilence(failure), failure?.ToString());
     }
 
+    /// <summary>Linux drops the packets to a listener whose backlog is full.</summary>
+    [Theory(Timeout = Hang.AfterMs), InlineData("::1"), InlineData("127.0.0.2")]
+    public async Task An_address_that_drops_packets_does_not_hide_the_next_address(string dropping)
+    {
+        var hole = new IPEndPoint(IPAddress.Parse(dropping), _address.Port);
+        using Socket listener = new(SocketType.Stream, ProtocolType.Tcp),
+            backlog = new(SocketType.Stream, ProtocolType.Tcp);
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems refuse such a connection.");
+        _lookup = Task.FromResult<IPAddress[]>([hole.Address, IPAddress.Loopback]);
+        // Without IPv6 on loopback, the address fails at once.
+        if (Record.Exception(() => listener.Bind(hole)) is null)
+        {
+            listener.Listen(0);
+            await backlog.ConnectAsync(hole, Token);
+        }
+        await using var node = await ListenAsync(() => "own");
+
+        await CallAsync();
+        FailLookups();
+        await CallAsync();
+
+        Assert.Equal(2, _calls);
+    }
+
     [Fact(Timeout = Hang.AfterMs)]
     public async Task A_node_shows_its_store_even_in_a_refusal()
     {
