@@ -21,7 +21,7 @@ internal sealed class WriteOnceClusteringOptionsValidator(IOptions<SiloOptions> 
             ? throw new OrleansConfigurationException($"{nameof(WriteOnceClusteringOptions)}: {problem}")
             : ValidateOptionsResult.Success;
 
-    internal static string? Problem(WriteOnceClusteringOptions options, string node, string clusterId)
+    internal static string? Problem(WriteOnceClusteringOptions options, string node, string? clusterId)
     {
         if (options.Votes && string.IsNullOrWhiteSpace(options.DataDirectory))
             return $"{nameof(options.DataDirectory)} must be given.";
@@ -30,6 +30,8 @@ internal sealed class WriteOnceClusteringOptionsValidator(IOptions<SiloOptions> 
         if (!options.Votes && options.Nodes.ContainsKey(node))
             return $"{nameof(options.Nodes)} has '{node}', the name of this guest ({nameof(options.Votes)} = false). "
                 + "Give the guest another name.";
+        if (clusterId is null)
+            return "ClusterOptions.ClusterId is null. Give the setting Orleans:ClusterId a value, or remove the setting.";
         if (Encoding.UTF8.GetByteCount(clusterId) is 0 or > ClusterIdBytesMax)
             return $"ClusterOptions.ClusterId must have 1 to {ClusterIdBytesMax} bytes of UTF-8; it is '{clusterId}'.";
         foreach (var (name, address) in options.Nodes)

@@ -22,6 +22,9 @@ internal sealed class Layout(int nodes = 3) : IAsyncDisposable
     /// <summary>Configures each silo that is made from now on.</summary>
     public Action<ISiloBuilder>? EachSilo { get; set; }
 
+    /// <summary>Configures the host of each silo and client that is made from now on.</summary>
+    public Action<IHostApplicationBuilder>? EachHost { get; set; }
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public ValueTask DisposeAsync() => Nodes.DisposeAsync();
@@ -38,6 +41,13 @@ internal sealed class Layout(int nodes = 3) : IAsyncDisposable
 
     public Task StartGuestAsync(string guest, Action<ISiloBuilder>? configure = null) =>
         Nodes.StartAsync(guest, Build(OwnPorts + (Application + configure), ["Votes=false"]));
+
+    public IHost Client() =>
+        NodeSet.Build(builder =>
+        {
+            EachHost?.Invoke(builder);
+            builder.UseOrleansClient(client => client.UseWriteOnce(options => options.Nodes["n1"] = Nodes.Nodes["n1"]));
+        });
 
     public T Get<T>(string silo)
         where T : notnull => Nodes.Services(silo).GetRequiredService<T>();
@@ -75,6 +85,7 @@ internal sealed class Layout(int nodes = 3) : IAsyncDisposable
             builder =>
             {
                 builder.Logging.AddProvider(Log);
+                EachHost?.Invoke(builder);
                 builder.UseOrleans(silo => (configure + EachSilo)?.Invoke(silo));
             },
             from setting in settings
