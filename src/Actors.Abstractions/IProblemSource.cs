@@ -76,6 +76,7 @@ internal static class ProblemNames
         PurgeWaiting = "purge-waiting",
         ProviderReplaced = "provider-replaced",
         ProviderUnused = "provider-unused",
+        CallsRefused = "calls-refused",
         OrleansChanged = "orleans-changed",
         OrleansUntested = "orleans-untested",
         ClassMissing = "class-missing",

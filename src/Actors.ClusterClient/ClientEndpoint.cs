@@ -1,5 +1,6 @@
 using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Relay;
+using Actors.Infrastructure;
 using Actors.Protocol.Register;
 
 namespace Actors.ClusterClient;
@@ -19,7 +20,9 @@ internal sealed record ClientEndpoint(
     public static ClientEndpoint Of(IGrainFactory client, long route, Func<Handshake, DirectLink?>? linkTo)
     {
         var grain = client.GetGrain<IClientEndpointGrain>(route);
-        var waits = new EndpointWaits(grain.RelayAsync, (key, token) => client.GetGrain<IWriteOnceGrain>(key.Value).WaitAsync(token));
+        var waits = new EndpointWaits(grain.RelayAsync, (key, token) =>
+            SystemCalls.CallAsync(client.GetGrain<IWriteOnceGrain>(key.Value), register => register.WaitAsync(token))
+        );
         return new(grain.HandshakeAsync, grain.ProcessAsync, linkTo, waits);
     }
 }

@@ -91,7 +91,10 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
     /// <inheritdoc/>
     public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
         IsOfNodes(key)
-            ? AskAsync(_ => _client.GetGrain<IWriteOnceGrain>(key.Value).ReadAsync(), cancellationToken)
+            ? AskAsync(
+                _ => SystemCalls.CallAsync(_client.GetGrain<IWriteOnceGrain>(key.Value), grain => grain.ReadAsync()),
+                cancellationToken
+            )
             : _admission.CallAsync(key, null, cancellationToken);
 
     /// <inheritdoc/>

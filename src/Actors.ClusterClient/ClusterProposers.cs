@@ -170,7 +170,7 @@ internal sealed class ClusterProposers(Func<long, ClientEndpoint> routes, TimePr
                 // Whatever the cause, another node may answer.
                 (route, _whyUnreachable) = (
                     _first.Leave(route),
-                    $"No node has answered the handshake of this process. The last attempt: {exception.Message}"
+                    $"No node has answered the handshake of this process. The last attempt: {SystemCalls.Explain(exception)}"
                 );
                 await Task.Delay(Pause, time).ConfigureAwait(false);
             }

@@ -103,8 +103,7 @@ internal sealed class DeclaredSilos(
             return known;
         ForgetDead();
         var reply = await NodeCalls.AskAsync(member.Name, AskAsync, patience, time, cancellationToken);
-        return reply.Value
-            ?? new(member.Name, address, Manifest: null, Declaration: null) { SilentBecause = Silence.ReasonOf(reply.Failure!) };
+        return reply.Value ?? new(member.Name, address, Manifest: null, Declaration: null) { SilentBecause = ReasonOf(reply.Failure!) };
 
         async Task<RunningSilo> AskAsync(CancellationToken token)
         {
@@ -114,6 +113,11 @@ internal sealed class DeclaredSilos(
             return _known[address] = new(member.Name, address, manifest, declaration);
         }
     }
+
+    private static string ReasonOf(Exception failure) =>
+        failure is not JsonException && FilterCheck.RefusalOf(failure) is { } refusal
+            ? $"{refusal.Detail} {refusal.Remedy}"
+            : Silence.ReasonOf(failure);
 
     /// <summary>Waits for that of a silo that has just joined.</summary>
     private async Task<GrainManifest> ManifestOfAsync(SiloAddress silo, CancellationToken cancellationToken)

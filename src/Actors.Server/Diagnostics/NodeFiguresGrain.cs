@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Server.Grains;
 using Actors.Server.Node;
 using Orleans.Concurrency;
@@ -8,7 +9,7 @@ namespace Actors.Server.Diagnostics;
 
 /// <summary>Shows the figures of one node. The string key is the node's name; the grain runs on that node and nowhere else.</summary>
 [Alias("actors.node-observer")]
-internal interface INodeFiguresGrain : IGrainWithStringKey
+internal interface INodeFiguresGrain : IGrainWithStringKey, ISystemInterface
 {
     /// <summary>What the node has counted since its start.</summary>
     [Alias("figures")]

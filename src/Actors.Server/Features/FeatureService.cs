@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Server.Streaming;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,7 +11,7 @@ namespace Actors.Server.Features;
 /// <summary>Does at one silo what needs a package or a setting of that silo.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias(FeatureService.Name), GrainInterfaceType(FeatureService.Name)]
-internal interface IFeatureService : IGrainService
+internal interface IFeatureService : IGrainService, ISystemInterface
 {
     /// <summary>Only shows that the silo answers.</summary>
     [Alias("greet")]

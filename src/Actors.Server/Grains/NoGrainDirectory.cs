@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Actors.Server.Calls;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.GrainDirectory;
 using Orleans.Metadata;
@@ -41,7 +42,12 @@ internal sealed class NoGrainDirectory : IGrainDirectory
             [NotNullWhen(true)] out IGrainDirectory? directory
         )
         {
-            var isOwn = type.ToString() is ClientEndpointGrain.TypeName or WriteOnceGrain.TypeName or "actors.stream-appender";
+            var isOwn =
+                type.ToString()
+                is ClientEndpointGrain.TypeName
+                    or WriteOnceGrain.TypeName
+                    or FilterProbeGrain.TypeName
+                    or "actors.stream-appender";
             var placement = properties?.Properties.GetValueOrDefault(WellKnownGrainTypeProperties.PlacementStrategy);
             directory = isOwn && placement == "StatelessWorkerPlacement" ? none : null;
             return directory is not null;

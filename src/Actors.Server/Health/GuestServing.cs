@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Protocol.Register;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
@@ -49,7 +50,7 @@ internal sealed class GuestServing(
         }
         catch (Exception exception)
         {
-            return $"The registers do not answer {Who}: {exception.Message}";
+            return $"The registers do not answer {Who}: {SystemCalls.Explain(exception)}";
         }
     }
 }

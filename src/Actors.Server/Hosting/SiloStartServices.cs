@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Orleans10;
+using Actors.Server.Calls;
 using Actors.Server.GrainState;
 using Actors.Server.Handover;
 using Actors.Server.Membership;
@@ -27,6 +28,7 @@ internal static class SiloStartServices
         SuccessorConnections.Add(services);
         CallHandover.Add(services);
         CommitDeadline.Add(services);
+        FilterCheck.Add(services);
         OrleansCheck.Add(services, Reliances.OfSilo);
     }
 

@@ -11,14 +11,16 @@ using Microsoft.Extensions.Options;
 namespace Actors.Server.Operator;
 
 /// <summary>Has the first node that answers carry out the operations of a guest.</summary>
-internal sealed class GuestTarget(
-    MembershipGuest guest,
-    IOptions<WriteOnceClusteringOptions> options,
-    HostResolver resolver,
-    OwnTls tls
-) : OperationTarget, IDisposable
+internal sealed class GuestTarget(MembershipGuest guest, IOptions<WriteOnceClusteringOptions> options, HostResolver resolver, OwnTls tls)
+    : OperationTarget,
+        IDisposable
 {
-    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, tls.Certificates, byName: false, resolver);
+    private readonly HttpMessageHandler _way = NodeClient.NewHandler(
+        options.Value.ConnectTimeout,
+        tls.Certificates,
+        byName: false,
+        resolver
+    );
 
     /// <summary>The node that has begun the latest backup or restore for a caller of the HTTP API. It alone can go on with it.</summary>
     private volatile OperatorClient? _keeper;

@@ -1,5 +1,6 @@
 using Actors.ClusterClient.Tls;
 using Actors.Operations;
+using Actors.Server.Calls;
 using Actors.Server.Http;
 using Actors.Server.Transport;
 using Microsoft.AspNetCore.Http;
@@ -9,7 +10,7 @@ namespace Actors.Server.Operator;
 
 /// <summary>Answers operators on the port of the cluster transport, also before the silo serves. With TLS, only the certificates of
 /// operators and nodes get here, and these have every role.</summary>
-internal sealed class OperatorPort(IServiceProvider services, OperationPipeline pipeline)
+internal sealed class OperatorPort(IServiceProvider services, OperationPipeline pipeline, FilterCheck filters)
 {
     private readonly BodyBudget _bodies = new(Wire.BodiesBytesMax);
 
@@ -36,9 +37,17 @@ internal sealed class OperatorPort(IServiceProvider services, OperationPipeline 
         catch (Exception exception) when (!context.RequestAborted.IsCancellationRequested && !context.Response.HasStarted)
         {
             pipeline.Bugs.Note("a request to the operator port", exception);
-            await OperatorDialect.ProblemOf(exception).WriteAsync(context);
+            await WithCause(OperatorDialect.ProblemOf(exception)).WriteAsync(context);
         }
     }
+
+    /// <summary>If a filter refuses this node's calls, the other silos seem to be down.</summary>
+    private ProblemException WithCause(ProblemException problem) =>
+        problem.Status >= StatusCodes.Status500InternalServerError
+        && filters.Refusal is { } refusal
+        && !problem.Message.Contains(refusal.Remedy, StringComparison.Ordinal)
+            ? new(problem.Status, problem.Type, problem.Title, $"{problem.Message} {refusal.Detail} {refusal.Remedy}")
+            : problem;
 
     private static (Operation, Dictionary<string, string>) Route(string method, string[] path)
     {

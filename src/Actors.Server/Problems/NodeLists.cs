@@ -19,7 +19,12 @@ internal sealed class NodeLists(
     OwnTls tls
 ) : IDisposable
 {
-    private readonly HttpMessageHandler _way = NodeClient.NewHandler(options.Value.ConnectTimeout, tls.Certificates, byName: false, resolver);
+    private readonly HttpMessageHandler _way = NodeClient.NewHandler(
+        options.Value.ConnectTimeout,
+        tls.Certificates,
+        byName: false,
+        resolver
+    );
 
     /// <summary>The list of the node that all silos ask; null if no node has one.</summary>
     /// <param name="before">Nodes that do not vote there come last: one that is paused would delay each answer.</param>

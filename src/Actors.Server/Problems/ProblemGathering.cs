@@ -48,14 +48,15 @@ internal sealed class ProblemGathering(
         var reply = await NodeCalls.AskAsync(name, _ => service.At(silo).FindAsync(), patience.OfSilo, time, default);
         if (reply.Value is { } json)
             return new(name, JsonSerializer.Deserialize<ProblemReport>(json, ReflectedJson.Web)!);
-        var unknown = new Finding(
-            ProblemNames.ProblemsUnknown,
-            name,
-            $"This silo is a member of the cluster, but does not answer ({Silence.ReasonOf(reply.Failure!)}), so the list lacks "
-                + "its problems.",
-            "Check whether the silo runs, is overloaded or is cut off, and read its log."
-        );
+        var finding = FilterCheck.RefusalOf(reply.Failure)
+            ?? new Finding(
+                ProblemNames.ProblemsUnknown,
+                name,
+                $"This silo is a member of the cluster, but does not answer ({Silence.ReasonOf(reply.Failure!)}), so the list lacks "
+                    + "its problems.",
+                "Check whether the silo runs, is overloaded or is cut off, and read its log."
+            );
         var since = _silentSince.GetValueOrDefault(silo, membership.Heartbeats.LastAliveOf(name) ?? time.GetUtcNow());
-        return new(name, ProblemReport.Of(ProblemReport.ProblemOf(unknown, since, name)), IsSilent: true);
+        return new(name, ProblemReport.Of(ProblemReport.ProblemOf(finding, since, name)), IsSilent: true);
     }
 }

@@ -34,6 +34,14 @@ public sealed class WireNamesTests
         Assert.Equal(File.ReadAllLines(Path.Combine(AppContext.BaseDirectory, "Golden", "wire-names.txt")), names);
     }
 
+    [Fact]
+    public void Filters_can_recognize_each_internal_interface()
+    {
+        using var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => o.Node = "n1")));
+        var interfaces = host.Services.GetRequiredService<IOptions<TypeManifestOptions>>().Value.Interfaces.Where(IsOurs);
+        Assert.All(interfaces, type => Assert.Equal(type.IsNotPublic, type.IsAssignableTo(typeof(Infrastructure.ISystemInterface))));
+    }
+
     /// <summary>Orleans derives the address of a grain service from it, whatever its alias is.</summary>
     [Theory]
     [InlineData(typeof(Data.IDataService), "Actors.Server.Data.IDataService")]

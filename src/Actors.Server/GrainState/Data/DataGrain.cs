@@ -1,3 +1,4 @@
+using Actors.Infrastructure;
 using Actors.Server.Declarations;
 using Actors.Server.Grains;
 using Actors.Server.Reminders;
@@ -11,7 +12,7 @@ namespace Actors.Server.Data;
 
 /// <summary>Changes what an application has stored, on one silo. The string key is the silo's name; it may be a guest.</summary>
 [Alias("actors.data")]
-internal interface IDataGrain : IGrainWithStringKey
+internal interface IDataGrain : IGrainWithStringKey, ISystemInterface
 {
     /// <summary>What <see cref="IDataService.ChangeAsync"/> does, between this release and 0.5.</summary>
     [Alias("change")]

@@ -1,0 +1,44 @@
+namespace Actors.Infrastructure;
+
+/// <summary>Marks a grain interface that only these packages call.</summary>
+internal interface ISystemInterface;
+
+/// <summary>The grain calls that these packages make for themselves. They pass the application's call filters, which may refuse them.</summary>
+internal static class SystemCalls
+{
+    public const string Remedy =
+        "Begin each such filter with this line: if (context.IsWriteOnceSystemCall()) { await context.Invoke(); return; }";
+
+    private const string Mark = "actors.system";
+
+    public static bool Include(IGrainCallContext context) =>
+        context.Request.GetInterfaceType() is var called
+        && (called.IsAssignableTo(typeof(ISystemInterface)) || (called == typeof(IWriteOnceGrain) && RequestContext.Get(Mark) is true));
+
+    /// <summary>Calls a grain that applications call too, so that filters can tell the two callers apart.</summary>
+    public static async Task<T> CallAsync<T>(IWriteOnceGrain grain, Func<IWriteOnceGrain, Task<T>> call)
+    {
+        RequestContext.Set(Mark, true);
+        return await call(grain).ConfigureAwait(false);
+    }
+
+    /// <summary>Whether a call has failed neither on its way nor for a reason of these packages. If its method cannot fail, a filter has
+    /// refused the call.</summary>
+    public static bool MayBeRefusal(Exception failure) =>
+        failure switch
+        {
+            TimeoutException or OperationCanceledException or ObjectDisposedException or RegisterException => false,
+            OrleansException => !IsOfOrleans(failure.GetType().Assembly.GetName().Name),
+            // No silo with the grain's class is known yet.
+            ArgumentException => !IsOfOrleans(failure.Source),
+            _ => true,
+        };
+
+    /// <summary>The message of a failed call, with the remedy if a filter may be the cause.</summary>
+    public static string Explain(Exception failure) =>
+        MayBeRefusal(failure)
+            ? $"{failure.Message.TrimEnd('.')}. A grain call filter, here or on a node, may refuse the calls of Actors. {Remedy}"
+            : failure.Message;
+
+    private static bool IsOfOrleans(string? assembly) => assembly is "Orleans.Core" or "Orleans.Core.Abstractions" or "Orleans.Runtime";
+}
