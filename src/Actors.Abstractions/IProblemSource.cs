@@ -79,6 +79,7 @@ internal static class ProblemNames
         CallsRefused = "calls-refused",
         OrleansChanged = "orleans-changed",
         OrleansUntested = "orleans-untested",
+        RuntimeUntested = "runtime-untested",
         ClassMissing = "class-missing",
         DataStranded = "data-stranded",
         ProblemsUnknown = "problems-unknown";
@@ -100,6 +101,7 @@ internal static class ProblemNames
                 or BackupMissing
                 or BackupKept
                 or OrleansUntested
+                or RuntimeUntested
                 or Drill
                 or FeedUnmatched
                 or FeedTargetOutdated

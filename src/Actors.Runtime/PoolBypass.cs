@@ -6,15 +6,19 @@ namespace Actors.Runtime;
 /// <summary>Carries votes and lease renewals past the application's work in the thread pool's global queue. Whatever a socket, a timer or
 /// the acceptors' thread completes joins the end of that queue. While the queue is backed up, the bypass polls those sources.</summary>
 /// <remarks>Of the timers that are due together, the one that was set last runs ahead of the global queue. A thread of the pool then runs
-/// the continuations of its own tasks first, so all that follows from a poll overtakes the queue too.</remarks>
+/// the continuations of its own tasks first, so all that follows from a poll overtakes the queue too. If .NET 10 retires the thread
+/// meanwhile, that work moves to the end of the global queue.</remarks>
 internal static class PoolBypass
 {
+    /// <summary>A poll that has not ended by then waits in the global queue, or behind code of the application.</summary>
+    private const int PollMsMax = 100;
+
     private static readonly TimeSpan Never = Timeout.InfiniteTimeSpan;
-    private static readonly ITimer Timer = Detached.Timer(TimeProvider.System, Poll, Never, Never);
+    private static readonly ITimer Timer = Detached.Timer(TimeProvider.System, OnTimer, Never, Never);
     private static readonly ConcurrentQueue<IThreadPoolWorkItem> Posted = new();
     private static readonly ConcurrentDictionary<Source, bool> Sources = new();
     private static readonly NextPosted Next = new();
-    private static int _isPolling;
+    private static long _busyUntil;
 
     /// <summary>Whether this thread runs a poll. If the application's calls went on from there, they would hold up the next one.</summary>
     [field: ThreadStatic]
@@ -42,20 +46,37 @@ internal static class PoolBypass
 
     public static void BeginPoll() => Timer.Change(TimeSpan.Zero, Never);
 
+    /// <summary>The pool mostly retires a thread after the first work that ends in a while. So that work is not the poll itself.</summary>
+    private static void OnTimer()
+    {
+        try
+        {
+            ThreadPool.UnsafeQueueUserWorkItem(static _ => Poll(), 0, preferLocal: true);
+        }
+        catch (OutOfMemoryException)
+        {
+            // The watch begins the next poll.
+        }
+    }
+
     private static void Poll()
     {
-        if (Interlocked.Exchange(ref _isPolling, 1) != 0)
+        var (now, busyUntil) = (Environment.TickCount64, Volatile.Read(ref _busyUntil));
+        if (now < busyUntil || Interlocked.CompareExchange(ref _busyUntil, now + PollMsMax, busyUntil) != busyUntil)
             return;
         Source[] sources;
         try
         {
             sources = [.. Sources.Keys];
             // A thread runs its latest work first. So this comes after all that the poll starts, and the bypass takes only one thread.
-            ThreadPool.UnsafeQueueUserWorkItem(static _ => Volatile.Write(ref _isPolling, 0), 0, preferLocal: true);
+            ThreadPool.UnsafeQueueUserWorkItem(
+                static own => Interlocked.CompareExchange(ref _busyUntil, 0, own),
+                now + PollMsMax,
+                preferLocal: true
+            );
         }
         catch (OutOfMemoryException)
         {
-            Volatile.Write(ref _isPolling, 0);
             return;
         }
         IsCurrent = true;

@@ -9,14 +9,16 @@ internal static class SocketExtensions
 {
     private const int ReadableAndWritable = 3;
 
-    /// <summary>.NET has no public way to complete a socket's pending calls. Only .NET 10 is known to tolerate an event without a cause.
-    /// Windows has no such member, and its sockets overtake the pool's queue anyway.</summary>
-    private static readonly PropertyInfo? AsyncContext =
-        Environment.Version.Major == 10
-            ? typeof(SafeSocketHandle).GetProperty("AsyncContext", BindingFlags.Instance | BindingFlags.NonPublic)
-            : null;
+    /// <summary>.NET has no public way to complete a socket's pending calls. Only .NET 10 and 11 are known to tolerate an event without a
+    /// cause. Windows has no such member, and its sockets overtake the pool's queue anyway.</summary>
+    private static readonly PropertyInfo? AsyncContext = Environment.Version.Major is 10 or 11
+        ? typeof(SafeSocketHandle).GetProperty("AsyncContext", BindingFlags.Instance | BindingFlags.NonPublic)
+        : null;
 
     private static readonly MethodInfo? HandleEvents = AsyncContext?.PropertyType.GetMethod("HandleEventsInline");
+
+    /// <summary>Whether the sockets of this runtime wait in the pool's queue, and cannot take the <see cref="PoolBypass"/>.</summary>
+    public static bool LacksBypass => HandleEvents is null && !OperatingSystem.IsWindows();
 
     /// <summary>Adds a connected socket to the <see cref="PoolBypass"/> until the result is disposed; null if the runtime cannot.</summary>
     public static IDisposable? Bypass(this Socket socket) =>

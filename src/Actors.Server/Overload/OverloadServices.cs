@@ -1,3 +1,4 @@
+using Actors.ClusterClient.Direct;
 using Actors.ClusterClient.Orleans10;
 using Actors.GrainState.Versions;
 using Actors.Infrastructure;
@@ -21,6 +22,9 @@ internal static class OverloadServices
         ));
         // First: a filter around it would rethrow for each shed call, and could retry a call that has timed out but still runs.
         services.Insert(0, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, ActivationFilter>());
+        services.AddSingleton(static services => ActivatorUtilities.CreateInstance<BypassCheck>(services, SocketExtensions.LacksBypass));
+        services.AddSingleton<IConfigurationValidator>(static services => services.GetRequiredService<BypassCheck>());
+        services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<BypassCheck>());
         services.AddSingleton<IProblemSource>(static services => services.GetRequiredService<OverloadWatch>());
         services.AddSingleton(static services => new OverloadWatch(
             services.GetRequiredService<AdmissionCounts>(),
