@@ -8,9 +8,6 @@ public sealed class ParityCollection;
 [Collection(nameof(ParityTests))]
 public abstract class ParityTests(ParityRun run)
 {
-    /// <summary>The step that sends SIGTERM, and starts the application again. All other steps are scenarios of the application.</summary>
-    public const string Restart = "Restart";
-
     /// <summary>The observation of each step, in their order. Equality alone would pass a scenario that fails on both sides.</summary>
     public static readonly OrderedDictionary<string, string> Expected = new()
     {
@@ -31,7 +28,7 @@ public abstract class ParityTests(ParityRun run)
         ["SlowReminders"] = "2500 ticked",
         ["UnregisteredReminders"] = "200 ticked",
         ["BeforeStop"] = "100 done",
-        [Restart] = "ready",
+        [ParityRun.Restart] = "ready",
         ["WritesOfTheStop"] = "100 saved",
         ["Balances"] = "50 with -7 euros, 100 with 0 euros, 50 with 7 euros",
     };
@@ -40,32 +37,25 @@ public abstract class ParityTests(ParityRun run)
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Observes(string step)
-    {
-        Assert.SkipWhen(run.LacksRedis, "redis-server is missing: apt-get install redis-server");
-        Assert.True(
-            run.Observed[step] == Expected[step],
-            $"Expected: {Expected[step]}\nObserved: {run.Observed[step]}\nSee {run.LogFile}."
-        );
-    }
+    public void Observes(string step) => run.Require(step, Expected[step]);
 }
 
 public sealed class ParityIdleOnOrleans(ParityIdleOnOrleans.Run run) : ParityTests(run), IClassFixture<ParityIdleOnOrleans.Run>
 {
-    public sealed class Run() : ParityRun(nameof(ParityIdleOnOrleans), usesRedis: true, isBusy: false);
+    public sealed class Run() : ParityRun(HostOf(nameof(ParityIdleOnOrleans)), Expected.Keys, usesRedis: true, isBusy: false);
 }
 
 public sealed class ParityBusyOnOrleans(ParityBusyOnOrleans.Run run) : ParityTests(run), IClassFixture<ParityBusyOnOrleans.Run>
 {
-    public sealed class Run() : ParityRun(nameof(ParityBusyOnOrleans), usesRedis: true, isBusy: true);
+    public sealed class Run() : ParityRun(HostOf(nameof(ParityBusyOnOrleans)), Expected.Keys, usesRedis: true, isBusy: true);
 }
 
 public sealed class ParityIdleOnWriteOnce(ParityIdleOnWriteOnce.Run run) : ParityTests(run), IClassFixture<ParityIdleOnWriteOnce.Run>
 {
-    public sealed class Run() : ParityRun(nameof(ParityIdleOnWriteOnce), usesRedis: false, isBusy: false);
+    public sealed class Run() : ParityRun(HostOf(nameof(ParityIdleOnWriteOnce)), Expected.Keys, usesRedis: false, isBusy: false);
 }
 
 public sealed class ParityBusyOnWriteOnce(ParityBusyOnWriteOnce.Run run) : ParityTests(run), IClassFixture<ParityBusyOnWriteOnce.Run>
 {
-    public sealed class Run() : ParityRun(nameof(ParityBusyOnWriteOnce), usesRedis: false, isBusy: true);
+    public sealed class Run() : ParityRun(HostOf(nameof(ParityBusyOnWriteOnce)), Expected.Keys, usesRedis: false, isBusy: true);
 }

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
+using Autofac.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Orleans.Serialization;
 using Parity;
 using StackExchange.Redis;
 
 // An application that reports what it observes, for the parity tests of tests/acceptance. With the setting Redis it runs on Orleans' own
-// providers, and otherwise on ours. Nothing else differs.
+// providers, and otherwise on ours. Nothing else differs. The setting Hostile adds Autofac and a filter for tenants.
 var builder = WebApplication.CreateBuilder(args);
 var (settings, services) = (builder.Configuration, builder.Services);
 var port = settings.GetValue("LocalPort", 7100);
@@ -19,11 +21,20 @@ builder.UseOrleans(silo =>
         redis.ConnectTimeout = redis.SyncTimeout = redis.AsyncTimeout = (int)timeout.TotalMilliseconds;
         silo.UseLocalhostClustering(port, port + 1)
             .AddRedisGrainStorageAsDefault(o => o.ConfigurationOptions = redis)
-            .UseInMemoryReminderService();
+            .UseInMemoryReminderService()
+            // Otherwise Orleans reads no plain state class back.
+            .Configure<OrleansJsonSerializerOptions>(o => o.AllowAllTypes = true);
     }
     else
         silo.UseWriteOnceLocalhost(port).UseWriteOnceReminders();
 });
+
+if (settings.GetValue<bool>("Hostile"))
+{
+    builder.Host.UseServiceProviderFactory(new AutofacServiceProviderFactory());
+    var tenants = new TenantFilter();
+    services.AddSingleton<IIncomingGrainCallFilter>(tenants).AddSingleton<IOutgoingGrainCallFilter>(tenants);
+}
 
 // Ahead of the providers' filters, which could otherwise hold a tick unseen.
 services.Insert(0, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, SentTicks>());
@@ -46,6 +57,7 @@ app.Run();
 
 async Task<string> ObserveAsync(string name)
 {
+    RequestContext.Set(TenantFilter.Tenant, "acme");
     try
     {
         return await Task.Run(typeof(Scenarios).GetMethod(name)!.CreateDelegate<Func<Task<string>>>(scenarios)).WaitAsync(1.5 * timeout);

@@ -17,6 +17,9 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
     /// <summary>Whether hot methods are optimized, despite <c>processes.runsettings</c>. That pays only under load.</summary>
     public bool Optimizes { get; init; }
 
+    /// <summary>Further options of the application.</summary>
+    public string[] Settings { get; init; } = [];
+
     public bool IsLocal => Nodes.Length == 1;
 
     public bool HasServers => Guests.Length > 0;
@@ -90,6 +93,7 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
             "--AdoptWithin=00:00:10",
             "--Totals=totals",
             $"--SettingsCopy={PathOf($"settings-{silo}.json")}",
+            .. Settings,
         ];
 
     private string[] Local(string silo) => ["--environment=Development", $"--LocalPort={_ports[silo]}"];
