@@ -64,6 +64,20 @@ internal static class Reliances
             "Orleans.Streams.PubSubRendezvousGrain .ctor(PubSubGrainStateStorageFactory"
         ),
         new(
+            "GrainMoves",
+            GuardsData: false,
+            "a busy subscriber may stay on a silo without the stream provider",
+            Runtime,
+            "Orleans.Runtime.GrainLifecycle GetMigrationParticipants()"
+        ),
+        new(
+            "IncomingCalls",
+            GuardsData: false,
+            "the first tick of a reminder may be repeated if its handler outlasts the response timeout",
+            Core,
+            "Orleans.Runtime.GrainMethodInvoker stage filters"
+        ),
+        new(
             "ForeignStreamAgents",
             GuardsData: true,
             "a restored cluster could end subscriptions of the old one",

@@ -1,5 +1,6 @@
 using Actors;
 using Actors.ClusterClient;
+using Actors.ClusterClient.Orleans10;
 using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 using Actors.Runtime;
@@ -132,6 +133,7 @@ public static class WriteOnceSiloBuilderExtensions
         builder.Services.AddSingleton<CompactionJobs>();
         builder.AddOutgoingGrainCallFilter<LocalWriteOnceCalls>();
         builder.AddOutgoingGrainCallFilter<ForeignStreamAgents>();
+        builder.AddIncomingGrainCallFilter<GrainMoves>();
         builder.Services.AddSingleton<IClusterFigures, ClusterFigures>();
         builder.Services.AddPlacementDirector<NodePlacement, NodePlacementDirector>();
         builder.Services.AddOptions<LoggerFilterOptions>().PostConfigure<TimeProvider>(RepeatedLines.LeaveOut);

@@ -1,6 +1,6 @@
 using System.Reflection;
+using Actors.ClusterClient.Orleans10;
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.Core.Internal;
 using Orleans.Runtime.Placement;
 
 namespace Actors.Streaming.Orleans10;
@@ -33,11 +33,11 @@ internal sealed class SubscriberPlacement(IServiceProvider services, TimeProvide
     {
         RequestContext.Set(IPlacementDirector.PlacementHintKey, silo);
         if (silos is not null)
-            await MoveAsync(context.TargetId, silos).ConfigureAwait(true);
+            await MoveAsync(context.TargetId, silo, silos).ConfigureAwait(true);
         await context.Invoke().ConfigureAwait(false);
     }
 
-    private async Task MoveAsync(GrainId grain, QueueBalancer silos)
+    private async Task MoveAsync(GrainId grain, SiloAddress target, QueueBalancer silos)
     {
         for (var moves = 0; await FindAsync(grain).ConfigureAwait(true) is { SiloAddress: { } silo } && silos.Lacks(silo); moves++)
         {
@@ -45,13 +45,7 @@ internal sealed class SubscriberPlacement(IServiceProvider services, TimeProvide
                 throw new InvalidOperationException(
                     $"Subscriber {grain} runs on silo {silo}, which lacks the stream provider, and does not move. Add the provider there."
                 );
-            // The answer also corrects the cache of the directory.
-            await services
-                .GetRequiredService<IGrainFactory>()
-                .GetGrain(grain)
-                .AsReference<IGrainManagementExtension>()
-                .MigrateOnIdle()
-                .ConfigureAwait(true);
+            await GrainMoves.MoveAsync(services.GetRequiredService<IGrainFactory>().GetGrain(grain), target).ConfigureAwait(true);
             await Task.Delay(Pause, time).ConfigureAwait(true);
         }
     }
