@@ -33,6 +33,7 @@ internal static class ProblemNames
         FeedForeign = "feed-foreign",
         FeedUnmatched = "feed-unmatched",
         FeedTargetOutdated = "feed-target-outdated",
+        ReminderDelayed = "reminder-delayed",
         ScheduleOverdue = "schedule-overdue",
         ScheduleFailed = "schedule-failed",
         SettingRejected = "setting-rejected",

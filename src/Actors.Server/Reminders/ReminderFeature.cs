@@ -1,5 +1,6 @@
 using Actors.ClusterClient.Orleans10;
 using Actors.Protocol.Declarations;
+using Actors.Server.Calls;
 using Actors.Server.Declarations;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
@@ -18,6 +19,8 @@ internal static class ReminderFeature
         silo.Declare(static services => services.GetService<IReminderTable>() is { } table ? [Of(table, services)] : []);
         silo.TryAddSingleton<ReminderShare>();
         silo.TryAddSingleton<IReminderRegistry, ReminderRouter>();
+        silo.TryAddSingleton<SiloService<IFirstTickService>>();
+        silo.AddSingleton<IIncomingGrainCallFilter, TickReceipt>();
     }
 
     /// <summary>Has Orleans' reminder service tick the share of this silo instead of its part of the ring, unless another table is added

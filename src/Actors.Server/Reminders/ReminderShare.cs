@@ -55,13 +55,6 @@ internal sealed class ReminderShare : IDisposable
     /// <summary>Whether this silo ticks the reminders of a grain now.</summary>
     public bool Ticks(GrainId grain) => _owners is var owners && _own.Equals(owners.OwnerOf(grain)?.Address) && owners.HasClass(grain.Type);
 
-    /// <summary>Whether a tick can have reached its grain. The membership is ahead of the owners.</summary>
-    public bool HasClass(GrainType type)
-    {
-        var members = _services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot;
-        return _silos.Current.Silos.Any(silo => silo.CanHost(type) && members.GetSiloStatus(silo.Address) == SiloStatus.Active);
-    }
-
     /// <summary>A reminder was set or removed, and not by Orleans' service on this silo: by a copy, or at a silo that was its owner a
     /// moment ago. Orleans would notice only after minutes.</summary>
     /// <param name="grain">The text of its grain's id; null for all.</param>

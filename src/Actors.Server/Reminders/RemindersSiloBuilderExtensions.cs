@@ -1,4 +1,6 @@
+using Actors.Infrastructure;
 using Actors.Providers;
+using Actors.Server.Calls;
 using Actors.Server.Node;
 using Actors.Server.Node.Start;
 using Actors.Server.Reminders;
@@ -49,7 +51,9 @@ public static class RemindersSiloBuilderExtensions
         builder.Services.AddSingleton<IReminderTable>(services => services.GetRequiredService<WriteOnceReminderTable>());
         ReminderFeature.Share(builder.Services);
         MachineStart.Add(builder.Services, services => services.GetRequiredService<WriteOnceReminderTable>().ReadAsync);
-        builder.AddOutgoingGrainCallFilter<TickDelivery>();
-        builder.AddIncomingGrainCallFilter<TickDelivery>();
+        builder.Services.AddSiloService<IFirstTickService, FirstTickService>();
+        builder.Services.AddSingleton<TickProblems>();
+        builder.Services.AddSingleton<IProblemSource>(services => services.GetRequiredService<TickProblems>());
+        TickDelivery.Add(builder.Services);
     }
 }

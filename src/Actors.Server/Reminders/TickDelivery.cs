@@ -1,81 +1,135 @@
-using System.Collections.Concurrent;
 using Actors.Server.Calls;
+using Actors.Server.Timelines;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
-using Orleans.Configuration;
 using Orleans.Serialization.Invocation;
 
 namespace Actors.Server.Reminders;
 
 /// <summary>
-/// Brings the ticks of reminders to their grains. Orleans sends a tick once: if the silo of the grain has just died, the tick is lost, and
-/// the next one may be a day away. So a tick that was rejected is sent again until the grain has another silo. The table notes each first
-/// tick. A timeout does not tell whether the grain has got that tick, so the grain's silo notes a slow one.
+/// Brings the ticks of reminders to their grains. Orleans sends a tick once: if the call fails, the tick is lost, and the next one may be a
+/// year away. So a first tick is repeated until it succeeds, or <see cref="TickReceipt"/> reports that its handler has begun. A later tick
+/// is repeated only after a rejection, until the grain has another silo.
 /// </summary>
-internal sealed partial class TickDelivery(
+internal sealed class TickDelivery(
     WriteOnceReminderTable table,
+    TickProblems problems,
     IServiceProvider silo,
     IHostApplicationLifetime process,
-    IOptions<SiloMessagingOptions> messaging,
-    [OwnClock] TimeProvider time,
-    ILogger<TickDelivery> logger
-) : IOutgoingGrainCallFilter, IIncomingGrainCallFilter
+    [OwnClock] TimeProvider time
+) : IOutgoingGrainCallFilter
 {
-    /// <summary>The key of the reminder's ETag in the request context of a first tick.</summary>
-    private const string FirstKey = "Actors.FirstTick";
+    /// <summary>Stays on the scheduler of Orleans' reminder service, which is the sender of each repeat.</summary>
+    private const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
 
-    private const int TimedOutMax = 100_000;
+    private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
 
-    /// <summary>The last pause. With those before it, the other silos have a minute to find a dead one.</summary>
-    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(32);
+    /// <summary>The last pause of a later tick. With those before it, the other silos have a minute to find a dead one.</summary>
+    private static readonly TimeSpan LaterPauseMax = TimeSpan.FromSeconds(32);
+
+    private static readonly TimeSpan FirstPauseMax = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan NoteWaitMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>The ETags of first ticks that have timed out. A second timeout counts as delivery, because silos of 0.6 and silos
-    /// without reminders note nothing, and their slow handlers would run again and again.</summary>
-    private readonly ConcurrentDictionary<string, bool> _timedOut = [];
+    /// <summary>Comes before the application's filters, so that it sees their exceptions, and each repeat passes them.</summary>
+    public static void Add(IServiceCollection silo)
+    {
+        var drill = silo.FirstOrDefault(static service => !service.IsKeyedService && service.ImplementationType == typeof(DrillCalls));
+        silo.Insert(drill is null ? 0 : silo.IndexOf(drill) + 1, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, TickDelivery>());
+    }
+
+    /// <summary>Also if the activation has failed, because its fence or the read of its state was shed.</summary>
+    public static bool IsRejection(Exception exception) =>
+        exception is OrleansMessageRejectionException
+        || (exception.InnerException ?? exception) is UnknownOutcomeException { IsOverloaded: true };
+
+    /// <summary>Silos of 0.8 and before report nothing. Their filter and the call of the handler show in the exception's stack
+    /// trace.</summary>
+    internal static bool IsFromEarlierHandler(Exception exception) =>
+        exception.ToString() is var trace
+        && trace.Contains("Actors.Server.Reminders.TickDelivery.ReceiveAsync(", StringComparison.Ordinal)
+        && trace.Contains("Orleans.Runtime.TaskRequest.", StringComparison.Ordinal);
 
     public Task Invoke(IOutgoingGrainCallContext context) =>
-        context.Request.GetInterfaceType() == typeof(IRemindable) ? SendAsync(context) : context.Invoke();
+        context.Request.GetInterfaceType() != typeof(IRemindable) ? context.Invoke()
+        : table.FirstTicks.Find(context.TargetId, (string)context.Request.GetArgument(0)!) is { IsDelivered: false } first
+        && context.SourceId?.IsSystemTarget() == true
+            ? SendFirstAsync(context, first, ((TickStatus)context.Request.GetArgument(1)!).Period)
+        : SendLaterAsync(context);
 
-    public Task Invoke(IIncomingGrainCallContext context) =>
-        context.Request.GetInterfaceType() == typeof(IRemindable) ? ReceiveAsync(context) : context.Invoke();
-
-    private async Task SendAsync(IOutgoingGrainCallContext context)
+    private async Task SendFirstAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan period)
     {
-        var (grain, reminder) = (context.TargetId, (string)context.Request.GetArgument(0)!);
-        // Before the call, because the grain may set the reminder again while it runs.
-        var first = table.TakeFirst(grain, reminder);
-        if (first is not null)
-            RequestContext.Set(FirstKey, first);
         try
         {
-            await SendUntilReceivedAsync(context);
-        }
-        catch (Exception exception) when (IsRejection(exception) || table.Share?.HasClass(grain.Type) == false)
-        {
-            // The grain has not got it. If it was the first tick, the next silo that reads the table repeats it.
-            first = null;
-            throw;
-        }
-        catch (TimeoutException) when (first is not null)
-        {
-            if (_timedOut.Count >= TimedOutMax)
-                _timedOut.Clear();
-            first = _timedOut.TryAdd(first, true) ? null : first;
-            throw;
+            await RepeatAsync(context, first, period > TimeSpan.Zero && period < FirstPauseMax ? period : FirstPauseMax);
         }
         finally
         {
-            if (first is not null)
-                await NoteBrieflyAsync(grain, reminder, first, (TickStatus)context.Request.GetArgument(1)!);
+            problems.Forget(first);
+            // Orleans schedules the next tick, and deactivates the grains of a stopping silo, only when the call has ended. So a slow note
+            // continues in the background.
+            if (first.IsDelivered)
+                await table
+                    .NoteTickAsync(first.Grain, first.Name, first.Version)
+                    .WaitAsync(period > TimeSpan.Zero && period / 10 < NoteWaitMax ? period / 10 : NoteWaitMax, time)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task SendUntilReceivedAsync(IOutgoingGrainCallContext context)
+    private async Task RepeatAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan pauseMax)
     {
-        for (var pause = TimeSpan.FromSeconds(1); ; pause *= 2)
+        FirstTickMark.Set(first.Version, mayBeSlow: true);
+        for (var pause = PauseMin; ; pause = 2 * pause < pauseMax ? 2 * pause : pauseMax)
+        {
+            try
+            {
+                await context.Invoke();
+                first.IsDelivered = true;
+                return;
+            }
+            catch (Exception exception)
+            {
+                // A rejection is never the handler's. If the handler has begun, its silo has died since.
+                if (IsRejection(exception))
+                    first.HasBegun = false;
+                else if (first.HasBegun || IsFromEarlierHandler(exception))
+                {
+                    first.IsDelivered = true;
+                    throw;
+                }
+                problems.OnFailed(first, exception);
+                FirstTickMark.Set(first.Version, mayBeSlow: exception is TimeoutException || IsRejection(exception));
+            }
+            var isOwed = await IsOwedAfterAsync(first, pause);
+            first.IsDelivered = first.HasBegun;
+            if (!isOwed || first.IsDelivered)
+            {
+                context.Response = Response.Completed;
+                return;
+            }
+        }
+    }
+
+    /// <summary>Pauses, and goes on until the table answers: without a quorum, most repeats would only fill the log. False if the reminder
+    /// was removed or set again, if another silo owns it, or if this one stops.</summary>
+    private async Task<bool> IsOwedAfterAsync(FirstTick first, TimeSpan pause)
+    {
+        var stopping = process.ApplicationStopping;
+        while (true)
+        {
+            await first.Ended.WaitAsync(pause, time, stopping).ConfigureAwait(Quietly);
+            if (first.Ended.IsCompleted || first.HasBegun || stopping.IsCancellationRequested)
+                return false;
+            var asked = table.IsOwedAsync(first, stopping).WaitAsync(stopping);
+            await ((Task)asked).ConfigureAwait(Quietly);
+            if (asked.IsCompletedSuccessfully)
+                return await asked;
+        }
+    }
+
+    private async Task SendLaterAsync(IOutgoingGrainCallContext context)
+    {
+        for (var pause = PauseMin; ; pause *= 2)
         {
             try
             {
@@ -83,12 +137,11 @@ internal sealed partial class TickDelivery(
                 return;
             }
             catch (Exception exception)
-                when (IsRejection(exception) && pause <= PauseMax && !process.ApplicationStopping.IsCancellationRequested)
+                when (IsRejection(exception) && pause <= LaterPauseMax && !process.ApplicationStopping.IsCancellationRequested)
             {
                 // The grain had a silo that does not answer any more, or that is overloaded.
             }
-            await Task.Delay(pause, time, process.ApplicationStopping)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            await Task.Delay(pause, time, process.ApplicationStopping).ConfigureAwait(Quietly);
             if (await IsUnregisteredAsync(context))
             {
                 context.Response = Response.Completed;
@@ -101,66 +154,7 @@ internal sealed partial class TickDelivery(
     private async Task<bool> IsUnregisteredAsync(IOutgoingGrainCallContext tick)
     {
         var asked = DelayedTicks.IsUnregisteredAsync(tick, silo).WaitAsync(process.ApplicationStopping);
-        await ((Task)asked).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        await ((Task)asked).ConfigureAwait(Quietly);
         return asked is { IsCompletedSuccessfully: true, Result: true };
     }
-
-    /// <summary>If a call that the grain makes is rejected, the tick is not: it was received, and must not come again.</summary>
-    private async Task ReceiveAsync(IIncomingGrainCallContext context)
-    {
-        try
-        {
-            await (RequestContext.Get(FirstKey) is string eTag ? ReceiveFirstAsync(context, eTag) : context.Invoke());
-        }
-        catch (Exception exception) when (IsRejection(exception))
-        {
-            throw new OrleansException(
-                $"The grain has received the tick, and failed: {exception.Message}",
-                new AggregateException(exception)
-            );
-        }
-    }
-
-    private async Task ReceiveFirstAsync(IIncomingGrainCallContext context, string eTag)
-    {
-        RequestContext.Remove(FirstKey);
-        var (reminder, tick) = ((string)context.Request.GetArgument(0)!, (TickStatus)context.Request.GetArgument(1)!);
-        var (call, timeout) = (context.Invoke(), messaging.Value.ResponseTimeout);
-        await call.WaitAsync(timeout < PauseMax ? timeout : PauseMax, time)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-        if (!call.IsCompleted || time.GetUtcNow().UtcDateTime - tick.CurrentTickTime > timeout / 2)
-            await NoteBrieflyAsync(context.TargetId, reminder, eTag, tick);
-        await call;
-    }
-
-    /// <summary>Also if the activation has failed, because its fence or the read of its state was shed.</summary>
-    private static bool IsRejection(Exception exception) =>
-        exception is OrleansMessageRejectionException
-        || (exception.InnerException ?? exception) is UnknownOutcomeException { IsOverloaded: true };
-
-    /// <summary>Orleans schedules the next tick, and deactivates the grains of a stopping silo, only when the call has ended. So a slow
-    /// note continues in the background.</summary>
-    private async Task NoteBrieflyAsync(GrainId grain, string reminder, string eTag, TickStatus tick) =>
-        await NoteAsync(grain, reminder, eTag)
-            .WaitAsync(tick.Period > TimeSpan.Zero && tick.Period / 10 < NoteWaitMax ? tick.Period / 10 : NoteWaitMax, time)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-
-    private async Task NoteAsync(GrainId grain, string reminder, string eTag)
-    {
-        try
-        {
-            await table.NoteTickAsync(grain, reminder, eTag);
-        }
-        catch (Exception exception)
-        {
-            LogNotNoted(reminder, grain, exception);
-        }
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Reminder '{Reminder}' of grain {Grain} has ticked for the first time, but that could not be stored. If this silo stops "
-            + "before the next tick, another silo repeats the first one."
-    )]
-    private partial void LogNotNoted(string reminder, GrainId grain, Exception exception);
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Actors.Log.Machines;
 using Actors.Protocol.Node.Identity;
+using Actors.Runtime;
 using Actors.Server.Node;
 using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
@@ -22,7 +23,7 @@ namespace Actors.Server.Reminders;
 /// time, or after the death of a silo, that would be the first tick, and the next one may be a day away. So until the first tick was
 /// delivered, this table gives Orleans a start that is still to come.
 /// </remarks>
-internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
+internal sealed partial class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
 {
     private const string Remedy =
         "Unregister reminders that are not needed, or let one reminder of a grain serve several tasks. At the quota, new ones are refused.";
@@ -36,10 +37,11 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
 
     private readonly Lazy<ReplicatedStateMachine<ReminderState, ReminderCommand, ReminderResult>> _machine;
     private readonly Lazy<IGrainContextAccessor> _callers;
-    private readonly ConcurrentDictionary<(GrainId, string), string> _new = [];
     private readonly ConcurrentDictionary<(string?, string), bool> _scheduling = [];
     private readonly DrillGate? _drill;
     private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly LogThrottle _throttle;
     private readonly string _name;
     private readonly MachineLimit<ReminderState> _limit;
 
@@ -51,6 +53,7 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     )
     {
         (_time, _name) = (time, $"reminders/{cluster.Value.ServiceId}");
+        (_logger, _throttle) = (loggers.CreateLogger<TickDelivery>(), new(time));
         _drill = services.GetService<DrillGate>();
         _limit = new(TableQuota.Of(services), static state => state.Size, "reminders", Remedy);
         // Made on demand, because the silo, which has them, needs this table.
@@ -83,6 +86,8 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     /// <summary>The reminders that Orleans' service gets; null if it asks for its part of the ring. See <see cref="WholeRing"/>.</summary>
     public ReminderShare? Share { get; set; }
 
+    public FirstTicks FirstTicks { get; } = new();
+
     /// <summary>Whether it is the table of another application, which this silo opens for an operator.</summary>
     public bool IsOnlyShown { get; init; }
 
@@ -112,10 +117,15 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
             var share = isScheduled ? Share : null;
             if (share is not null)
                 await share.FindOwnersAsync(cancellationToken);
-            var rows = (await ReadAsync(cancellationToken)).State.Between(begin, end).Where(row => share?.Ticks(row.Grain) != false);
-            if (isScheduled && rows.Any())
+            var state = (await ReadAsync(cancellationToken)).State;
+            var rows = state.Between(begin, end).Where(row => share?.Ticks(row.Grain) != false);
+            if (!isScheduled)
+                return new(rows.Select(ToEntry));
+            if (rows.Any())
                 await AskDrillGateAsync(cancellationToken);
-            return new(rows.Select(row => isScheduled && row.Reminder.IsNew ? BeforeFirstTick(ToEntry(row)) : ToEntry(row)));
+            // A tick with a higher version was registered after this read.
+            FirstTicks.RemoveAll(tick => tick.Version <= state.Version && !IsOwed(tick, state));
+            return new(rows.Select(ToScheduledEntry));
         }
         catch (OperationCanceledException) when (isScheduled && cancellationToken.IsCancellationRequested)
         {
@@ -145,17 +155,27 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         if (!isScheduled)
             return eTag;
         entry.ETag = eTag;
+        var isRecorded = await IsNewAsync(entry.GrainId, entry.ReminderName);
         await AskDrillGateAsync(cancellationToken);
         // The owner may have changed since the grain chose this silo. Orleans would tick here too, until it reads the table again.
         if (Share?.Ticks(entry.GrainId) == false)
+        {
             entry.StartAt = Never;
-        else
-            BeforeFirstTick(entry);
+            return eTag;
+        }
+        FirstTicks.Add(entry.GrainId, entry.ReminderName, result.Version, isRecorded);
+        BeforeFirstTick(entry);
         return eTag;
     }
 
-    public Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag, CancellationToken cancellationToken) =>
-        ChangeAsync(CommandFor(grainId, reminderName, eTag), cancellationToken);
+    public async Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag, CancellationToken cancellationToken)
+    {
+        var command = CommandFor(grainId, reminderName, eTag);
+        var isRemoved = await ChangeAsync(command, cancellationToken);
+        if (isRemoved)
+            FirstTicks.Remove(grainId, reminderName, command.IfVersion!.Value);
+        return isRemoved;
+    }
 
     public Task TestOnlyClearTable(CancellationToken cancellationToken) =>
         ChangeAsync(new ReminderCommand(null, 0, "", null), cancellationToken);
@@ -165,19 +185,40 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
     public Task SettleAsync(GrainId grainId, string reminderName, CancellationToken cancellationToken) =>
         ChangeAsync(CommandFor(grainId, reminderName) with { IfVersion = -1 }, cancellationToken);
 
-    /// <summary>The ETag of a reminder that is about to tick for the first time; null if it has ticked.</summary>
-    public string? TakeFirst(GrainId grainId, string reminderName) => _new.TryRemove((grainId, reminderName), out var eTag) ? eTag : null;
+    /// <summary>Whether this silo must still deliver a first tick, according to a read of the table.</summary>
+    public async Task<bool> IsOwedAsync(FirstTick tick, CancellationToken cancellationToken) =>
+        IsOwed(tick, (await ReadAsync(cancellationToken)).State);
 
-    /// <summary>Notes that a reminder has ticked. Without this, the next silo that schedules it repeats its first tick.</summary>
-    public async Task NoteTickAsync(GrainId grainId, string reminderName, string eTag)
+    /// <inheritdoc cref="IFirstTickService"/>
+    public Task OnBegunAsync(GrainId grainId, string reminderName, long version)
     {
-        var command = CommandFor(grainId, reminderName, eTag) with { HasTicked = true };
-        // Only the second version of the rules has new reminders, and the first one does not know this command.
-        if ((await _machine.Value.QueryStaleAsync()).State.Find(command.Grain!, reminderName) is { IsNew: true })
-            await ChangeAsync(command, default);
+        if (FirstTicks.Find(grainId, reminderName) is { } tick && tick.Version == version)
+            tick.HasBegun = true;
+        return Task.CompletedTask;
     }
 
-    public ValueTask DisposeAsync() => _machine.IsValueCreated ? _machine.Value.DisposeAsync() : default;
+    /// <summary>Notes that a reminder has ticked, and logs a failure. Without the note, the next silo that schedules the reminder repeats
+    /// its first tick.</summary>
+    public async Task NoteTickAsync(GrainId grainId, string reminderName, long version)
+    {
+        try
+        {
+            // Only the second version of the rules has new reminders, and the first one does not know this command.
+            if (await IsNewAsync(grainId, reminderName))
+                await ChangeAsync(CommandFor(grainId, reminderName) with { IfVersion = version, HasTicked = true }, default);
+        }
+        catch (Exception exception)
+        {
+            if (_throttle.IsDue(nameof(LogNotNoted)))
+                LogNotNoted(reminderName, grainId, exception);
+        }
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        FirstTicks.RemoveAll(static _ => true);
+        return _machine.IsValueCreated ? _machine.Value.DisposeAsync() : default;
+    }
 
     /// <summary>Reads the table, and waits some time for a quorum. Orleans reads it when a silo starts, perhaps before the other silos have
     /// started. If that failed, Orleans would retry only half a minute later, and no reminder would be due until then.</summary>
@@ -196,6 +237,11 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         if (_drill?.IsDrillAsync() is Task asking)
             await asking.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    private async Task<bool> IsNewAsync(GrainId grainId, string reminderName) =>
+        (await _machine.Value.QueryStaleAsync()).State.Find(grainId.ToString(), reminderName) is { IsNew: true };
+
+    private bool IsOwed(FirstTick tick, ReminderState state) => tick.IsOpenIn(state) && Share?.Ticks(tick.Grain) != false;
 
     private async Task<bool> ChangeAsync(ReminderCommand command, CancellationToken cancellationToken) =>
         (await ExecuteAsync(command, !command.HasTicked && IsScheduled, cancellationToken)).Done;
@@ -222,11 +268,24 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         return command;
     }
 
+    private ReminderEntry ToScheduledEntry((GrainId Grain, string Name, StoredReminder Reminder) row)
+    {
+        var first = row.Reminder.IsNew
+            ? FirstTicks.Add(row.Grain, row.Name, row.Reminder.Version, isRecorded: true)
+            : FirstTicks.Find(row.Grain, row.Name);
+        if (first?.Version != row.Reminder.Version)
+            return ToEntry(row);
+        if (!first.IsDelivered)
+            return BeforeFirstTick(ToEntry(row));
+        // The note has failed, or is still on its way.
+        NoteTickAsync(row.Grain, row.Name, first.Version).Ignore();
+        return ToEntry(row);
+    }
+
     /// <summary>Has Orleans schedule the first tick of a reminder, even if its time has passed. The stored row keeps its start, and the
     /// later ticks follow that one.</summary>
     private ReminderEntry BeforeFirstTick(ReminderEntry entry)
     {
-        _new[(entry.GrainId, entry.ReminderName)] = entry.ETag!;
         var soonest = _time.GetUtcNow().UtcDateTime + ScheduleTime;
         if (entry.StartAt < soonest)
             entry.StartAt = soonest;
@@ -253,4 +312,11 @@ internal sealed class WriteOnceReminderTable : IReminderTable, IAsyncDisposable
         };
 
     private static string ToETag(long version) => version.ToString(CultureInfo.InvariantCulture);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Reminder '{Reminder}' of grain {Grain} has ticked for the first time, but that could not be stored. If this silo stops "
+            + "before it can store that, another silo repeats the tick."
+    )]
+    private partial void LogNotNoted(string reminder, GrainId grain, Exception exception);
 }

@@ -138,8 +138,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
         Assert.InRange(entry.StartAt, before, DateTime.UtcNow.AddSeconds(1));
         // All later ticks come when they were meant to.
         Assert.Equal(Start, (await _other.ReadRow(entry.GrainId, entry.ReminderName))!.StartAt);
-        Assert.Equal(eTag, _one.TakeFirst(entry.GrainId, entry.ReminderName));
-        Assert.Null(_one.TakeFirst(entry.GrainId, entry.ReminderName));
+        Assert.Equal(eTag, $"{_one.FirstTicks.Find(entry.GrainId, entry.ReminderName)?.Version}");
     }
 
     [Theory(Timeout = Hang.AfterMs)]
@@ -148,17 +147,10 @@ public sealed class ReminderTableTests : IAsyncDisposable
     public async Task A_tick_is_sent_again_until_its_grain_has_a_silo_that_lives_or_unregisters(string registered, int sent)
     {
         await _other.UpsertRow(Entry("grain", registered));
-        await using var silo = new ServiceCollection().AddSingleton<IReminderTable>(_one).BuildServiceProvider();
+        await using var silo = new ServiceCollection().AddSingleton<IReminderTable>(_one).AddSingleton(_one).BuildServiceProvider();
         var process = new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance);
         var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromSeconds(1) };
-        var delivery = new TickDelivery(
-            _one,
-            silo,
-            process,
-            Options.Create(new SiloMessagingOptions()),
-            time,
-            NullLogger<TickDelivery>.Instance
-        );
+        var delivery = new TickDelivery(_one, new(time, NullLogger<TickDelivery>.Instance), silo, process, time);
         var tick = DispatchProxy.Create<IOutgoingGrainCallContext, Tick>();
         var sending = delivery.Invoke(tick);
         while (!sending.IsCompleted)
@@ -176,7 +168,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
 
         // The grain has the tick, and calls another one whose silo has died. That would look the same to the sender.
         var received = await Assert.ThrowsAnyAsync<OrleansException>(() =>
-            delivery.Invoke(DispatchProxy.Create<IIncomingGrainCallContext, Tick>())
+            new TickReceipt(silo, time, NullLogger<TickReceipt>.Instance).Invoke(DispatchProxy.Create<IIncomingGrainCallContext, Tick>())
         );
         Assert.IsNotType<OrleansMessageRejectionException>(received, exactMatch: false);
     }
@@ -237,6 +229,7 @@ public sealed class ReminderTableTests : IAsyncDisposable
                 "get_TargetId" => GrainId.Create("test", "grain"),
                 "get_Request" => DispatchProxy.Create<IInvokable, TickRequest>(),
                 "set_Response" => null,
+                "get_Response" => Response.Completed,
                 _ => ++Sent < 3 ? Task.FromException(new SiloUnavailableException()) : Task.CompletedTask,
             };
     }
