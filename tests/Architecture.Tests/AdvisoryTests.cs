@@ -18,7 +18,15 @@ public sealed class AdvisoryTests
         using var directory = new TempDirectory();
         await using var server = await StartAuditSourceAsync();
         WriteProject(directory.Path, server.Urls.Single());
-        string[] arguments = ["restore", $"-p:Configuration={configuration}", $"-p:CI={isCi}", "--packages", "packages", "-nodeReuse:false"];
+        string[] arguments =
+        [
+            "restore",
+            $"-p:Configuration={configuration}",
+            $"-p:CI={isCi}",
+            "--packages",
+            "packages",
+            "-nodeReuse:false",
+        ];
         var start = new ProcessStartInfo("dotnet", arguments) { WorkingDirectory = directory.Path };
         start.Environment["NUGET_HTTP_CACHE_PATH"] = Path.Combine(directory.Path, "cache");
 
@@ -42,7 +50,8 @@ public sealed class AdvisoryTests
         await server.StartAsync();
         return server;
 
-        void Answer(string path, string json) => server.MapGet(path, (HttpRequest request) => json.Replace("HOST", $"http://{request.Host}"));
+        void Answer(string path, string json) =>
+            server.MapGet(path, (HttpRequest request) => json.Replace("HOST", $"http://{request.Host}"));
     }
 
     private static void WriteProject(string directory, string auditSource)

@@ -19,6 +19,22 @@ public sealed class ShippedProgramsTests
         Assert.Equal("Major", (await build.StandardOutput.ReadToEndAsync()).Trim());
     }
 
+    [Theory, InlineData("src/Actors.Node", true), InlineData("samples/Counter", false)]
+    public async Task Only_a_server_has_its_runtime_tuned(string project, bool isTuned)
+    {
+        string[] arguments =
+        [
+            "msbuild",
+            Path.Combine(Repository.Root, project),
+            "-getItem:RuntimeHostConfigurationOption",
+            "-nodeReuse:false",
+        ];
+        using var build = Programs.Start(new ProcessStartInfo("dotnet", arguments));
+        var settings = await build.StandardOutput.ReadToEndAsync();
+        Assert.Contains("System.Globalization.Invariant", settings, StringComparison.Ordinal);
+        Assert.All(["Gen0MaxBudget", "SpinLimit", "CallCountThreshold"], setting => Assert.Equal(isTuned, settings.Contains(setting)));
+    }
+
     /// <summary><c>AddSystemd()</c> of .NET 10 does nothing unless it can read "systemd" in /proc/PARENT/comm.</summary>
     [Fact]
     public void A_unit_that_waits_for_readiness_shows_the_parent_process_and_allows_the_notify_socket()
