@@ -46,7 +46,7 @@ internal static class PoolBypass
 
     public static void BeginPoll() => Timer.Change(TimeSpan.Zero, Never);
 
-    /// <summary>The pool mostly retires a thread after the first work that ends in a while. So that work is not the poll itself.</summary>
+    /// <summary>The pool usually retires a thread after the first work item to end in a while. So the poll is a second item.</summary>
     private static void OnTimer()
     {
         try

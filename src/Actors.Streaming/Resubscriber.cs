@@ -115,7 +115,7 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
     {
         try
         {
-            // Each key has its own route and acceptors, so a node that is cut off holds up only some of the looks.
+            // Each key has its own route and acceptors, so a node that is cut off delays only some of the checks.
             var key = $"{QuorumProbe.Key}/{Random.Shared.Next(FirstRoutes.Count)}";
             var read = services.GetRequiredService<IGrainFactory>().GetGrain<IWriteOnceGrain>(key).ReadAsync();
             read.Ignore();

@@ -22,8 +22,8 @@ public static class UseWriteOnceInMemoryExtensions
     /// and certificates are replaced. The silos use the membership of production.
     /// </summary>
     /// <param name="builder">The test cluster.</param>
-    /// <param name="cluster">The nodes, for a test that sets faults. Default: a new node for each of the first silos; of two
-    /// silos, the second is a guest.</param>
+    /// <param name="cluster">The nodes, for a test that sets faults. Default: a new node for each initial silo. With two
+    /// silos, only the first is a node, and the second is a guest.</param>
     /// <returns>The same builder.</returns>
     /// <exception cref="ArgumentException">The test cluster has fewer silos than <paramref name="cluster"/> has nodes.</exception>
     public static InProcessTestClusterBuilder UseWriteOnceInMemory(this InProcessTestClusterBuilder builder, MemoryCluster? cluster = null)

@@ -3,7 +3,7 @@ namespace Actors.Infrastructure;
 /// <summary>Marks a grain interface that only these packages call.</summary>
 internal interface ISystemInterface;
 
-/// <summary>The grain calls that these packages make for themselves. They pass the application's call filters, which may refuse them.</summary>
+/// <summary>The grain calls that these packages make for themselves. The application's call filters may refuse them.</summary>
 internal static class SystemCalls
 {
     public const string Remedy =
@@ -22,8 +22,8 @@ internal static class SystemCalls
         return await call(grain).ConfigureAwait(false);
     }
 
-    /// <summary>Whether a call has failed neither on its way nor for a reason of these packages. If its method cannot fail, a filter has
-    /// refused the call.</summary>
+    /// <summary>Whether the failure comes neither from the transport nor from these packages. If the called method cannot fail, a
+    /// filter has then refused the call.</summary>
     public static bool MayBeRefusal(Exception failure) =>
         failure switch
         {

@@ -3,7 +3,7 @@ using Actors.Infrastructure;
 
 namespace Orleans;
 
-/// <summary>For the application's grain call filters.</summary>
+/// <summary>Lets the application's grain call filters recognize the calls of Actors.</summary>
 public static class WriteOnceGrainCallContextExtensions
 {
     /// <summary>
@@ -13,7 +13,7 @@ public static class WriteOnceGrainCallContextExtensions
     /// if (context.IsWriteOnceSystemCall()) { await context.Invoke(); return; }
     /// </code>
     /// </summary>
-    /// <remarks>False for the application's own calls to <see cref="IWriteOnceGrain"/>, <see cref="IProposerGrain"/> and
+    /// <remarks>Returns false for the application's own calls to <see cref="IWriteOnceGrain"/>, <see cref="IProposerGrain"/> and
     /// <see cref="IAcceptorGrain"/>, and for all calls to Orleans' interfaces. The result does not authenticate the caller.</remarks>
     /// <param name="context">The call, in an incoming or outgoing filter of a silo or client.</param>
     public static bool IsWriteOnceSystemCall(this IGrainCallContext context)

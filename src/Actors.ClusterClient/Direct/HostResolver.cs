@@ -111,7 +111,7 @@ internal sealed class HostResolver(TimeProvider time, HostNames? names = null)
         }
     }
 
-    /// <summary>Throws the failure at the address where a node would listen. A missing route to another address would hide the cause.</summary>
+    /// <summary>If all addresses fail, throws the failure at IPv4, where a node listens. A missing IPv6 route would hide it.</summary>
     private static async Task<Socket> OpenAnyAsync(IPAddress[] addresses, int port, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var race = AddressRace.RunAsync(addresses, (address, token) => OpenAsync(address, port, timeout, token), cancellationToken);

@@ -10,8 +10,8 @@ namespace Actors.ClusterClient.Orleans10;
 /// Moves a grain to another silo by a deactivation, so that the next activation reads its stored states. Orleans' migration would copy the
 /// states with Orleans' serializer instead, and silently lose each class and member that is not made for that serializer.
 /// </summary>
-/// <remarks>As the filter of the grain's silo, it has Orleans hand over the grain's place in the directory, without the states. Otherwise a
-/// busy caller would activate the grain there again. A silo without this filter only deactivates the grain.</remarks>
+/// <remarks>On the old silo, this filter makes Orleans migrate the grain's directory entry without the states. Otherwise a busy caller
+/// would activate the grain on the old silo again. A silo without this filter only deactivates the grain.</remarks>
 internal sealed class GrainMoves : IIncomingGrainCallFilter
 {
     private const string Key = "Actors.Move";

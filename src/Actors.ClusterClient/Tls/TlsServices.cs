@@ -5,7 +5,7 @@ using Orleans.Configuration;
 
 namespace Actors.ClusterClient.Tls;
 
-/// <summary>The certificates of a silo or client. They are no service themselves, because Autofac refuses a service that is null.</summary>
+/// <summary>Wraps the certificates of a silo or client, because Autofac refuses a service that is null.</summary>
 /// <param name="Certificates">Null without TLS.</param>
 internal sealed record OwnTls(ClusterCertificates? Certificates) : IDisposable
 {

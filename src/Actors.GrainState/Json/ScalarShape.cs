@@ -37,8 +37,8 @@ internal sealed class ScalarShape(Type type, bool isText, JsonSerializer json) :
     public bool IsExact { get; } = Type.GetTypeCode(type) > TypeCode.DBNull || Exact.Contains(type);
 
     /// <summary>The type that Json.NET makes of a value's JSON where the place does not tell one.</summary>
-    /// <param name="hasIds">Whether an id shows readers who wrote the state. Otherwise they take a text in the format of the settings for a
-    /// time that Json.NET has stored.</param>
+    /// <param name="hasIds">Whether the state has an id, which identifies its writer. Without one, a reader takes a text in the date
+    /// format of the settings for a time that Json.NET has stored.</param>
     public Type Untyped(object value, bool hasIds) =>
         value switch
         {

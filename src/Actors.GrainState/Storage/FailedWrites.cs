@@ -14,7 +14,7 @@ internal sealed class FailedWrites(TimeProvider time)
 
     private readonly ConditionalWeakTable<IGrainContext, Dictionary<string, Backoff>> _writers = [];
 
-    /// <summary>Completes when the writer may learn of its failure: the first one at once, each further one later.</summary>
+    /// <summary>Delays the report of a failed write: the first failure has no pause, and each further one a longer pause.</summary>
     public Task PauseAsync(IGrainContext? writer, string stateName)
     {
         // Orleans keeps retrying after a deactivation, when the activation no longer has a grain.
@@ -25,7 +25,7 @@ internal sealed class FailedWrites(TimeProvider time)
             return states.TryAdd(stateName, new(PauseMin, PauseMax)) ? Task.CompletedTask : Task.Delay(states[stateName].Next(), time);
     }
 
-    /// <summary>The next failure is a first one again.</summary>
+    /// <summary>Resets the backoff after a successful write.</summary>
     public void OnWritten(IGrainContext? writer, string stateName)
     {
         if (writer is not null && _writers.TryGetValue(writer, out var states))

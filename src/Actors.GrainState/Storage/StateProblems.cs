@@ -16,8 +16,8 @@ internal enum StateProblem
     Large,
 }
 
-/// <summary>The states that a silo has lately refused, found large or could not read. It keeps no message of an exception, which may
-/// have their content.</summary>
+/// <summary>The states that a silo has lately refused, found large or could not read. It keeps no exception messages, which may
+/// contain data of a state.</summary>
 internal sealed class StateProblems([OwnClock] TimeProvider time) : IProblemSource
 {
     /// <summary>The grain may never be called again.</summary>

@@ -53,7 +53,7 @@ internal sealed partial class FilterCheck(IServiceProvider silo, ILogger<FilterC
             _ => _stopping.CancelAsync()
         );
 
-    /// <summary>A filter may refuse calls only while the application starts.</summary>
+    /// <summary>Probes again after a refusal, which may have lasted only while the application started.</summary>
     public async Task<IReadOnlyList<Finding>> FindProblemsAsync(CancellationToken cancellationToken)
     {
         if (Refusal is not null)

@@ -28,7 +28,7 @@ internal static class StorageDeclarations
         var formerNames = Names.Of(options.FormerNames.Select(former => $"{former.Key} = {former.Value.Name}"));
         var handed = Names.Of(options.SystemTextJsonTypes.Select(type => type.Name));
         var isLowered = options.StateBytesMax < StateLog.StateBytesMax;
-        // Up to release 0.8, the default is 1 MiB. A silo that does not declare a setting differs from no other silo in it.
+        // Silos of 0.8 and earlier declare their default of 1 MiB. Leaving the present default out avoids a reported difference.
         (string, object?)[] lowered = isLowered ? [(nameof(options.StateBytesMax), options.StateBytesMax)] : [];
         return Feature.Of(
             FeatureKinds.Storage,

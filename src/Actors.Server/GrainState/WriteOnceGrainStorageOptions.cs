@@ -7,7 +7,7 @@ namespace Actors.Server.Hosting;
 public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOptions
 {
     /// <summary>The maximum size of a serialized state in bytes, 1 to 16 MiB. Default: 16 MiB.</summary>
-    /// <remarks>A write of a larger one throws <see cref="ArgumentException"/>, inside an <see cref="OrleansException"/>. Up to 64 KiB, a
+    /// <remarks>Writing a larger state throws <see cref="ArgumentException"/>, inside an <see cref="OrleansException"/>. Up to 64 KiB, a
     /// write takes one decision; each further 60 KiB take another one. A write of more than 1 MiB raises the notice
     /// <c>state-large</c>.</remarks>
     public int StateBytesMax { get; set; } = StateLog.StateBytesMax;

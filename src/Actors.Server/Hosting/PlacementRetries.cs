@@ -4,8 +4,8 @@ using Polly.Telemetry;
 
 namespace Actors.Server.Hosting;
 
-/// <summary>Orleans logs a call that it cannot place once itself, and seven more times through Polly, each time with the same stack trace.
-/// This lowers the seven copies to Debug. The application's own pipelines share their category, and keep their levels.</summary>
+/// <summary>Orleans logs a failed placement once, and Polly logs it seven more times with the same stack trace. This class lowers the
+/// seven copies to Debug. The application's own pipelines share Polly's category, and keep their levels.</summary>
 internal static class PlacementRetries
 {
     public static void Quieten(IServiceCollection services)

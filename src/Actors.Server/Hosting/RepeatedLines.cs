@@ -17,7 +17,7 @@ internal static class RepeatedLines
         (OrleansConnections.TlsCategory, LogLevel.Error),
         ("Orleans.Runtime.Messaging.ConnectionManager", LogLevel.Error),
         ("Orleans.Runtime.MembershipService.SiloHealthMonitor", LogLevel.Error),
-        // The same failed probes, where a silo makes them for another one.
+        // The same failed probes, when a silo probes on behalf of another silo.
         ("Orleans.Runtime.MembershipService.MembershipSystemTarget", LogLevel.Error),
     ];
 

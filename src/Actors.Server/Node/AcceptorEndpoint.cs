@@ -28,7 +28,7 @@ internal sealed partial class AcceptorEndpoint(
     INodeObserver? observer = null
 )
 {
-    /// <summary>The client has given up long before. After 5 s, Orleans would keep reporting the call to the client's log.</summary>
+    /// <summary>Longer than a client waits, but below the 5 s after which Orleans keeps reporting the call in the client's log.</summary>
     private static readonly TimeSpan ForwardMax = TimeSpan.FromSeconds(4);
 
     private readonly GrainTransport _forwards = new(grains, nodes, () => host.Node.Layout, time);

@@ -1,7 +1,7 @@
 namespace Actors.Server.Reminders;
 
-/// <summary>The first ticks that this silo owes. A tick leaves with its reminder, or at the first read of the table that shows it as
-/// delivered or as another silo's. Thread-safe.</summary>
+/// <summary>The first ticks that this silo owes. A tick is removed with its reminder, or when a read of the table shows it as
+/// delivered or as owned by another silo. Thread-safe.</summary>
 internal sealed class FirstTicks
 {
     private readonly Lock _lock = new();

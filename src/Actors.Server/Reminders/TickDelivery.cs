@@ -38,7 +38,7 @@ internal sealed class TickDelivery(
         silo.Insert(drill is null ? 0 : silo.IndexOf(drill) + 1, ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, TickDelivery>());
     }
 
-    /// <summary>Also if the activation has failed, because its fence or the read of its state was shed.</summary>
+    /// <summary>Whether Orleans has rejected the call, or the activation has failed because its fence or state read was shed.</summary>
     public static bool IsRejection(Exception exception) =>
         exception is OrleansMessageRejectionException
         || (exception.InnerException ?? exception) is UnknownOutcomeException { IsOverloaded: true };

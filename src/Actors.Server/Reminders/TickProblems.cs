@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Server.Reminders;
 
-/// <summary>Reports the grain types whose first ticks this silo repeats. No problem has the message of an exception, which may have
-/// anything of the application.</summary>
+/// <summary>Reports the grain types whose first ticks this silo repeats. The problems leave out exception messages, which may
+/// contain data of the application.</summary>
 internal sealed partial class TickProblems([OwnClock] TimeProvider time, ILogger<TickDelivery> logger) : IProblemSource
 {
     private static readonly TimeSpan DelayedAfter = TimeSpan.FromSeconds(30);

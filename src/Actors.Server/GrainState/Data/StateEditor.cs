@@ -109,8 +109,8 @@ internal sealed class StateEditor(IServiceProvider services, StateClasses classe
         : PaddedNames.CauseOf(id) is [_, .. var cause] ? cause
         : null;
 
-    /// <summary>The refusal to create a state whose name is a declared one with padding; null for any other change. A revert, a copy and
-    /// the application's code type no names.</summary>
+    /// <summary>The refusal to create a state whose name is a declared one with padding; null for any other change. Reverts, copies and
+    /// the application's code are exempt, because no operator has typed their names.</summary>
     private async Task<string?> FindPaddingAsync(StateChange change, WriteOnceGrainStorage storage)
     {
         if (
