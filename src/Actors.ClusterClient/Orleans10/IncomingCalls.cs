@@ -14,9 +14,9 @@ internal static class IncomingCalls
         Filters = Invoker?.GetField("filters", Private);
 
     /// <summary>Whether the grain's method runs or has run. Orleans sets the response also if the method throws. While the method runs, the
-    /// call is past the stages of the silo's filters and the grain's.</summary>
+    /// call is past the stages of the silo's filters and the grain's. An exception that was never thrown is a filter's refusal.</summary>
     public static bool HasBegun(this IIncomingGrainCallContext call) =>
-        call.Response is not null
+        call.Response is { Exception: not { StackTrace: null, InnerException: null } }
         || (
             call.GetType() == Invoker
             && Stage?.GetValue(call) is int stage

@@ -7,30 +7,32 @@ namespace Actors.Server.Reminders;
 /// <param name="Sender">Null for a silo of 0.7 or 0.8, which has no <see cref="IFirstTickService"/>.</param>
 internal sealed record FirstTickMark(long Version, SiloAddress? Sender)
 {
-    private const string Key = "Actors.FirstTickVersion",
+    private const string Key = "Actors.FirstTickOf",
         EarlierKey = "Actors.FirstTick";
 
-    /// <param name="version">The reminder's ETag.</param>
+    /// <param name="grain">The tick's target. Its activation inherits the mark, and may call other grains.</param>
     /// <param name="mayBeSlow">Whether a silo of 0.7 or 0.8 notes the tick in the table if the call ends late. Such a silo would also note
     /// a repeat that a call filter refuses.</param>
-    public static void Set(long version, bool mayBeSlow)
+    public void Set(GrainId grain, bool mayBeSlow)
     {
-        RequestContext.Set(Key, version);
+        // The message loses its sender if a call filter leaves the scheduler.
+        RequestContext.Set(Key, (grain, Version, Sender));
         if (mayBeSlow)
-            RequestContext.Set(EarlierKey, version.ToString(CultureInfo.InvariantCulture));
+            RequestContext.Set(EarlierKey, Version.ToString(CultureInfo.InvariantCulture));
         else
             RequestContext.Remove(EarlierKey);
     }
 
-    /// <summary>Removes the mark, which the handler's own calls would inherit. Null for a later tick, and for the call of a grain that has
-    /// inherited the mark in its activation.</summary>
+    /// <summary>Removes the mark, which the handler's own calls would inherit. Null for a later tick, and for an inherited mark.</summary>
     public static FirstTickMark? Take(IIncomingGrainCallContext tick)
     {
-        var (version, earlier) = (RequestContext.Get(Key), RequestContext.Get(EarlierKey));
+        var (mark, earlier) = (RequestContext.Get(Key), RequestContext.Get(EarlierKey));
         RequestContext.Remove(Key);
         RequestContext.Remove(EarlierKey);
-        return (version ?? earlier) is null || !SystemTargetGrainId.TryParse(tick.SourceId ?? default, out var sender) ? null
-            : version is long known ? new(known, sender.GetSiloAddress())
-            : new(long.Parse((string)earlier!, CultureInfo.InvariantCulture), null);
+        if (mark is ValueTuple<GrainId, long, SiloAddress>(var grain, var version, var sender))
+            return grain == tick.TargetId ? new(version, sender) : null;
+        return earlier is string text && tick.SourceId?.IsSystemTarget() == true
+            ? new(long.Parse(text, CultureInfo.InvariantCulture), null)
+            : null;
     }
 }

@@ -20,7 +20,8 @@ internal static class ReminderFeature
         silo.TryAddSingleton<ReminderShare>();
         silo.TryAddSingleton<IReminderRegistry, ReminderRouter>();
         silo.TryAddSingleton<SiloService<IFirstTickService>>();
-        silo.AddSingleton<IIncomingGrainCallFilter, TickReceipt>();
+        // Before the application's filters, which may clear the request context.
+        silo.Insert(0, ServiceDescriptor.Singleton<IIncomingGrainCallFilter, TickReceipt>());
     }
 
     /// <summary>Has Orleans' reminder service tick the share of this silo instead of its part of the ring, unless another table is added

@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Actors.Server.Calls;
 using Actors.Server.Timelines;
 using Microsoft.Extensions.DependencyInjection;
@@ -78,12 +79,17 @@ internal sealed class TickDelivery(
 
     private async Task RepeatAsync(IOutgoingGrainCallContext context, FirstTick first, TimeSpan pauseMax)
     {
-        FirstTickMark.Set(first.Version, mayBeSlow: true);
+        var mark = new FirstTickMark(first.Version, silo.GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        mark.Set(first.Grain, mayBeSlow: true);
         for (var pause = PauseMin; ; pause = 2 * pause < pauseMax ? 2 * pause : pauseMax)
         {
             try
             {
+                context.Response = null;
                 await context.Invoke();
+                // A filter may answer with an exception instead of throwing it.
+                if (context.Response?.Exception is { } answer)
+                    ExceptionDispatchInfo.Throw(answer);
                 first.IsDelivered = true;
                 return;
             }
@@ -98,7 +104,7 @@ internal sealed class TickDelivery(
                     throw;
                 }
                 problems.OnFailed(first, exception);
-                FirstTickMark.Set(first.Version, mayBeSlow: exception is TimeoutException || IsRejection(exception));
+                mark.Set(first.Grain, mayBeSlow: exception is TimeoutException || IsRejection(exception));
             }
             var isOwed = await IsOwedAfterAsync(first, pause);
             first.IsDelivered = first.HasBegun;

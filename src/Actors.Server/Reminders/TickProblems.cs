@@ -35,7 +35,7 @@ internal sealed partial class TickProblems([OwnClock] TimeProvider time, ILogger
                 $"The first tick of reminder '{oldest.Key.Name}' of grain {oldest.Key.Grain} fails before its handler begins, with "
                     + $"{oldest.Value.Exception.Name}. First ticks of this grain type that wait on this silo: {type.Count()}.",
                 "Correct the grain's activation, or the call filter that refuses the tick: the log of this silo has the exception. The "
-                    + "tick is repeated until then. 'actors reminder remove' drops a reminder.",
+                    + "tick is repeated until its handler begins. 'actors reminder remove' drops a reminder.",
                 oldest.Value.Since
             ),
         ]);

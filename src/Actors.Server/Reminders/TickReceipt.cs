@@ -88,8 +88,8 @@ internal sealed partial class TickReceipt(IServiceProvider silo, [OwnClock] Time
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Grain {Grain} has received the first tick of reminder '{Reminder}', but silo {Sender} could not be told. The tick may "
-            + "be repeated."
+        Message = "Grain {Grain} has received the first tick of reminder '{Reminder}', but silo {Sender} could not be notified. The tick "
+            + "may be repeated."
     )]
     private partial void LogNotTold(string reminder, GrainId grain, SiloAddress sender, Exception exception);
 }

@@ -51,6 +51,9 @@ public sealed class FirstTickTests
             .. Filters.Select(filter => new Sleeper(filter) { RefusalsMax = 2 }),
             .. Filters.Select(filter => new Sleeper($"{filter} afterwards")),
             .. Filters.Select(filter => new Sleeper($"{filter} hides exceptions") { Handler = () => throw failures[0] }),
+            .. Filters.Select(filter => new Sleeper($"{filter} answers")),
+            .. Filters[..2].Select(filter => new Sleeper($"{filter} leaves the scheduler") { Handler = () => throw failures[0] }),
+            .. Filters[3..].Select(filter => new Sleeper($"{filter} clears the context") { Handler = () => throw failures[0] }),
             .. failures.Select(failure => new Sleeper($"throws {failure.GetType().Name}") { Handler = () => throw failure }),
             .. failures.Select(failure => new Sleeper($"faults {failure.GetType().Name}") { Handler = () => Task.FromException(failure) }),
         ];

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Orleans.Serialization.Invocation;
 
 namespace Actors.Server.Tests;
 
@@ -83,6 +84,15 @@ internal sealed class Sleeper(string obstacle = "none")
         if (sleeper?.Refuses(place) == true)
             await sleeper.Hesitation();
         sleeper?.Pass(place);
+        if (sleeper?.Refuses($"{place} answers") == true)
+        {
+            call.Response = Response.FromException(sleeper.Refusal(place));
+            return;
+        }
+        if (sleeper?.Obstacle == $"{place} leaves the scheduler")
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        if (sleeper?.Obstacle == $"{place} clears the context")
+            RequestContext.Clear();
         try
         {
             await next();
@@ -103,8 +113,10 @@ internal sealed class Sleeper(string obstacle = "none")
     public void Pass(string place)
     {
         if (Refuses(place))
-            throw new UnauthorizedAccessException($"Refusal {Interlocked.Increment(ref _refused)} of the {place}.");
+            throw Refusal(place);
     }
+
+    private UnauthorizedAccessException Refusal(string place) => new($"Refusal {Interlocked.Increment(ref _refused)} of the {place}.");
 
     private bool Refuses(string place) => IsSet && place == obstacle && _refused < RefusalsMax;
 }
