@@ -63,7 +63,7 @@ internal sealed class ClusterProposer : IDisposable
             // The routes remember what the failed engine suspected, so calls go on with the next proposer.
             _ => End()
         );
-        _quorum = new(() => _proposer.ReadAsync(QuorumProbe.Key, MessageTimeout, CancellationToken.None), time, logger);
+        _quorum = new(key => _proposer.ReadAsync(key, MessageTimeout, CancellationToken.None), time, logger);
         // Last, because it looks for nodes at once, and ends the proposer when a node has another fingerprint.
         _routes = new Routes(routes, layout, endpoint, handshake, time, Dispose);
     }

@@ -7,8 +7,8 @@ namespace Actors.ClusterClient;
 
 /// <summary>Finds out for many callers at once whether a quorum answers. Without one, each caller's own grain calls would fail again and
 /// again, and Orleans logs many of these failures.</summary>
-/// <param name="read">Reads <see cref="Key"/>.</param>
-internal sealed partial class QuorumProbe(Func<Task<Outcome>> read, TimeProvider time, ILogger logger)
+/// <param name="read">Reads a register.</param>
+internal sealed partial class QuorumProbe(Func<RegisterKey, Task<Outcome>> read, TimeProvider time, ILogger logger)
 {
     /// <summary>A register that no node writes, so a read of it always asks the nodes, and stores nothing.</summary>
     public static readonly RegisterKey Key = new($"{KeySpace.Future}probe");
@@ -19,6 +19,9 @@ internal sealed partial class QuorumProbe(Func<Task<Outcome>> read, TimeProvider
 
     private readonly Lock _lock = new();
     private Task<long>? _answeredAt;
+
+    /// <summary>Another such register. Each has its own route and acceptors, so a few missing nodes fail only some of the probes.</summary>
+    public static RegisterKey AnyKey() => new($"{Key}/{Random.Shared.Next(FirstRoutes.Count)}");
 
     /// <summary>Completes as soon as a quorum answers; at once if one has just done so.</summary>
     public Task WaitAsync(CancellationToken cancellationToken)
@@ -38,7 +41,7 @@ internal sealed partial class QuorumProbe(Func<Task<Outcome>> read, TimeProvider
     {
         await Detached.FromCaller();
         var (began, isLogged) = (time.GetTimestamp(), false);
-        while ((await read().ConfigureAwait(false)).Kind is OutcomeKind.NoQuorum or OutcomeKind.Unknown)
+        while ((await read(AnyKey()).ConfigureAwait(false)).Kind is OutcomeKind.NoQuorum or OutcomeKind.Unknown)
         {
             if (!isLogged && time.GetElapsedTime(began) >= LoggedAfter)
             {
@@ -54,7 +57,7 @@ internal sealed partial class QuorumProbe(Func<Task<Outcome>> read, TimeProvider
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "No quorum of the nodes answers this process. Its reads and writes fail, and its waits continue when a quorum is back. "
+        Message = "This process cannot reach a quorum of the nodes. Reads and writes fail, and waits resume when a quorum is back. "
             + "'actors status' shows which nodes are missing."
     )]
     private static partial void LogNoQuorum(ILogger logger);

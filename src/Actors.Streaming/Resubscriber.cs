@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Actors.ClusterClient;
 using Actors.ClusterClient.Orleans10;
+using Actors.Infrastructure;
 using Actors.Protocol.Register;
 using Actors.Streaming.Orleans10;
 using Actors.Streaming.Queues;
@@ -115,9 +116,8 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
     {
         try
         {
-            // Each key has its own route and acceptors, so a node that is cut off delays only some of the checks.
-            var key = $"{QuorumProbe.Key}/{Random.Shared.Next(FirstRoutes.Count)}";
-            var read = services.GetRequiredService<IGrainFactory>().GetGrain<IWriteOnceGrain>(key).ReadAsync();
+            var register = services.GetRequiredService<IGrainFactory>().GetGrain<IWriteOnceGrain>(QuorumProbe.AnyKey().Value);
+            var read = SystemCalls.CallAsync(register, static grain => grain.ReadAsync());
             read.Ignore();
             return (await read.WaitAsync(ProbeMax, _time, stopping).ConfigureAwait(false)).Kind
                 is OutcomeKind.NoQuorum
@@ -126,7 +126,7 @@ internal sealed partial class Resubscriber(string provider, IServiceProvider ser
         catch (Exception exception) when (!stopping.IsCancellationRequested)
         {
             // Any other failure, such as the refusal of a call filter, says nothing about the quorum.
-            return ClusterProposers.IsLost(exception);
+            return ClusterProposers.IsLost(exception) && !SystemCalls.MayBeRefusal(exception);
         }
     }
 

@@ -40,8 +40,8 @@ public sealed class OutageLogTests
         var outage = Stopwatch.StartNew();
         await Eventually.IsAsync("a minute has passed", () => Task.FromResult(outage.Elapsed.TotalMinutes >= 1 || TooLong().Any()));
         Assert.Empty(TooLong());
-        await LogOf("guest").WaitAsync("No quorum of the nodes answers");
-        await LogOf("client").WaitAsync("No quorum of the nodes answers");
+        await LogOf("guest").WaitAsync("cannot reach a quorum of the nodes");
+        await LogOf("client").WaitAsync("cannot reach a quorum of the nodes");
 
         static Task Ignore(int number, StreamSequenceToken? token) => Task.CompletedTask;
     }

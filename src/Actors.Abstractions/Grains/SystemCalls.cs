@@ -28,16 +28,16 @@ internal static class SystemCalls
         failure switch
         {
             TimeoutException or OperationCanceledException or ObjectDisposedException or RegisterException => false,
-            OrleansException => !IsOfOrleans(failure.GetType().Assembly.GetName().Name),
-            // No silo with the grain's class is known yet.
-            ArgumentException => !IsOfOrleans(failure.Source),
+            OrleansException when failure.GetType() != typeof(OrleansException) => !IsOfOrleans(failure.GetType().Assembly.GetName().Name),
+            // Orleans throws these while it knows no silo with the grain's class.
+            OrleansException or ArgumentException => !IsOfOrleans(failure.Source),
             _ => true,
         };
 
     /// <summary>The message of a failed call, with the remedy if a filter may be the cause.</summary>
     public static string Explain(Exception failure) =>
         MayBeRefusal(failure)
-            ? $"{failure.Message.TrimEnd('.')}. A grain call filter, here or on a node, may refuse the calls of Actors. {Remedy}"
+            ? $"{failure.Message.TrimEnd('.')}. A grain call filter in this process or on a node may have refused the call. {Remedy}"
             : failure.Message;
 
     private static bool IsOfOrleans(string? assembly) => assembly is "Orleans.Core" or "Orleans.Core.Abstractions" or "Orleans.Runtime";

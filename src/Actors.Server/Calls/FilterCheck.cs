@@ -35,8 +35,8 @@ internal sealed partial class FilterCheck(IServiceProvider silo, ILogger<FilterC
             ? new(
                 ProblemNames.CallsRefused,
                 "grain call filters",
-                "A grain call filter of the application refuses the calls that Actors makes for its own work. Guests, clients and "
-                    + "commands of operators need these calls.",
+                "A grain call filter of the application refuses the calls that Actors makes for its own work. Guests, Orleans clients "
+                    + "and 'actors' commands need these calls.",
                 SystemCalls.Remedy
             )
             : null;

@@ -6,7 +6,7 @@ namespace Actors.Server.Hosting;
 /// <summary>Options of one grain storage in write-once registers.</summary>
 public sealed class WriteOnceGrainStorageOptions : IStorageProviderSerializerOptions
 {
-    /// <summary>The maximum size of a serialized state in bytes, 1 to 16 MiB. Default: 16 MiB.</summary>
+    /// <summary>The maximum size of a serialized state in bytes, 1 byte to 16 MiB. Default: 16 MiB.</summary>
     /// <remarks>Writing a larger state throws <see cref="ArgumentException"/>, inside an <see cref="OrleansException"/>. Up to 64 KiB, a
     /// write takes one decision; each further 60 KiB take another one. A write of more than 1 MiB raises the notice
     /// <c>state-large</c>.</remarks>

@@ -105,7 +105,7 @@ internal sealed partial class AcceptorEndpoint(
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
-            throw new TimeoutException($"Node '{node}' has not answered the batch that '{Name}' was to forward.");
+            throw new TimeoutException($"Node '{node}' has not answered the batch that '{Name}' forwards.");
         }
     }
 

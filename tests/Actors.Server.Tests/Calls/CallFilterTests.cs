@@ -45,6 +45,7 @@ public sealed class CallFilterTests
             Incoming = incoming,
             Outgoing = outgoing,
             SparesSystemTargets = outgoing,
+            Refusal = message => incoming ? new OrleansException(message) : new UnauthorizedAccessException(message),
         };
         await using var layout = new Layout(nodes: 1) { EachHost = filter.AddTo };
         await layout.Nodes.StartAsync(node => layout.ApplicationNode(node, "Acceptors=1"));
@@ -116,6 +117,8 @@ public sealed class CallFilterTests
 
         public bool SparesSystemTargets { get; init; }
 
+        public Func<string, Exception> Refusal { get; init; } = message => new UnauthorizedAccessException(message);
+
         public void AddTo(IHostApplicationBuilder host) =>
             host.Services.AddSingleton<IIncomingGrainCallFilter>(this).AddSingleton<IOutgoingGrainCallFilter>(this);
 
@@ -128,6 +131,6 @@ public sealed class CallFilterTests
             || (SparesSystemTargets && context.TargetId.IsSystemTarget())
             || context.InterfaceMethod.DeclaringType!.Namespace!.StartsWith(nameof(Orleans), StringComparison.Ordinal)
                 ? context.Invoke()
-                : throw new UnauthorizedAccessException("The call has no tenant.");
+                : throw Refusal("The call has no tenant.");
     }
 }
