@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Actors.ClusterClient.Relay;
-using Actors.Infrastructure;
 using Actors.Protocol.Node.Identity;
 
 namespace Actors.ClusterClient;
@@ -10,7 +9,7 @@ namespace Actors.ClusterClient;
 /// gateway while that gateway is there. So a client finds a route to every node, and tries another key when a node cannot be reached.
 /// </summary>
 [Alias("actors.node")]
-internal interface IClientEndpointGrain : IGrainWithIntegerKey, ISystemInterface
+internal interface IClientEndpointGrain : IGrainWithIntegerKey
 {
     /// <summary>Tells which node this is, and what a client must know to be a proposer.</summary>
     [Alias("greet")]

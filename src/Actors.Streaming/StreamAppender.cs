@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Actors.Protocol.Log;
 using Actors.Server.Sharing;
@@ -14,7 +13,7 @@ namespace Actors.Streaming;
 
 /// <summary>Appends the events of Orleans clients, in the silo that a client is connected to.</summary>
 [Alias("actors.stream-appender")]
-internal interface IStreamAppender : IGrainWithStringKey, ISystemInterface
+internal interface IStreamAppender : IGrainWithStringKey
 {
     /// <summary>What an id of an entry needs: see <see cref="EntryId.Since"/>.</summary>
     [Alias("next")]

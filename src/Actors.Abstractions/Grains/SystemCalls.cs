@@ -1,7 +1,6 @@
-namespace Actors.Infrastructure;
+using System.Collections.Concurrent;
 
-/// <summary>Marks a grain interface that only these packages call.</summary>
-internal interface ISystemInterface;
+namespace Actors.Infrastructure;
 
 /// <summary>The grain calls that these packages make for themselves. The application's call filters may refuse them.</summary>
 internal static class SystemCalls
@@ -11,9 +10,18 @@ internal static class SystemCalls
 
     private const string Mark = "actors.system";
 
+    private static readonly ConcurrentDictionary<Type, bool> Internal = new();
+
     public static bool Include(IGrainCallContext context) =>
         context.Request.GetInterfaceType() is var called
-        && (called.IsAssignableTo(typeof(ISystemInterface)) || (called == typeof(IWriteOnceGrain) && RequestContext.Get(Mark) is true));
+        && (IsInternal(called) || (called == typeof(IWriteOnceGrain) && RequestContext.Get(Mark) is true));
+
+    /// <summary>Whether a grain interface is one that only these packages can call.</summary>
+    public static bool IsInternal(Type grain) =>
+        grain.IsNotPublic
+        && Internal.GetOrAdd(grain, static type =>
+            type.Assembly.GetName().Name is "Actors.ClusterClient" or "Actors.Server" or "Actors.Streaming"
+        );
 
     /// <summary>Calls a grain that applications call too, so that filters can tell the two callers apart.</summary>
     public static async Task<T> CallAsync<T>(IWriteOnceGrain grain, Func<IWriteOnceGrain, Task<T>> call)

@@ -87,7 +87,7 @@ internal sealed partial class FilterCheck(IServiceProvider silo, ILogger<FilterC
 
 /// <summary>A call to this grain passes the outgoing and the incoming filters of the caller's silo.</summary>
 [Alias("actors.filter-probe")]
-internal interface IFilterProbeGrain : IGrainWithIntegerKey, ISystemInterface
+internal interface IFilterProbeGrain : IGrainWithIntegerKey
 {
     /// <summary>Always true.</summary>
     [Alias("arrive")]

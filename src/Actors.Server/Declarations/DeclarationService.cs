@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Actors.Infrastructure;
 using Actors.Protocol.Declarations;
 using Microsoft.Extensions.Logging;
 using Orleans.Services;
@@ -9,7 +8,7 @@ namespace Actors.Server.Declarations;
 /// <summary>Tells what one silo is. It answers before the silo has joined.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias(DeclarationService.Name), GrainInterfaceType(DeclarationService.Name)]
-internal interface IDeclarationService : IGrainService, ISystemInterface
+internal interface IDeclarationService : IGrainService
 {
     /// <summary>A <see cref="SiloDeclaration"/> as JSON.</summary>
     [Alias("tell")]

@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Server.Grains;
 using Actors.Server.Node;
 using Orleans.Concurrency;
@@ -9,7 +8,7 @@ namespace Actors.Server.Diagnostics;
 
 /// <summary>Shows the figures of one node. The string key is the node's name; the grain runs on that node and nowhere else.</summary>
 [Alias("actors.node-observer")]
-internal interface INodeFiguresGrain : IGrainWithStringKey, ISystemInterface
+internal interface INodeFiguresGrain : IGrainWithStringKey
 {
     /// <summary>What the node has counted since its start.</summary>
     [Alias("figures")]

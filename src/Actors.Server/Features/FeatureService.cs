@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Server.Streaming;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,7 +10,7 @@ namespace Actors.Server.Features;
 /// <summary>Does at one silo what needs a package or a setting of that silo.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias(FeatureService.Name), GrainInterfaceType(FeatureService.Name)]
-internal interface IFeatureService : IGrainService, ISystemInterface
+internal interface IFeatureService : IGrainService
 {
     /// <summary>Only shows that the silo answers.</summary>
     [Alias("greet")]

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Feeds;
 using Actors.Protocol.Node;
@@ -16,7 +15,7 @@ namespace Actors.Server.Feeds;
 /// <summary>What a feed asks of nodes, and what silos ask of its leader.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias(FeedService.Name), GrainInterfaceType(FeedService.Name)]
-internal interface IFeedService : IGrainService, ISystemInterface
+internal interface IFeedService : IGrainService
 {
     /// <summary>Asks all nodes a <see cref="FeedRequest"/>, and answers with <see cref="FeedNotes"/>. Both are JSON.</summary>
     [Alias("notes")]

@@ -1,5 +1,4 @@
 using Actors.ClusterClient.Orleans10;
-using Actors.Infrastructure;
 using Microsoft.Extensions.Logging;
 using Orleans.Services;
 
@@ -8,7 +7,7 @@ namespace Actors.Server.Handover;
 /// <summary>What a silo that stops tells the others: see <see cref="CallHandover"/>.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias(HandoverService.Name), GrainInterfaceType(HandoverService.Name)]
-internal interface IHandoverService : IGrainService, ISystemInterface
+internal interface IHandoverService : IGrainService
 {
     /// <summary>A silo has deactivated all its grains. The receiver drops the addresses of those from its caches.</summary>
     [Alias("forget")]

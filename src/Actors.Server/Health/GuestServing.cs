@@ -1,5 +1,5 @@
-using Actors.Infrastructure;
 using Actors.Protocol.Register;
+using Actors.Server.Calls;
 using Actors.Server.Hosting;
 using Actors.Server.Node;
 using Actors.Server.Transport;
@@ -15,7 +15,8 @@ internal sealed class GuestServing(
     LiveNodes nodes,
     IOptions<SiloOptions> silo,
     IOptions<WriteOnceOptions> options,
-    [OwnClock] TimeProvider time
+    [OwnClock] TimeProvider time,
+    FilterCheck filters
 ) : IServing
 {
     /// <summary>A node reads this register and never remembers the answer, because the register is never decided.</summary>
@@ -50,7 +51,8 @@ internal sealed class GuestServing(
         }
         catch (Exception exception)
         {
-            return $"The registers do not answer {Who}: {SystemCalls.Explain(exception)}";
+            var cause = filters.Refusal is { } refusal ? $" {refusal.Detail} {refusal.Remedy}" : "";
+            return $"The registers do not answer {Who}: {exception.Message}{cause}";
         }
     }
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Actors.Infrastructure;
 using Microsoft.Extensions.Logging;
 using Orleans.Services;
 
@@ -8,7 +7,7 @@ namespace Actors.Server.Problems;
 /// <summary>Tells the problems of one silo. Guests have it too, and they have no port but Orleans' own.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias("actors.problems")]
-internal interface IProblemService : IGrainService, ISystemInterface
+internal interface IProblemService : IGrainService
 {
     /// <summary>A <see cref="ProblemReport"/> as JSON.</summary>
     [Alias("find")]

@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Microsoft.Extensions.Logging;
 using Orleans.Services;
 
@@ -8,7 +7,7 @@ namespace Actors.Server.Reminders;
 /// handler may all throw the same exception. The call needs no quorum.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias("actors.first-ticks")]
-internal interface IFirstTickService : IGrainService, ISystemInterface
+internal interface IFirstTickService : IGrainService
 {
     [Alias("begun")]
     Task OnBegunAsync(GrainId grain, string reminder, long version);

@@ -1,11 +1,10 @@
-using Actors.Infrastructure;
 using Actors.Protocol.Register;
 
 namespace Actors.Server.Transport;
 
 /// <summary>Calls between nodes to each other's acceptors. The string key is the node's name.</summary>
 [Alias("actors.acceptor")]
-internal interface IAcceptorBatchGrain : IGrainWithStringKey, ISystemInterface
+internal interface IAcceptorBatchGrain : IGrainWithStringKey
 {
     /// <summary>Processes a batch of messages, and replies once all changes are durable.</summary>
     /// <param name="batch">A request in the wire format of the engine.</param>

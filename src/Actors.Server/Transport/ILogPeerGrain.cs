@@ -5,7 +5,7 @@ namespace Actors.Server.Transport;
 
 /// <summary>Appends to logs for other nodes. The string key is the node's name.</summary>
 [Alias("actors.log-peer")]
-internal interface ILogPeerGrain : IGrainWithStringKey, ISystemInterface
+internal interface ILogPeerGrain : IGrainWithStringKey
 {
     /// <inheritdoc cref="ILogPeers.AppendAsync"/>
     [Alias("append")]

@@ -39,7 +39,7 @@ public sealed class WireNamesTests
     {
         using var host = NodeSet.Build(builder => builder.UseOrleans(silo => silo.UseWriteOnce(o => o.Node = "n1")));
         var interfaces = host.Services.GetRequiredService<IOptions<TypeManifestOptions>>().Value.Interfaces.Where(IsOurs);
-        Assert.All(interfaces, type => Assert.Equal(type.IsNotPublic, type.IsAssignableTo(typeof(Infrastructure.ISystemInterface))));
+        Assert.All(interfaces, type => Assert.Equal(type.IsNotPublic, Infrastructure.SystemCalls.IsInternal(type)));
     }
 
     /// <summary>Orleans derives the address of a grain service from it, whatever its alias is.</summary>

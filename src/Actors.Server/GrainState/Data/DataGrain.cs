@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Server.Declarations;
 using Actors.Server.Grains;
 using Actors.Server.Reminders;
@@ -12,7 +11,7 @@ namespace Actors.Server.Data;
 
 /// <summary>Changes what an application has stored, on one silo. The string key is the silo's name; it may be a guest.</summary>
 [Alias("actors.data")]
-internal interface IDataGrain : IGrainWithStringKey, ISystemInterface
+internal interface IDataGrain : IGrainWithStringKey
 {
     /// <summary>What <see cref="IDataService.ChangeAsync"/> does, between this release and 0.5.</summary>
     [Alias("change")]

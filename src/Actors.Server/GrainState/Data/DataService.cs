@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Actors.ClusterClient.Orleans10;
-using Actors.Infrastructure;
 using Actors.Operations;
 using Actors.Protocol.Declarations;
 using Actors.Server.Calls;
@@ -16,7 +15,7 @@ namespace Actors.Server.Data;
 /// <summary>Works on the states, reminders and activations at one silo, found by its address: guests may share a name.</summary>
 /// <remarks>Orleans derives the address of a service from the full name of its interface: do not rename or move it.</remarks>
 [Alias("actors.silo-data")]
-internal interface IDataService : IGrainService, ISystemInterface
+internal interface IDataService : IGrainService
 {
     /// <inheritdoc cref="StateEditor.ChangeAsync"/>
     [Alias("change")]

@@ -1,4 +1,3 @@
-using Actors.Infrastructure;
 using Actors.Server.Grains;
 using Actors.Server.Node;
 using Orleans.Concurrency;
@@ -9,7 +8,7 @@ namespace Actors.Server.Sweeps;
 
 /// <summary>What silos ask each other so that states expire. The string key is the silo's name; it may be a guest.</summary>
 [Alias("actors.expiry")]
-internal interface IExpiryGrain : IGrainWithStringKey, ISystemInterface
+internal interface IExpiryGrain : IGrainWithStringKey
 {
     /// <summary>The silo's time, and the number of nodes in the cluster; 0 if the silo is none of them.</summary>
     [Alias("time")]
