@@ -31,8 +31,7 @@ internal sealed class WriteOnceGatewayListProvider : IGatewayListProvider, IDisp
     {
         _nodes = [.. options.Value.Nodes.Select(NodeAddress.Parse)];
         _timeout = options.Value.Timeout;
-        // Orleans refuses a missing id, but only after it has constructed this provider.
-        _path = $"{Wire.FindGateways}?cluster={Uri.EscapeDataString(cluster.Value.ClusterId ?? "")}&format={FormatRange.Present.Max}";
+        _path = $"{Wire.FindGateways}?cluster={Uri.EscapeDataString(cluster.Value.ClusterId)}&format={FormatRange.Present.Max}";
         _resolver = resolver;
         _client = new NodeClient(_timeout, tls.Certificates, byName: false, resolver);
         MaxStaleness = gateways.Value.GatewayListRefreshPeriod;
