@@ -3,7 +3,7 @@ using Actors.Infrastructure;
 using Actors.Protocol.Log;
 using Actors.Protocol.Register;
 using Microsoft.Extensions.DependencyInjection;
-using static Actors.Log.Tests.WithSilos;
+using static Actors.Testing.WithSilos;
 
 namespace Actors.Log.Tests;
 

@@ -2,7 +2,7 @@ using Actors.ClusterClient;
 using Actors.Log.KeyValues;
 using Actors.Log.Machines;
 using Microsoft.Extensions.DependencyInjection;
-using static Actors.Log.Tests.WithSilos;
+using static Actors.Testing.WithSilos;
 
 namespace Actors.Log.Tests;
 

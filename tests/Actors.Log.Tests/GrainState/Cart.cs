@@ -1,8 +1,0 @@
-namespace Actors.Log.Tests;
-
-/// <summary>The state of a grain in tests of the storage.</summary>
-internal sealed class Cart
-{
-    public int Items { get; set; }
-    public string Note { get; set; } = "";
-}
