@@ -49,17 +49,24 @@ public sealed class FaultTests(ClusterFixture fixture) : IClassFixture<ClusterFi
         var disk = cluster.Disks["n3"];
         await Decided(() => cluster.Registers("n1").ProposeAsync(Key(1), Proposal("ship")));
         var (states, sequence) = (disk.Durable.ToDictionary(), disk.Sequence);
-        // Until n3 has answered, no other node has seen the writes that it will forget.
-        for (var i = 2; disk.Sequence == sequence; i++)
-            await Decided(() => cluster.Registers("n1").ProposeAsync(Key(i), Proposal("ship")));
-        await Decided(() => cluster.Registers("n1").ProposeAsync(Key(100), Proposal("ship")));
-
+        // Only a proposer that counts a vote sees its mark. So n1 needs the vote of n3, and then passes the mark on with a batch to n2.
+        cluster.Disks["n2"].FailsWrites = true;
+        await Decided(() => cluster.Registers("n1").ProposeAsync(Key(2), Proposal("ship")));
+        cluster.Disks["n2"].FailsWrites = false;
         await cluster.StopAsync("n3");
+        await Decided(() => cluster.Registers("n1").ProposeAsync(Key(3), Proposal("ship")));
+
         disk.Restore(states, sequence);
         await cluster.StartAsync("n3");
-        NodeView n3;
-        do n3 = (await cluster.Inspector("n1").GetNodesAsync()).Single(node => node.Node == "n3");
-        while (n3.Problem?.Contains("put back from an older copy", StringComparison.Ordinal) != true);
+        string? problem = null;
+        await Eventually.IsAsync(
+            () => $"n3 reports its older copy, and not '{problem}'",
+            async () =>
+            {
+                problem = (await cluster.Inspector("n1").GetNodesAsync()).Single(node => node.Node == "n3").Problem;
+                return problem?.Contains("put back from an older copy", StringComparison.Ordinal) is true;
+            }
+        );
         await Decided(() => cluster.Registers("n3").ProposeAsync(Key(200), Proposal("cancel")));
         Assert.Equal(sequence, disk.Sequence);
         Assert.DoesNotContain(Key(200), disk.Durable.Keys);
