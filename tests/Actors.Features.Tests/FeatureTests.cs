@@ -100,7 +100,28 @@ public sealed class FeatureTests(Shop shop) : IClassFixture<Shop>
     }
 
     [Fact]
-    public async Task One_silo_leads() => Assert.Single(await shop.Events.AwaitAsync("auditor"));
+    public async Task One_silo_leads_until_its_work_ends_and_then_the_next_one()
+    {
+        List<string> expected = [];
+        for (var term = 0; term < Nodes.Length; term++)
+        {
+            // By the time that each silo has seen the leader, a second one would have begun.
+            var leaders = await AtEachAsync(NextLeaderAsync);
+            var leader = Assert.Single(leaders.Distinct());
+            expected.Add($"auditor begins at {leader}");
+            Assert.Equal(expected, await shop.Events.AwaitAsync("auditor", expected.Count));
+            expected.Add($"auditor ends at {leader}");
+            shop.AuditEnds.Release();
+        }
+        Assert.Equal(expected, await shop.Events.AwaitAsync("auditor", expected.Count));
+
+        async Task<string> NextLeaderAsync(string node) =>
+            await At<ILeaderElection>(node)
+                .WatchAsync("auditor")
+                .OfType<Leader>()
+                .Select(leader => leader.Node)
+                .FirstAsync(silo => !expected.Contains($"auditor ends at {silo}"));
+    }
 
     [Fact]
     public async Task All_silos_reach_a_single_activation_and_the_next_one_has_a_higher_fence()

@@ -1,11 +1,12 @@
 namespace Actors.Features.Tests;
 
-public sealed class Auditor(Events events, ILocalSiloDetails silo) : IClusterSingleton
+public sealed class Auditor(Events events, ILocalSiloDetails silo, SemaphoreSlim ends) : IClusterSingleton
 {
     public async Task ExecuteAsync(Leadership term, CancellationToken lost)
     {
-        await events.NoteAsync($"auditor at {silo.Name}");
-        await Task.Delay(Timeout.Infinite, lost);
+        await events.NoteAsync($"auditor begins at {silo.Name}");
+        await ends.WaitAsync(lost);
+        await events.NoteAsync($"auditor ends at {silo.Name}");
     }
 }
 

@@ -16,6 +16,9 @@ public sealed class Shop : IAsyncLifetime
 
     public Events Events { get; } = new();
 
+    /// <summary>Each release ends the work of one <see cref="Auditor"/>.</summary>
+    public SemaphoreSlim AuditEnds { get; } = new(0);
+
     public async ValueTask InitializeAsync() =>
         Cluster = await new InProcessTestClusterBuilder(3)
             .UseWriteOnceInMemory()
@@ -46,8 +49,9 @@ public sealed class Shop : IAsyncLifetime
             .AddWriteOnceStreams("events")
             .AddWriteOnceGrainDirectory("strong");
         silo.Services.AddSingleton(Events)
+            .AddSingleton(AuditEnds)
             .AddSingleton<LockService>()
-            .AddClusterSingleton<Auditor>("auditor", o => o.Lease = Hang.OfWait)
+            .AddClusterSingleton<Auditor>("auditor", o => o.Lease = o.Pause = Hang.OfWait)
             .AddSchedule<Invoicing>("invoicing", "*/2 * * * * *")
             .AddStateFeed<CartFeed>("carts", "cart");
     }
