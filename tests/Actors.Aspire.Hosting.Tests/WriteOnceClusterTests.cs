@@ -16,7 +16,7 @@ public sealed class WriteOnceClusterTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact(Explicit = true)]
-    public async Task An_application_decides_as_three_nodes_and_finds_its_decisions_as_guests_of_three_servers()
+    public async Task Decisions_outlast_a_restart_of_three_nodes_their_change_to_servers_and_a_restart_of_those()
     {
         using var store = new TempDirectory();
         var port = FreePorts.Consecutive(50);
@@ -25,12 +25,18 @@ public sealed class WriteOnceClusterTests
             Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-n1", "/orders/17/ship"));
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n2", "/orders/17/cancel"));
         });
+        await RunAsync(store.Path, Nodes, async application =>
+            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n3", "/orders/17/cancel"))
+        );
         await RunAsync(store.Path, Servers, async application =>
         {
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g1", "/orders/17/cancel"));
             Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-g1", "/orders/18/ship"));
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g2", "/orders/18/cancel"));
         });
+        await RunAsync(store.Path, Servers, async application =>
+            Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g1", "/orders/18/cancel"))
+        );
         var folders = Directory.GetDirectories(Path.Combine(store.Path, ".aspire", "orders"));
         Assert.Equal(["n1", "n2", "n3"], folders.Select(Path.GetFileName).Order());
         Assert.All(folders, folder => Assert.NotEmpty(Directory.EnumerateFileSystemEntries(folder)));
