@@ -20,7 +20,7 @@ public abstract class ParityRun(Host host, IEnumerable<string> steps, bool usesR
     private bool LacksRedis => usesRedis && Programs.Find(Redis) is null;
 
     public static Host HostOf(string name, string[]? nodes = null, string[]? guests = null) =>
-        new(name, nodes ?? ["localhost"], guests ?? [], UsesTls: false) { Program = "parity/Parity", Optimizes = true };
+        new(name, nodes ?? ["localhost"], guests ?? [], UsesTls: false) { Program = "parity/Parity" };
 
     public void Require(string step, string expected)
     {

@@ -3,7 +3,7 @@
 [ "${LOOPBACK:-}" ] || [ "$(id -u)" = 0 ] || { echo "Run this as root: it makes network namespaces." >&2; exit 1; }
 work=$(mktemp -d)
 nodes="n1 n2 n3" machines=${machines:-4}
-silo=Silo/bin/Release/net10.0/Silo.dll
+silo=${SERVER:-Silo/bin/Release/net10.0/Silo.dll}
 declare -A pid joins
 
 # The nodes and their base ports, as --cluster takes them.

@@ -1,7 +1,6 @@
 # Processes of LoadedNodeTests in a network of their own, and the check of their events; sourced by the scripts beside this file. As root.
 [ "${ACTORS_NETWORK:-}" ] || exec env ACTORS_NETWORK=own unshare -n "tests/chaos/${0##*/}" "$@"
 ip link set lo up
-export DOTNET_EnableWriteXorExecute=0
 work=$(mktemp -d) nodes="n1 n2 n3"
 declare -A process=()
 trap 'kill -9 $(jobs -p) 2>/dev/null || true; wait 2>/dev/null || true' EXIT
@@ -11,8 +10,6 @@ copy_build() {
   [ -n "$2" ] || dotnet build "$1" -v quiet --nologo > "$work/build.log" || { cat "$work/build.log"; exit 1; }
   cp -r "${2:-$1/bin/Debug/net10.0}/." "$3"
 }
-# To compile hot methods again for speed costs a process that lives for minutes more than all else that it does.
-compile_once() { export DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=1000000; }
 # All append to one file, so its lines are in the order in which things happened.
 start() {
   rm -f "$1.ready"

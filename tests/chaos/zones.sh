@@ -10,8 +10,6 @@ nodes=$(seq -f n%g "$size" | paste -sd' ') zones=(c a b) step=0
 # The machine of each silo, and its setting. n1 and n4 are in a.
 declare -A on=() zone=()
 for node in $nodes; do on[$node]=$node zone[$node]=${zones[${node#n} % 3]}; done
-# So many processes share the cores: none compiles hot methods again for speed.
-export DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=1000000 DOTNET_EnableWriteXorExecute=0
 trap 'kill $(jobs -p) 2>/dev/null || true; stop_all' EXIT
 echo "# data, logs and histories in $work" >&2
 network_up

@@ -11,11 +11,8 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
     /// <summary>The first of four ports for each silo. The last one serves HTTP.</summary>
     private readonly Dictionary<string, int> _ports = Nodes.Concat(Guests).ToDictionary(silo => silo, _ => FreePorts.Consecutive(4));
 
-    /// <summary>The application, among the programs that <c>run</c> has built.</summary>
-    public string Program { get; init; } = "application/Branch";
-
-    /// <summary>Whether hot methods are optimized, despite <c>processes.runsettings</c>. That pays only under load.</summary>
-    public bool Optimizes { get; init; }
+    /// <summary>The application, among the programs that <c>tests/install</c> has built.</summary>
+    public string Program { get; init; } = "branch/Branch";
 
     /// <summary>Further options of the application.</summary>
     public string[] Settings { get; init; } = [];
@@ -51,21 +48,8 @@ public sealed record Host(string Name, string[] Nodes, string[] Guests, bool Use
 
     private string AddressOf(string node) => $"127.0.0.1:{_ports[node]}";
 
-    private ProcessStartInfo Command(string program, string[] arguments)
-    {
-        var start = new ProcessStartInfo(Path.Combine(Installed, program), arguments)
-        {
-            WorkingDirectory = PathOf(""),
-            // Otherwise each process hears of every write to a store, and collects garbage on every core.
-            Environment = { ["DOTNET_USE_POLLING_FILE_WATCHER"] = "1", ["DOTNET_gcServer"] = "0" },
-        };
-        if (Optimizes)
-        {
-            start.Environment.Remove("DOTNET_TieredCompilation");
-            start.Environment.Remove("DOTNET_JITMinOpts");
-        }
-        return start;
-    }
+    private ProcessStartInfo Command(string program, string[] arguments) =>
+        new(Path.Combine(Installed, program), arguments) { WorkingDirectory = PathOf("") };
 
     private string[] TlsOptions(string holder) =>
         UsesTls ? ["--tls-ca=certificates/ca.pem", $"--tls-cert=certificates/{holder}.pem", $"--tls-key=certificates/{holder}.key"] : [];
