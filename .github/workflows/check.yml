@@ -1,0 +1,39 @@
+# Runs one command of the other workflows, on Debian, which has all programs that .ci/run installs. Keeps the logs of a failure.
+name: check
+
+on:
+  workflow_call:
+    inputs:
+      name: { type: string, required: true }
+      command: { type: string, required: true }
+      sdk: { type: string, default: 10.0.x }
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: debian:12
+      # Tests leave orphans to be reaped, count syncs with strace, and start Chromium.
+      options: --init --cap-add SYS_PTRACE --shm-size 1g
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq ca-certificates curl git libicu72 procps
+      - uses: actions/checkout@v5
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: ${{ inputs.sdk }}
+      - run: ${{ inputs.command }}
+      - if: failure() || cancelled()
+        uses: actions/upload-artifact@v4
+        with:
+          name: ${{ inputs.name }}
+          # Of the stages, and of the processes that the acceptance suite, the samples and the chaos scripts have started.
+          path: |
+            artifacts/ci
+            artifacts/orleans/artifacts/ci
+            /tmp/tmp.*/**/*.log
+            /tmp/tmp.*/*/log
