@@ -67,6 +67,14 @@ public sealed partial class DocumentationTests
         select (Path.GetRelativePath(Repository.Root, file), line.Index + 1);
 
     [Fact]
+    public void The_map_of_the_tests_names_each_project()
+    {
+        var tests = Path.Combine(Repository.Root, "tests");
+        var map = File.ReadAllText(Path.Combine(tests, "README.md"));
+        Assert.All(Directory.GetDirectories(tests, "*.Tests"), project => Assert.Contains($"`{Path.GetFileName(project)}`", map));
+    }
+
+    [Fact]
     public void Each_type_of_problem_is_in_the_pages_of_HTTP()
     {
         var page =
