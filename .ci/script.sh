@@ -1,0 +1,29 @@
+# shellcheck shell=bash
+# What the scripts of a release share. It answers --help with the script's first comment, and makes the temporary folder $work.
+export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
+
+help() { sed -n '2,/^[^#]/s/^# \?//p' "$0"; }
+usage() { help >&2; exit 2; }
+fail() { echo "$*" >&2; exit 1; }
+for argument; do
+  case $argument in
+    -h | --help) help; exit ;;
+    -* | "") usage ;;
+  esac
+done
+
+require() {
+  local program
+  for program; do command -v "$program" > /dev/null || fail "This script needs the program $program. Install it, and run the script again."; done
+}
+require_empty() { [ ! -e "$1" ] || [[ -d $1 && -z $(ls -A "$1") ]] || fail "$1 is no empty folder. Name a new or empty folder."; }
+
+# The version of the packages in a folder.
+version_in() {
+  local files=("$1"/Actors.Server.[0-9]*.nupkg)
+  [[ ${#files[@]} -eq 1 && -e ${files[0]} ]] || fail "$1 must have exactly one version of Actors.Server."
+  basename "${files[0]##*/Actors.Server.}" .nupkg
+}
+
+work=$(mktemp -d)
+trap 'jobs -p | xargs -r kill -KILL 2> /dev/null || true; wait 2> /dev/null; rm -rf "$work"' EXIT
