@@ -39,7 +39,8 @@ def check_library(name, package):
         if other.startswith("Actors."):
             expect(versions == f"[{given.version}]", f"Actors.{name} needs {other} {versions}.")
         elif other.startswith("Microsoft.Orleans."):
-            wanted = r"\[10\.[^,]*\]" if other.endswith(".Journaling") else r"\[10\.[^,]*, 11\.0\.0-0\)"
+            pinned = name == "Journaling" and other.endswith(".Journaling")
+            wanted = r"\[10\.[^,]*\]" if pinned else r"\[10\.[^,]*, 11\.0\.0-0\)"
             expect(re.fullmatch(wanted, versions), f"Actors.{name} needs {other} {versions}.")
     bundled = [path for path in package.namelist() if path.endswith(".dll") and Path(path).stem != f"Actors.{name}"]
     expect(not bundled, f"Actors.{name} bundles {bundled} without a licence notice.")
