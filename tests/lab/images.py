@@ -1,13 +1,18 @@
 #!/usr/bin/env python3
-"""Writes LAB/images.tar for containerd: images.py LAB. All images share one layer with all programs, and differ in the link /app."""
+"""Writes LAB/images.tar for containerd: images.py LAB [RELEASE].
+
+The lab's own images share one layer with all programs, and differ in the link /app. The folder RELEASE replaces the server and the tool.
+"""
 import hashlib
 import io
 import json
+import re
 import sys
 import tarfile
 from pathlib import Path
 
-LAB = Path(sys.argv[1])
+LAB, RELEASE = Path(sys.argv[1]), sys.argv[2:]
+SHIPPED = {"actors-node:1": "actors-node", "actors-tool:1": "actors-tool"}
 IMAGES = {
     "actors-node:1": ("node", "/app/Actors.Node"),
     "actors-node:released": ("node-released", "/app/Actors.Node"),
@@ -56,15 +61,41 @@ def shared_layer():
     return layer(files, {f"bin/{name}": "busybox" for name in "sh sleep timeout cat find grep id sed sort".split()})
 
 
+def own_image(archive, shared, program, command):
+    layers = [shared, add_blob(archive, layer({}, {"app": f"programs/{program}"}))]
+    image = {
+        "os": "linux",
+        "architecture": "amd64",
+        "config": {"Entrypoint": command.split(), "Env": ENVIRONMENT, "User": "1654", "WorkingDir": f"/programs/{program}"},
+        "rootfs": {"type": "layers", "diff_ids": [f"sha256:{digest}" for digest in layers]},
+    }
+    return {"Layers": layers, "Config": add_blob(archive, json.dumps(image).encode())}
+
+
+def released_image(archive, file):
+    with tarfile.open(file) as released:
+
+        def blob(part):
+            return released.extractfile(f"blobs/{part['digest'].replace(':', '/')}").read()
+
+        platforms = json.loads(blob(json.load(released.extractfile("index.json"))["manifests"][0]))["manifests"]
+        image = json.loads(blob(next(each for each in platforms if each["platform"]["architecture"] == "amd64")))
+        return {"Layers": [add_blob(archive, blob(each)) for each in image["layers"]], "Config": add_blob(archive, blob(image["config"]))}
+
+
+def chart_setting(file, key):
+    with tarfile.open(LAB / "chart.tgz") as chart:
+        return re.search(rf'^ *{key}: "?([^"\n]*)', chart.extractfile(f"actors/{file}").read().decode(), re.MULTILINE)[1]
+
+
+registry, version = chart_setting("values.yaml", "registry"), chart_setting("Chart.yaml", "appVersion")
 with tarfile.open(LAB / "images.tar", "w") as archive:
     shared, manifest = add_blob(archive, shared_layer()), []
     for tag, (program, command) in IMAGES.items():
-        layers = [shared, add_blob(archive, layer({}, {"app": f"programs/{program}"}))]
-        image = {
-            "os": "linux",
-            "architecture": "amd64",
-            "config": {"Entrypoint": command.split(), "Env": ENVIRONMENT, "User": "1654", "WorkingDir": f"/programs/{program}"},
-            "rootfs": {"type": "layers", "diff_ids": [f"sha256:{digest}" for digest in layers]},
-        }
-        manifest.append({"RepoTags": [tag], "Layers": layers, "Config": add_blob(archive, json.dumps(image).encode())})
+        name = SHIPPED.get(tag)
+        if name and RELEASE:
+            image = released_image(archive, Path(*RELEASE, f"{name}-{version}.tar"))
+        else:
+            image = own_image(archive, shared, program, command)
+        manifest.append(image | {"RepoTags": [tag, f"{registry}/{name}:{version}"] if name and registry else [tag]})
     add_file(archive, "manifest.json", json.dumps(manifest).encode())
