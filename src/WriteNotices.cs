@@ -17,7 +17,7 @@ public sealed class WriteNotices : Task
     [Required]
     public ITaskItem[] Files { get; set; } = [];
 
-    /// <summary>Texts that packages lack. <c>Packages</c> has ids or their first parts; <c>Licence</c> is what these must declare.</summary>
+    /// <summary>Texts that packages lack, each for the <c>Packages</c> (ids or their prefixes) that declare its <c>Licence</c>.</summary>
     [Required]
     public ITaskItem[] Notices { get; set; } = [];
 
