@@ -34,13 +34,14 @@ def read(package, name):
 
 
 def check_library(name, package):
-    """Our packages need exactly this version of each other, and an Orleans below 11. Actors.Journaling pins its alpha."""
+    """Our packages need exactly this version of each other, and an Orleans below the next major version. Actors.Journaling pins its alpha."""
     for other, versions in re.findall(r'<dependency id="([^"]*)" version="([^"]*)"', read(package, f"Actors.{name}.nuspec").decode()):
         if other.startswith("Actors."):
             expect(versions == f"[{given.version}]", f"Actors.{name} needs {other} {versions}.")
         elif other.startswith("Microsoft.Orleans."):
             pinned = name == "Journaling" and other.endswith(".Journaling")
-            wanted = r"\[10\.[^,]*\]" if pinned else r"\[10\.[^,]*, 11\.0\.0-0\)"
+            major = int(re.search(r"\d+", versions)[0])
+            wanted = r"\[[^,]*\]" if pinned else rf"\[[^,]*, {major + 1}\.0\.0-0\)"
             expect(re.fullmatch(wanted, versions), f"Actors.{name} needs {other} {versions}.")
     bundled = [path for path in package.namelist() if path.endswith(".dll") and Path(path).stem != f"Actors.{name}"]
     expect(not bundled, f"Actors.{name} bundles {bundled} without a licence notice.")

@@ -70,8 +70,10 @@ jobs:
       - if: runner.os == 'macOS'
         run: brew install bash
       - run: .ci/readme
-      - run: dotnet test --logger trx
+      - if: ${{ !cancelled() }}
+        run: dotnet test --logger trx
       - name: The other tests that need no Linux
+        if: ${{ !cancelled() }}
         run: dotnet test -m:2 --logger trx --filter 'Tier!=Product'
       - if: failure() || cancelled()
         uses: actions/upload-artifact@v4

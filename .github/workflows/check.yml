@@ -17,8 +17,8 @@ jobs:
     timeout-minutes: 90
     container:
       image: debian:12
-      # Tests leave orphans to be reaped, count syncs with strace, and start Chromium.
-      options: --init --cap-add SYS_PTRACE --shm-size 1g
+      # Tests leave orphans to be reaped, mount small disks, make namespaces, and start Chromium.
+      options: --init --privileged --shm-size 1g
     steps:
       - run: apt-get update -qq && apt-get install -y -qq ca-certificates curl git libicu72 procps
       - uses: actions/checkout@v5
