@@ -56,7 +56,7 @@ cluster=$(list $nodes)
 start() {
   # Replaces the shell, so that the process id is the node's own. A developer's environment lets other machines change the nodes over HTTP.
   DOTNET_ENVIRONMENT=Development exec_node "$1" dotnet "$silo" --node "$1" --cluster "$(list $nodes "$1")" ${joins[$1]:-} \
-    --insecure --urls "$(http "$1")" --data "$work/$1" >> "$work/$1.log" 2>&1 &
+    ${SERVER:+--api --cluster-id actors} --insecure --urls "$(http "$1")" --data "$work/$1" >> "$work/$1.log" 2>&1 &
   pid[$1]=$!
 }
 
