@@ -30,4 +30,4 @@ is_loopback() { [[ ${1#http://} =~ ^(localhost|127\.0\.0\.1)(:[0-9]+)?(/|$) ]]; 
 tls_verify() { if is_loopback "$1"; then echo false; else echo true; fi; }
 
 work=$(mktemp -d)
-trap 'jobs -p | xargs -r kill -KILL 2> /dev/null || true; wait 2> /dev/null; rm -rf "$work"' EXIT
+trap '{ jobs -p | xargs -r kill -KILL || true; wait; } 2> /dev/null; rm -rf "$work"' EXIT
