@@ -25,8 +25,14 @@ def expect(condition, fault):
         faults.append(fault)
 
 
+def preview():
+    """The preview of a release candidate must precede the preview of its release."""
+    number, _, suffix = given.version.partition("-")
+    return f"{number}-pre.{suffix}" if suffix and not re.match(r"dev\b", suffix) else f"{given.version}-preview"
+
+
 def file(name, extension="nupkg"):
-    return given.folder / f"Actors.{name}.{given.version}{'-preview' if name == 'Journaling' else ''}.{extension}"
+    return given.folder / f"Actors.{name}.{preview() if name == 'Journaling' else given.version}.{extension}"
 
 
 def read(package, name):

@@ -18,11 +18,12 @@ require() {
 }
 require_empty() { [ ! -e "$1" ] || [[ -d $1 && -z $(ls -A "$1") ]] || fail "$1 is no empty folder. Name a new or empty folder."; }
 
-# The version of the packages in a folder.
+# The version of the packages in a folder, or of one package: version_in FOLDER [ID]
 version_in() {
-  local files=("$1"/Actors.Server.[0-9]*.nupkg)
-  [[ ${#files[@]} -eq 1 && -e ${files[0]} ]] || fail "$1 must have exactly one version of Actors.Server."
-  basename "${files[0]##*/Actors.Server.}" .nupkg
+  local id=${2:-Actors.Server}
+  local files=("$1/$id".[0-9]*.nupkg)
+  [[ ${#files[@]} -eq 1 && -e ${files[0]} ]] || fail "$1 must have exactly one version of $id."
+  basename "${files[0]##*/"$id".}" .nupkg
 }
 
 # Servers on loopback are reached without TLS.
