@@ -11,7 +11,7 @@ start_registry() {
   done
 }
 
-# Pushes a stand-in for Microsoft's image runtime-deps, with its variables, and Debian's libraries: push_base NAME:TAG
+# Pushes a stand-in for Microsoft's image runtime-deps, with its format and variables, and Debian's libraries: push_base NAME:TAG
 push_base() {
   local archive=artifacts/base-image.tar layout=$work/base architecture root
   if [ ! -e $archive ]; then
@@ -31,5 +31,5 @@ push_base() {
     oci_archive "$layout" base:1 "$work/base.tar" < "$work/base.json"
     install -D -m 644 "$work/base.tar" $archive
   fi
-  skopeo copy --quiet --all --dest-tls-verify=false oci-archive:$archive "docker://$1"
+  skopeo copy --quiet --all --format v2s2 --dest-tls-verify=false oci-archive:$archive "docker://$1"
 }
