@@ -16,7 +16,11 @@ require() {
   local program
   for program; do command -v "$program" > /dev/null || fail "This script needs the program $program. Install it, and run the script again."; done
 }
-require_empty() { [ ! -e "$1" ] || [[ -d $1 && -z $(ls -A "$1") ]] || fail "$1 is no empty folder. Name a new or empty folder."; }
+# Before a long build, whose result would be lost.
+make_empty() {
+  mkdir -p "$1" && [ -w "$1" ] || fail "Cannot write to the folder $1."
+  [ -z "$(ls -A "$1")" ] || fail "$1 is not empty. Name a new or empty folder."
+}
 
 # The version of the packages in a folder, or of one package: version_in FOLDER [ID]
 version_in() {
