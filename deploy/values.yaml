@@ -3,8 +3,11 @@ clusterId: default
 clusterDomain: cluster.local
 
 images:
-  node: actors-node:1
-  tool: actors-tool:1
+  # Has actors-node and actors-tool, with the chart's appVersion as their tag. A released chart names its own registry.
+  registry: ""
+  # Whole names of other images. Without these and a registry, the machines must have actors-node:1 and actors-tool:1.
+  node: ""
+  tool: ""
   rclone: rclone/rclone:1
 imagePullSecrets: []
 

@@ -3,6 +3,16 @@
 {{- /* (list $ NUMBER) */}}
 {{- define "actors.address" }}{{ (first .).Release.Name }}-{{ last . }}.{{ include "actors.domain" (first .) }}:7100{{ end }}
 
+{{- /* (list $ node|tool). A tag cannot hold the plus sign of a version. */}}
+{{- define "actors.image" }}
+  {{- $images := (first .).Values.images }}
+  {{- $default := printf "actors-%s:1" (last .) }}
+  {{- with $images.registry }}
+    {{- $default = printf "%s/actors-%s:%s" (trimSuffix "/" .) (last $) (replace "+" "_" (first $).Chart.AppVersion) }}
+  {{- end }}
+  {{- get $images (last .) | default $default | quote }}
+{{- end }}
+
 {{- define "actors.nodeSelector" }}{ matchLabels: { role: {{ .Release.Name }}-node } }{{ end }}
 
 {{- /* The number of pods before this upgrade; 0 if unknown. */}}
@@ -70,7 +80,7 @@ spec:
   imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
   containers:
     - name: backup
-      image: {{ quote .Values.images.tool }}
+      image: {{ include "actors.image" (list . "tool") }}
       env:
         - name: ACTORS_NODE
           value: {{ range until 3 }}{{ if . }},{{ end }}{{ include "actors.address" (list $ .) }}{{ end }}

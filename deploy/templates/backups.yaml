@@ -18,7 +18,7 @@ spec:
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       containers:
         - name: follower
-          image: {{ quote .Values.images.tool }}
+          image: {{ include "actors.image" (list . "tool") }}
           env: {{ toJson (first $tool.containers).env }}
           args: [backup, /chains, --follow, --every={{ .Values.backups.every }}, --keep={{ .Values.backups.keep }}]
         - name: copy

@@ -30,7 +30,7 @@ spec:
           {{- end }}
       containers:
         - name: silo
-          image: {{ quote .Values.images.node }}
+          image: {{ include "actors.image" (list . "node") }}
           resources: {{ toJson .Values.resources }}
           envFrom: null
           env:
