@@ -39,7 +39,7 @@ internal sealed class ToolApp(Terminal terminal, TimeProvider time, Func<string,
     internal ToolCommand Root(ToolOptions options)
     {
         var runner = new ToolRunner(options, terminal, time);
-        var program = new OperatorProgram(Name, "", "--node 10.0.0.1:7100", [], runner.Open);
+        var program = new OperatorProgram(Name, "", "--node 10.0.0.1:7100", [], runner.Open) { Environment = environment };
         var data = new DataAccess(runner, program, options.Timeout, Nodes);
         var register = RegisterCommand.Create(
             runner,

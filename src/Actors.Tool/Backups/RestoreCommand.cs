@@ -20,6 +20,12 @@ internal static class RestoreCommand
                 "Serve the data, but run no reminder, schedule, singleton, durable job, stream delivery, feed or MoveFrom copy, "
                 + "and continue no backups, until 'actors promote'.",
         };
+        var once = program.JobOption(
+            "--once",
+            "For a job that may run again: succeed without reading the backup if the cluster was restored before, and all nodes vote.",
+            "ACTORS_ONCE",
+            value => value.Equals("true", StringComparison.OrdinalIgnoreCase)
+        );
         var command = new ToolCommand(
             "restore",
             "Restore a backup into a new, unused cluster whose nodes all run. Registers are available when the command ends. All locks "
@@ -35,6 +41,7 @@ internal static class RestoreCommand
             choice.Timeline,
             drill,
             keepAges,
+            once,
         };
         foreach (var option in program.Options)
             command.Add(option);
@@ -42,6 +49,11 @@ internal static class RestoreCommand
         runner.Handle(command, async (parsed, cancellationToken) =>
         {
             using var cluster = program.Open(parsed);
+            if (
+                parsed.GetValue(once)
+                && IsRestored(await cluster.AskAsync(node => node.GetStatusAsync(cancellationToken), cancellationToken))
+            )
+                return Answer.Line(ExitCode.Done, new { Skipped = true }, "skipped: The cluster was restored before, and serves its data.");
             var path = parsed.GetRequiredValue(file);
             var (keeps, expiring) = (parsed.GetValue(keepAges), 0L);
             var isDrill = parsed.GetValue(drill);
@@ -83,4 +95,8 @@ internal static class RestoreCommand
         });
         return command;
     }
+
+    /// <summary>A node that does not vote may still wait for the last step of an interrupted restore.</summary>
+    private static bool IsRestored(ClusterStatus status) =>
+        status.Identity is { } identity && status.Timeline != new Timeline(identity, []).Id && status.Nodes.All(node => node.Votes);
 }

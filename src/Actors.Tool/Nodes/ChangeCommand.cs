@@ -21,6 +21,9 @@ internal sealed record ChangeCommand(
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500),
         LogInterval = TimeSpan.FromSeconds(5);
 
+    /// <summary>Finds an answer that makes the change needless; null if there is none.</summary>
+    public Func<ParseResult, IClusterAccess, CancellationToken, Task<Answer?>>? Skip { get; init; }
+
     /// <summary>Makes the command.</summary>
     /// <param name="of">The change that the argument names.</param>
     public static Command Command<T>(
@@ -72,6 +75,8 @@ internal sealed record ChangeCommand(
         {
             using var cluster = program.Open(parsed);
             var (change, force) = read(parsed);
+            if (change.Skip is { } skip && await skip(parsed, cluster, cancellationToken) is { } skipped)
+                return skipped;
             if (await cluster.AskAsync(node => change.Ask(node, force, cancellationToken), cancellationToken) is { } refusal)
                 return Answer.Failure(ExitCode.Lost, "refused", refusal);
             var watch = Stopwatch.StartNew();

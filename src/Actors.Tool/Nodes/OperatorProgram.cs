@@ -17,6 +17,18 @@ internal sealed record OperatorProgram(
     Func<ParseResult, IClusterAccess> Open
 )
 {
+    /// <summary>Reads a variable of the environment; null for a program whose options have no variables.</summary>
+    public Func<string, string?>? Environment { get; init; }
+
+    /// <summary>An option of a chart's job. The job sets its variable, which the tool of an earlier release ignores.</summary>
+    public Option<T> JobOption<T>(string name, string description, string variable, Func<string, T> read)
+    {
+        var option = new Option<T>(name) { Description = Environment is null ? description : $"{description} Also from {variable}." };
+        if (Environment?.Invoke(variable) is { Length: > 0 } value)
+            option.DefaultValueFactory = _ => read(value);
+        return option;
+    }
+
     /// <summary>What an operator types, for messages.</summary>
     public string CommandOf(string command) => $"{Name} {Prefix}{command}";
 }
