@@ -33,9 +33,9 @@ patches:
                   - "--cluster=node-0=node-0.nodes.actors.svc.cluster.local:7100,\
                      node-1=node-1.nodes.actors.svc.cluster.local:7100,\
                      node-2=node-2.nodes.actors.svc.cluster.local:7100"
-                  - --listen=0.0.0.0
+                  - "--listen=::"
                   - --data=/data
-                  - --urls=https://0.0.0.0:8080
+                  - "--urls=https://[::]:8080"
                   - --allowed-hosts=http.actors.svc.cluster.local
                   - --tls-ca=/certificates/ca.pem
                   - --tls-cert=/certificates/$(CERTIFICATE).pem

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 
 namespace Actors.Node.Configuration;
 
@@ -14,6 +15,10 @@ internal static class HttpAddress
         var host = BindingAddress.Parse(url).Host;
         return host == "localhost" || (IPAddress.TryParse(host, out var ip) && IPAddress.IsLoopback(ip));
     }
+
+    /// <summary>Where the server listens. <c>[::]</c> means all addresses, also on a system without IPv6.</summary>
+    public static string ToListen(string url) =>
+        Socket.OSSupportsIPv6 ? url : url.Replace("://[::]", "://0.0.0.0", StringComparison.Ordinal);
 
     /// <summary>Where a browser on this machine finds a server that listens at some addresses.</summary>
     public static string ToVisit(IEnumerable<string> bound) =>

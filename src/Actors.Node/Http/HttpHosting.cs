@@ -14,7 +14,7 @@ internal static class HttpHosting
     public static void AddHttp(this WebApplicationBuilder builder, HttpSettings settings)
     {
         CallerLines.AddTo(builder.Services);
-        builder.WebHost.UseUrls([.. settings.Urls]);
+        builder.WebHost.UseUrls([.. settings.Urls.Select(HttpAddress.ToListen)]);
         builder.WebHost.ConfigureKestrel(kestrel =>
             (kestrel.AddServerHeader, kestrel.Limits.MaxRequestBodySize) = (false, RegisterValue.MaxBytes)
         );

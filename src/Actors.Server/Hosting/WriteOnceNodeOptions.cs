@@ -101,6 +101,7 @@ public sealed class WriteOnceNodeOptions
 
     /// <summary>The address that all ports listen on, for example <see cref="IPAddress.Any"/> in a container. Default: null, which is the
     /// node's address in <see cref="Nodes"/>.</summary>
+    /// <remarks><see cref="IPAddress.IPv6Any"/> means all addresses of IPv4 and IPv6, also on a system without IPv6.</remarks>
     public IPAddress? ListenAddress { get; set; }
 
     /// <summary>The maximum number of connections to each port, 8 to 1,000,000. The node closes further connections at once. Default:

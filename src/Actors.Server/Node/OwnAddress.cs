@@ -58,7 +58,9 @@ internal sealed partial class OwnAddress(
 
     /// <inheritdoc cref="Listen"/>
     public Task<IPAddress> ListenAsync(CancellationToken cancellationToken) =>
-        options.ListenAddress is { } listen ? Task.FromResult(listen) : FindAsync(cancellationToken);
+        options.ListenAddress is { } listen
+            ? Task.FromResult(listen.Equals(IPAddress.IPv6Any) && !Socket.OSSupportsIPv6 ? IPAddress.Any : listen)
+            : FindAsync(cancellationToken);
 
     /// <summary>Finds the address. A host may get its name after its processes have started, so this waits for the name.</summary>
     /// <exception cref="ClusteringException">The host has no address within the start timeout.</exception>

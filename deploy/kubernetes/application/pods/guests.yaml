@@ -42,6 +42,8 @@ spec:
           envFrom: [{ configMapRef: { name: cluster } }]
           env:
             - { name: Orleans__Clustering__Votes, value: "false" }
+            # By itself, Orleans finds only an address of IPv4.
+            - { name: Orleans__Endpoints__AdvertisedIPAddress, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
             - { name: CERTIFICATE, value: guest }
             - { name: Orleans__Clustering__Tls__CertificateFile, value: /certificates/$(CERTIFICATE).pem }
             - { name: Orleans__Clustering__Tls__KeyFile, value: /certificates/$(CERTIFICATE).key }

@@ -16,6 +16,7 @@ spec:
             - name: Orleans__Clustering__Zone
               valueFrom: { fieldRef: { fieldPath: "metadata.annotations['topology.kubernetes.io/zone']" } }
             - { name: Orleans__Clustering__DataDirectory, value: /data }
-            - { name: Orleans__Clustering__ListenAddress, value: 0.0.0.0 }
+            # All addresses of IPv4 and IPv6.
+            - { name: Orleans__Clustering__ListenAddress, value: "::" }
             - { name: Orleans__Clustering__Tls__CertificateFile, value: /certificates/$(CERTIFICATE).pem }
             - { name: Orleans__Clustering__Tls__KeyFile, value: /certificates/$(CERTIFICATE).key }

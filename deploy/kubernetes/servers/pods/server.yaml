@@ -8,7 +8,7 @@ spec:
       containers:
         - name: silo
           image: actors-node
-          env: [{ name: Urls, value: "https://0.0.0.0:8080" }]
+          env: [{ name: Urls, value: "https://[::]:8080" }]
           startupProbe: { httpGet: { scheme: HTTPS } }
           livenessProbe: { httpGet: { scheme: HTTPS } }
           readinessProbe: { httpGet: { scheme: HTTPS } }
