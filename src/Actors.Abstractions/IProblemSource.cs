@@ -62,6 +62,8 @@ internal static class ProblemNames
         MachineStopped = "machine-stopped",
         MachineWithoutSnapshots = "machine-without-snapshots",
         NodeNotVoting = "node-not-voting",
+        NodeJoining = "node-joining",
+        NodeNotAdded = "node-not-added",
         NodeUnreachable = "node-unreachable",
         LayoutFragile = "layout-fragile",
         ZoneDiffers = "zone-differs",
@@ -93,6 +95,7 @@ internal static class ProblemNames
     public static bool IsNotice(string name) =>
         name
             is SilosDiffer
+                or NodeJoining
                 or LayoutFragile
                 or ZonesUneven
                 or SingleNode

@@ -94,6 +94,9 @@ public static class WriteOnceClusteringSiloBuilderExtensions
         builder.Services.Declare(static _ => [Feature.Of(FeatureKinds.Clustering)]);
         builder.Services.AddProblems();
         builder.Services.AddSingleton<IProblemSource, DifferenceProblems>();
+        builder.Services.AddSingleton<IProblemSource>(static services =>
+            (services.GetRequiredService<ISiloMembership>() as MembershipHost)?.Newcomers ?? new(_ => false, services.OwnClock())
+        );
         builder.Services.AddSingleton<NodeReports>();
         ApplicationMap.Add(builder.Services);
         builder.Services.TryAddSingleton<OperationPipeline>();

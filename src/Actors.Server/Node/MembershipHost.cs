@@ -33,6 +33,7 @@ internal sealed class MembershipHost : ISiloMembership
         Barrier = new ShutdownBarrier(settings, Cluster, Store, Voting, Paxos);
         Heartbeats = new Heartbeats(time);
         Clients = new ClientWatch(Cluster.Reconfiguration, time);
+        Newcomers = new Newcomers(name => Cluster.Nodes.Contains(name), time);
         Hold = new FormatHold(Cluster.Reconfiguration, () => Paxos.Identity);
         Application = new ApplicationWait(settings.ReadServerRosterAsync, time);
         LastBackup = new LastBackup(settings, Cluster, Store, Paxos);
@@ -74,6 +75,8 @@ internal sealed class MembershipHost : ISiloMembership
     public Heartbeats Heartbeats { get; }
 
     public ClientWatch Clients { get; }
+
+    public Newcomers Newcomers { get; }
 
     public FormatHold Hold { get; }
 

@@ -226,6 +226,8 @@ internal sealed class NodeEndpoints(MembershipHost node)
             && Guid.TryParse(asked["boot"], out var boot)
                 ? new StartRecord(number, boot)
                 : null;
+        if (asked["joins"] is [{ } newcomer] && asked["at"] is [{ } address])
+            node.Newcomers.Note(newcomer, address);
         var description = node.Reporter.Describe(asker, start);
         // An old node waits for peers of its own cluster, and logs only how theirs differs. So the cluster's id carries the advice.
         if (await _old.IsOldNodeAsync(context.Request, asker))

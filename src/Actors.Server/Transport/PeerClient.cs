@@ -46,6 +46,9 @@ internal sealed class PeerClient(
     /// <summary>The name under which the stores of this node are bound: see <see cref="ClusterConfiguration.BoundNameOf"/>.</summary>
     public string BoundName { get; set; } = self;
 
+    /// <summary>The address under which this node waits to be added; null if it does not wait. Its questions tell the others.</summary>
+    public NodeAddress? JoinsAt { get; set; }
+
     /// <summary>Told of each configuration that another node says it is in.</summary>
     public Action<ClusterConfiguration> OnConfiguration { get; init; } = _ => { };
 
@@ -132,9 +135,10 @@ internal sealed class PeerClient(
         CancellationToken cancellationToken
     )
     {
-        var path = start is null
-            ? Wire.Describe
-            : $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}&format={FormatRange.Present.Max}";
+        var path =
+            start is not null ? $"{Wire.Describe}?node={BoundName}&start={start.Number}&boot={start.Boot}&format={FormatRange.Present.Max}"
+            : JoinsAt is { } own ? $"{Wire.Describe}?joins={Uri.EscapeDataString(_self)}&at={Uri.EscapeDataString($"{own}")}"
+            : Wire.Describe;
         var (_, answer, failure) = await NodeCalls.AskAsync(
             node,
             token => _client.GetAsync(address, node, path, WireJson.Default.NodeDescription, token),

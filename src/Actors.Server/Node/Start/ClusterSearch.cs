@@ -17,7 +17,9 @@ internal sealed partial class ClusterSearch(MembershipSettings settings, KnownCl
     /// <exception cref="ClusteringException">The store belongs to another cluster, or this build cannot read the format.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        cluster.Peers.JoinsAt = settings.Options.Join ? cluster.AddressOf(_node) : null;
         var found = await FindAsync(cancellationToken);
+        cluster.Peers.JoinsAt = null;
         cluster.Adopt(found);
         if (NodeRecords.Claim(store.Opened, _node, found) is { } conflict)
             throw new ClusteringException(store.Others.Any(other => other.HasVoted) ? conflict : $"{conflict} {StoreOwner.NeverVoted}");
