@@ -13,7 +13,9 @@ imagePullSecrets: []
 
 # The number of nodes, 3 to 15. Each needs a machine of its own. A job adds new nodes to the cluster.
 replicas: 3
-# To lower replicas by one, name the last node here. A hook removes the node from the cluster before its pod ends.
+# For a trial, as in kind: lets nodes share a machine if there are too few machines.
+shareMachines: false
+# To lower replicas by one, name the last node here. A hook removes the node from the cluster before its pod ends. The name may stay.
 remove: ""
 # Also refuses a lower count from kubectl and helm rollback. Needs the right to create a ValidatingAdmissionPolicy.
 admissionPolicy: true
@@ -22,8 +24,18 @@ admissionPolicy: true
 tls:
   # A secret with ca.pem, and NAME.pem and NAME.key for each node and for the operator "backup".
   secret: ""
-  # An Issuer of cert-manager, whose CSI driver then gives each pod a certificate.
+  # An issuer of cert-manager, whose CSI driver then gives each pod a certificate.
   issuer: ""
+  # Such as ClusterIssuer, and the group of an external issuer. Default: Issuer, and cert-manager.io.
+  issuerKind: ""
+  issuerGroup: ""
+  # A ConfigMap whose ca.pem has all trusted CAs. Without it, a pod trusts the ca.pem of the secret, or the CA of its own certificate.
+  trustBundle: ""
+
+# The user and group of all pods. "auto" leaves both to the platform, as OpenShift demands. Set it before the first start.
+userId: 1654
+# Whether the nodes listen on IPv6 too. An image of 0.8 needs false on a machine whose kernel has no IPv6.
+ipv6: true
 
 # Spreads the nodes evenly over at least three zones, and tells each node its zone. Kubernetes must copy the label
 # topology.kubernetes.io/zone from machines to pods: the feature PodTopologyLabelsAdmission.
@@ -35,7 +47,7 @@ rollout:
   # How long a started or stopping pod waits for all nodes to be in sync.
   waitSeconds: 300
 
-# Of each node. An empty class is the default class. Kubernetes refuses a later change: enlarge the claims data-RELEASE-N instead.
+# Of each node. An empty class is the default class. To change the size later, see "Enlarge the volumes" in docs/deployment.md.
 storage: { size: 10Gi, class: "" }
 # Changes to the requests and limits of kubernetes/nodes/set/nodes.yaml.
 resources: {}
@@ -52,7 +64,7 @@ backups:
   # A secret whose rclone.conf has the remote "offsite". Empty for no off-site copy.
   offsiteSecret: ""
 
-# Makes "helm install" restore the off-site copy into the new cluster.
+# Restores the off-site copy into a new cluster. The job changes no cluster that has data.
 restore:
   enabled: false
   # Options of "actors restore", such as --at=14:02.

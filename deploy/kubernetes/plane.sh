@@ -1,8 +1,8 @@
 # Starts a control plane of Kubernetes with its scheduler, on loopback at $port and the two ports above it, with files in $work. Sourced by check.
-# Takes Kubernetes and etcd from PATH, or else from conda-forge with micromamba. Machines and volumes are only entries: no kubelet runs.
-if ! command -v kube-apiserver > /dev/null || ! command -v etcd > /dev/null; then
+# Takes Kubernetes, Helm and etcd from PATH, or else from conda-forge with micromamba. Machines and volumes are only entries: no kubelet runs.
+if ! command -v kube-apiserver > /dev/null || ! command -v etcd > /dev/null || ! command -v helm > /dev/null; then
   tools=$(realpath -m "$(dirname "${BASH_SOURCE[0]}")/../../artifacts/kubernetes")
-  [ -x "$tools/bin/kube-apiserver" ] || micromamba create -y -q -p "$tools" -c conda-forge kubernetes-server kubernetes-client etcd
+  [ -x "$tools/bin/helm" ] || micromamba create -y -q -p "$tools" -c conda-forge kubernetes-{server,client,helm} etcd jq
   PATH=$tools/bin:$PATH
 fi
 work=$(mktemp -d)
@@ -33,7 +33,7 @@ kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure
 kube-scheduler --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 &> "$work/scheduler.log" &
 
 # Volumes of the network, which every machine can mount.
-for volume in $(seq 60); do
+for volume in $(seq 120); do
   echo ---
   echo "{ apiVersion: v1, kind: PersistentVolume, metadata: { name: volume-$volume },
     spec: { capacity: { storage: 50Gi }, accessModes: [ReadWriteOnce], hostPath: { path: $work/volume-$volume } } }"

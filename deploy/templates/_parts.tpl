@@ -15,33 +15,46 @@
 
 {{- define "actors.nodeSelector" }}{ matchLabels: { role: {{ .Release.Name }}-node } }{{ end }}
 
-{{- /* The number of pods before this upgrade; 0 if unknown. */}}
-{{- define "actors.replicasBefore" }}
-  {{- dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name) }}
+{{- /* The node that these values remove, if any. */}}
+{{- define "actors.removed" }}
+  {{- if eq (toString .Values.remove) (print .Release.Name "-" .Values.replicas) }}{{ .Values.remove }}{{ end }}
 {{- end }}
 
-{{- /* The node that this upgrade removes, if any. */}}
-{{- define "actors.removed" }}
-  {{- $before := include "actors.replicasBefore" . | int }}
-  {{- $after := int .Values.replicas }}
-  {{- $isNamed := eq .Values.remove (print .Release.Name "-" $after) }}
-  {{- if and $isNamed (or (eq $before 0) (eq (sub $before 1) $after)) }}
-    {{- .Values.remove }}
-  {{- else if gt $before $after }}
-    {{- $last := sub $before 1 }}
-    {{- printf "replicas=%d would take a voter from %d nodes. Remove one node at a time: --set replicas=%d,remove=%s-%d"
-      $after $before $last .Release.Name $last | fail }}
+{{- /* The bytes of a quantity, such as 10Gi. */}}
+{{- define "actors.bytes" }}
+  {{- $unit := regexFind "[kMGTP]i?$|Ki$" . }}
+  {{- $bytes := trimSuffix $unit . | float64 }}
+  {{- range get (dict "k" 1 "K" 1 "M" 2 "G" 3 "T" 4 "P" 5) (trunc 1 $unit) | int | until }}
+    {{- $bytes = mulf $bytes (ternary 1024 1000 (hasSuffix "i" $unit)) }}
   {{- end }}
+  {{- int64 $bytes }}
 {{- end }}
 
 {{- define "actors.claim" -}}
-{ accessModes: [ReadWriteOnce], resources: { requests: { storage: {{ .size }} } }{{ with .class }}, storageClassName: {{ . }}{{ end }} }
+{ accessModes: [ReadWriteOnce], resources: { requests: { storage: {{ .size }} } }{{ with .class }}, storageClassName: {{ quote . }}{{ end }} }
 {{- end }}
 
-{{- /* (list $ ROLE/NAME FILE): a patch for the volume of a pod's certificate. */}}
+{{- /* A patch for the securityContext of a pod. Values of 0.8 lack the key. */}}
+{{- define "actors.user" }}
+  {{- $id := .Values.userId | default 1654 }}
+  {{- $id = ternary nil (int $id) (kindIs "string" $id) }}
+  {{- toJson (dict "runAsUser" $id "runAsGroup" $id "fsGroup" $id) }}
+{{- end }}
+
+{{- define "actors.caFile" }}{{ ternary "/certificates" "/trust" (empty .Values.tls.trustBundle) }}/ca.pem{{ end }}
+
+{{- /* A patch for the volumeMounts of a container with a certificate. */}}
+{{- define "actors.trustMount" -}}
+{ name: trust, {{ if .Values.tls.trustBundle }}mountPath: /trust, readOnly: true{{ else }}$patch: delete{{ end }} }
+{{- end }}
+
+{{- /* (list $ ROLE/NAME FILE): a patch for the volumes of a pod's certificate, and of the CAs that the pod trusts. */}}
 {{- define "actors.certificates" }}
 {{- $values := (first .).Values }}
 {{- if eq (empty $values.tls.secret) (empty $values.tls.issuer) }}{{ fail "Set either tls.secret or tls.issuer." }}{{ end -}}
+{{- with $values.tls.trustBundle }}
+- { name: trust, configMap: { name: {{ quote . }}, items: [{ key: ca.pem, path: ca.pem }] } }
+{{- end }}
 - name: certificates
   {{- if $values.tls.secret }}
   secret: { secretName: {{ quote $values.tls.secret }} }
@@ -52,6 +65,12 @@
     readOnly: true
     volumeAttributes:
       csi.cert-manager.io/issuer-name: {{ quote $values.tls.issuer }}
+      {{- with $values.tls.issuerKind }}
+      csi.cert-manager.io/issuer-kind: {{ quote . }}
+      {{- end }}
+      {{- with $values.tls.issuerGroup }}
+      csi.cert-manager.io/issuer-group: {{ quote . }}
+      {{- end }}
       csi.cert-manager.io/uri-sans: actors://{{ $values.clusterId }}/{{ index . 1 }}
       {{- if hasPrefix "node/" (index . 1) }}
       csi.cert-manager.io/dns-names: {{ include "actors.domain" (first .) }}
@@ -59,7 +78,9 @@
       {{- else }}
       csi.cert-manager.io/key-usages: digital signature,client auth
       {{- end }}
-      csi.cert-manager.io/fs-group: "1654"
+      {{- with (include "actors.user" (first .) | fromJson).fsGroup }}
+      csi.cert-manager.io/fs-group: {{ int . | quote }}
+      {{- end }}
       csi.cert-manager.io/ca-file: ca.pem
       csi.cert-manager.io/certificate-file: {{ last . }}.pem
       csi.cert-manager.io/privatekey-file: {{ last . }}.key
@@ -78,13 +99,15 @@ metadata:
   labels: { role: {{ .Release.Name }}-tool, app.kubernetes.io/instance: {{ .Release.Name }} }
 spec:
   imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+  securityContext: {{ include "actors.user" . }}
   containers:
     - name: backup
       image: {{ include "actors.image" (list . "tool") }}
       env:
         - name: ACTORS_NODE
           value: {{ range until 3 }}{{ if . }},{{ end }}{{ include "actors.address" (list $ .) }}{{ end }}
-      volumeMounts: [{ name: backups, $patch: delete }]
+        - { name: ACTORS_TLS_CA, value: {{ include "actors.caFile" . }} }
+      volumeMounts: [{ name: backups, $patch: delete }, {{ include "actors.trustMount" . }}]
   volumes:
     - { name: backups, $patch: delete }
     {{- include "actors.certificates" (list . "operator/backup" "backup") | nindent 4 }}
@@ -101,6 +124,15 @@ spec:
   {{- $_ := set $pod.spec "initContainers" (initial $steps) }}
   {{- $_ := set $pod.spec "containers" (list (last $steps)) }}
   {{- toYaml $pod }}
+{{- end }}
+
+{{- /* (list $ TASK JOB): completes a job. Kubernetes refuses to change a job's pod, so other values give the job another name. */}}
+{{- define "actors.job" }}
+  {{- $release := (first .).Release }}
+  {{- $name := printf "%s-%s" (print $release.Name "-" (index . 1) | trunc 54 | trimSuffix "-") (toJson (last .) | sha256sum | trunc 8) }}
+  {{- $labels := dict "app.kubernetes.io/instance" $release.Name "app.kubernetes.io/component" (index . 1) }}
+  {{- $metadata := dict "name" $name "namespace" $release.Namespace "labels" $labels }}
+  {{- merge (dict "apiVersion" "batch/v1" "kind" "Job" "metadata" $metadata) (last .) | toYaml }}
 {{- end }}
 
 {{- /* The first three nodes always exist, and tell the others. So this list never changes. */}}

@@ -1,13 +1,15 @@
 {{- define "actors.chains" }}
 metadata:
   name: {{ .Release.Name }}-chains
-  annotations: { helm.sh/resource-policy: keep }
+  namespace: {{ quote .Release.Namespace }}
+  # The count outlives an uninstall, for guards.yaml.
+  annotations: { helm.sh/resource-policy: keep, actors/replicas: {{ quote .Values.replicas }} }
 spec: {{ include "actors.claim" .Values.backups.storage }}
 {{- end }}
 
 {{- define "actors.follower" }}
 {{- $tool := (include "actors.toolPod" . | fromYaml).spec }}
-metadata: { name: {{ .Release.Name }}-follower }
+metadata: { name: {{ .Release.Name }}-follower, namespace: {{ quote .Release.Namespace }} }
 spec:
   selector: { matchLabels: { role: {{ .Release.Name }}-follower } }
   template:
@@ -16,14 +18,16 @@ spec:
       annotations: { kubectl.kubernetes.io/default-container: follower }
     spec:
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+      securityContext: {{ include "actors.user" . }}
       containers:
         - name: follower
           image: {{ include "actors.image" (list . "tool") }}
           env: {{ toJson (first $tool.containers).env }}
           args: [backup, /chains, --follow, --every={{ .Values.backups.every }}, --keep={{ .Values.backups.keep }}]
+          volumeMounts: [{{ include "actors.trustMount" . }}]
         - name: copy
           {{- if .Values.backups.offsiteSecret }}
-          image: {{ quote .Values.images.rclone }}
+          image: {{ required "An off-site copy needs images.rclone." .Values.images.rclone | quote }}
           env: [{ name: KEEP, value: {{ .Values.backups.keep }} }]
           {{- else }}
           $patch: delete
@@ -49,6 +53,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ .Release.Name }}-copy-backups
+  namespace: {{ quote .Release.Namespace }}
 data:
   {{- (.Files.Glob "kubernetes/continuous/copy-backups").AsConfig | nindent 2 }}
 {{- end }}

@@ -5,7 +5,8 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ .Release.Name }}
-  labels: {{ toJson .Values.monitoring.labels }}
+  namespace: {{ quote .Release.Namespace }}
+  labels: {{ .Values.monitoring.labels | default dict | toJson }}
 spec:
   selector: {{ include "actors.nodeSelector" . }}
   podMetricsEndpoints:
@@ -14,7 +15,11 @@ spec:
       relabelings: [{ targetLabel: job, replacement: {{ $job }} }]
       tlsConfig:
         serverName: {{ include "actors.domain" . }}
+        {{- with .Values.tls.trustBundle }}
+        ca: { configMap: { name: {{ quote . }}, key: ca.pem } }
+        {{- else }}
         ca: { secret: { name: {{ $secret }}, key: ca.pem } }
+        {{- end }}
         cert: { secret: { name: {{ $secret }}, key: prometheus.pem } }
         keySecret: { name: {{ $secret }}, key: prometheus.key }
 ---
@@ -24,14 +29,16 @@ spec:
   {{- range .rules }}
     {{- $braced := regexReplaceAll `(\w\(|\) \()(write_once_\w+)([\[)])` .expr "${1}${2}{}${3}" }}
     {{- $_ := set . "expr" ($braced | replace "{" (printf "{job=%q," $job) | replace ",}" "}") }}
-    {{- $_ := set .labels "job" $job }}
+    {{- /* An AlertmanagerConfig gets only the alerts of its own namespace. */}}
+    {{- $_ := merge .labels (dict "job" $job "namespace" $.Release.Namespace) }}
   {{- end }}
 {{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ .Release.Name }}
-  labels: {{ toJson .Values.monitoring.labels }}
+  namespace: {{ quote .Release.Namespace }}
+  labels: {{ .Values.monitoring.labels | default dict | toJson }}
 spec:
   {{- toYaml $alerts | nindent 2 }}
 {{- end }}

@@ -3,6 +3,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ .Release.Name }}
+  namespace: {{ quote .Release.Namespace }}
 spec:
   podSelector: {{ include "actors.nodeSelector" . }}
   policyTypes: [Ingress]

@@ -1,6 +1,7 @@
 {{- define "actors.nodes" }}
 metadata:
   name: {{ .Release.Name }}
+  namespace: {{ quote .Release.Namespace }}
   annotations: { actors/removed: {{ include "actors.removed" . | quote }} }
 spec:
   serviceName: {{ .Release.Name }}
@@ -11,6 +12,7 @@ spec:
       labels: { role: {{ .Release.Name }}-node, serves: null, app.kubernetes.io/instance: {{ .Release.Name }} }
     spec:
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+      securityContext: {{ include "actors.user" . }}
       nodeSelector: {{ toJson .Values.nodeSelector }}
       tolerations: {{ toJson .Values.tolerations }}
       {{- if .Values.rollout.enabled }}
@@ -18,8 +20,13 @@ spec:
       {{- end }}
       affinity:
         podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - { topologyKey: kubernetes.io/hostname, labelSelector: {{ include "actors.nodeSelector" . }} }
+          {{- $apart := printf "{ topologyKey: kubernetes.io/hostname, labelSelector: %s }" (include "actors.nodeSelector" .) }}
+          {{- if .Values.shareMachines }}
+          requiredDuringSchedulingIgnoredDuringExecution: null
+          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: {{ $apart }} }]
+          {{- else }}
+          requiredDuringSchedulingIgnoredDuringExecution: [{{ $apart }}]
+          {{- end }}
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -38,7 +45,11 @@ spec:
             - { name: DOTNET_CONTENTROOT, value: /settings }
             - { name: DOTNET_ENVIRONMENT, value: $(POD) }
             - { name: Orleans__ClusterId, value: {{ quote .Values.clusterId }} }
-            - { name: Orleans__Clustering__Tls__CaFile, value: /certificates/ca.pem }
+            - { name: Orleans__Clustering__Tls__CaFile, value: {{ include "actors.caFile" . }} }
+            {{- if not .Values.ipv6 }}
+            - { name: Orleans__Clustering__ListenAddress, value: 0.0.0.0 }
+            - { name: Urls, value: "https://0.0.0.0:8080" }
+            {{- end }}
             - name: Orleans__Clustering__Zone
               {{- if .Values.zones }}
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } }
@@ -55,7 +66,7 @@ spec:
           readinessProbe: { httpGet: { path: "/health/ready?rollout=1&wait={{ .Values.rollout.waitSeconds }}" } }
           lifecycle: { preStop: { httpGet: { path: "/health/prestop?wait={{ .Values.rollout.waitSeconds }}" } } }
           {{- end }}
-          volumeMounts: [{ name: settings, mountPath: /settings, readOnly: true }]
+          volumeMounts: [{ name: settings, mountPath: /settings, readOnly: true }, {{ include "actors.trustMount" . }}]
       volumes:
         - { name: settings, configMap: { name: {{ .Release.Name }}-nodes } }
         {{- include "actors.certificates" (list . "node/${POD_NAME}" "own") | nindent 8 }}
@@ -63,12 +74,12 @@ spec:
 {{- end }}
 
 {{- define "actors.service" }}
-metadata: { name: {{ .Release.Name }} }
+metadata: { name: {{ .Release.Name }}, namespace: {{ quote .Release.Namespace }} }
 spec: { selector: { role: {{ .Release.Name }}-node } }
 {{- end }}
 
 {{- define "actors.budget" }}
-metadata: { name: {{ .Release.Name }} }
+metadata: { name: {{ .Release.Name }}, namespace: {{ quote .Release.Namespace }} }
 spec: { selector: {{ include "actors.nodeSelector" . }} }
 {{- end }}
 

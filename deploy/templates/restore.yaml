@@ -6,11 +6,23 @@ spec:
   initContainers:
     - name: fetch
       image: {{ quote .Values.images.rclone }}
-      command: [rclone, copy, --config=/rclone/rclone.conf, "offsite:", /fetched/backups]
+      # The job runs again with later upgrades. The probe only saves the download, so it needs no trust: the tool decides.
+      command:
+        - sh
+        - -c
+        - |
+          export RCLONE_CONFIG=/rclone/rclone.conf
+          for n in 0 1 2; do
+            rclone copyurl "https://{{ .Release.Name }}-$n.{{ include "actors.domain" . }}:8080/health/ready" --stdout \
+              --no-check-certificate --retries 1 --low-level-retries 1 --contimeout 10s > /dev/null 2>&1 ||
+              exec rclone copy offsite: /fetched/backups
+          done
+          echo "Nothing was fetched, because the nodes serve data already. A restore needs new volumes."
       resources: {{ toJson $tool.resources }}
       securityContext: {{ toJson $tool.securityContext }}
       volumeMounts: [{ name: fetched, mountPath: /fetched }, { name: rclone, mountPath: /rclone, readOnly: true }]
-  containers: [{ name: restore-0, volumeMounts: [{ name: fetched, mountPath: /fetched }] }]
+  containers:
+    - { name: restore-0, env: [{ name: ACTORS_ONCE, value: "true" }], volumeMounts: [{ name: fetched, mountPath: /fetched }] }
   volumes:
     - name: fetched
       ephemeral: { volumeClaimTemplate: { spec: {{ include "actors.claim" .Values.backups.storage }} } }
@@ -18,18 +30,17 @@ spec:
       secret: { secretName: {{ required "A restore needs backups.offsiteSecret." .Values.backups.offsiteSecret }}, defaultMode: 0440 }
 {{- end }}
 
-{{- if and .Values.restore.enabled .Release.IsInstall }}
-{{- if gt (int .Values.replicas) 3 }}{{ fail "Restore into three nodes, and raise replicas afterwards." }}{{ end }}
-{{- $pod := include "actors.commands" (list . (list (concat (list "restore" "/fetched/backups") .Values.restore.options))) | fromYaml }}
+{{- define "actors.restore" }}
+{{- $arguments := concat (list "restore" "/fetched/backups") (.Values.restore.options | default list) }}
+{{- $pod := include "actors.commands" (list . (list $arguments)) | fromYaml }}
 {{- include "actors.merge" (list $pod (include "actors.fetch" . | fromYaml)) }}
-apiVersion: batch/v1
-kind: Job
-metadata:
-  name: {{ .Release.Name }}-restore
 spec:
   backoffLimit: 20
   # The volume holds decrypted backups, which no retention would delete.
   ttlSecondsAfterFinished: 3600
-  template:
-    {{- toYaml $pod | nindent 4 }}
+  template: {{ toJson $pod }}
+{{- end }}
+
+{{- if .Values.restore.enabled }}
+{{ include "actors.job" (list . "restore" (include "actors.restore" . | fromYaml)) }}
 {{- end }}

@@ -3,6 +3,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ .Release.Name }}-nodes
+  namespace: {{ quote .Release.Namespace }}
 data:
   {{- range $n := until 15 }}
   {{- $nodes := dict }}
@@ -18,5 +19,6 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ .Release.Name }}-application
+  namespace: {{ quote .Release.Namespace }}
 data:
   {{- include "actors.applicationSettings" . | nindent 2 }}

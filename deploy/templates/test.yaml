@@ -4,6 +4,7 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: {{ .Release.Name }}-test
+  namespace: {{ quote .Release.Namespace }}
   labels: {{ toJson $pod.metadata.labels }}
   annotations: { helm.sh/hook: test, helm.sh/hook-delete-policy: "before-hook-creation,hook-succeeded" }
 spec:
