@@ -1,28 +1,31 @@
 # The chart on five machines in three zones, with the application as guests.
 source $here/kubernetes.sh
-steps=(install_released upgrade roll_guests drain silence lose_volume grow shrink restore second_release)
+steps=(install_released upgrade roll_guests drain silence lose_volume grow shrink stop_and_start restore second_release)
 namespace=shop
 
 tool() { k exec deploy/db-follower -- /app/Actors.Tool "$@" --connect-timeout 15; }
-change() { helm -n shop upgrade db ./deploy --reuse-values "$@" > /dev/null; }
+change() { helm -n shop upgrade db /lab/chart.tgz --reuse-values "$@" > /dev/null; }
 voters() { tool status --json | jq -e "[.nodes[] | select(.state == \"Voting\")] | length == $1"; }
 healthy() { await "$1 nodes are ready" are_ready "$1" db-node; await "$1 nodes vote" voters "$1"; serves; }
-# follow TEXT [VALUES]: a block of the manual, with the lab's images and further values.
-follow() { eval "$(manual "$1" | sed "s#registry.example.com/##g; /^helm.* install/s#\$# --set zones=true,backups.every=10s${2:+,$2}#")" >> manual.log; }
+# adapted TEXT: a block of the manual, with the packaged chart and its own images.
+adapted() { manual "$1" | sed 's#\./deploy#/lab/chart.tgz#; /^images:/d'; }
+# follow TEXT [VALUES]: runs that block, with further values for an install.
+follow() { eval "$(adapted "$1" | sed "/^helm.* install/s#\$# --set zones=true,backups.every=10s${2:+,$2}#")" >> manual.log; }
+job() { k get jobs -l "app.kubernetes.io/component=$1" -o name; }
 
 boot() {
   kubernetes 5
   object_store
-  ln -sfn /repository/deploy deploy
 }
 
 # guests TAG: the example's guests, with the settings that the chart's notes name.
 guests() {
   k label namespace shop pod-security.kubernetes.io/enforce=restricted
-  sed "s/name: cluster/name: db-application/; s/image: silo/image: shop:$1/" deploy/kubernetes/application/pods/guests.yaml | k apply -f -
+  sed "s/name: cluster/name: db-application/; s/image: silo/image: shop:$1/" /repository/deploy/kubernetes/application/pods/guests.yaml |
+    k apply -f -
   k expose deployment guest --port 8080
   await "two guests are ready" are_ready 2 guest
-  write_to "http://$(get service/guest .spec.clusterIP):8080/notes"
+  write_to "http://$(address_of guest):8080/notes"
 }
 
 install_released() {
@@ -34,7 +37,7 @@ install_released() {
 }
 
 upgrade() {
-  change --set images.node=actors-node:1
+  change --set images.node=
   rolled_out statefulset/db
   healthy 3
   check "helm test passes" prints 'Phase: +Succeeded' helm -n shop test db
@@ -88,8 +91,13 @@ lose_volume() {
 grow() {
   local before
   before=$(get pods ..metadata.uid db-0 db-1 db-2)
+  change --set replicas=5
+  k delete "$(job add)" --cascade foreground
+  await "without the job, the status names a waiting node" prints 'node-(joining|not-added).*db-4' tool status
+  change --set backups.keep=6d
   follow replicas=5
   healthy 5
+  await "no node waits any more" not prints 'node-(joining|not-added)' tool status
   check "no node has restarted" test "$(get pods ..metadata.uid db-0 db-1 db-2)" = "$before"
   no_write_failed
 }
@@ -98,10 +106,21 @@ shrink() {
   check "helm upgrade refuses fewer replicas" refuses "take a voter" change --set replicas=3
   check "kubectl scale refuses them" refuses "take a voter" k scale statefulset db --replicas 4
   check "the whole cluster may stop" k scale statefulset db --replicas 0 --dry-run=server
-  check "helm rollback refuses fewer replicas" refuses "take a voter" helm -n shop rollback db
+  check "going back to three replicas is refused" refuses "take a voter" helm -n shop rollback db 2
   follow remove=db-4
   healthy 3
   no_write_failed
+}
+
+# The values still name db-3 as removed.
+stop_and_start() {
+  k scale statefulset db --replicas 0
+  await "all nodes have stopped" are_ready 0 db-node
+  await "their names are gone" refuses "does not resolve" tool status
+  change --force-conflicts
+  healthy 3
+  await "two guests are ready" are_ready 2 guest
+  nothing_lost
 }
 
 restore() {
@@ -114,16 +133,30 @@ restore() {
   kubectl delete namespace shop --timeout 10m
   write_to ""
   eval "$(manual 'db-0 db-1' | grep ^kubectl)"
-  follow restore.enabled
+  # An upgrade comes before the restore has ended.
+  eval "$(adapted restore.enabled | sed 's/ --wait.*/ --set zones=true/')" >> manual.log
+  change --wait --wait-for-jobs --timeout 10m
   guests 1
   healthy 3
   nothing_lost $cut
+
+  k delete "$(job restore)"
+  change --wait --wait-for-jobs --timeout 10m
+  check "the job runs again, and fetches nothing" prints 'Nothing was fetched' k logs "$(job restore)" -c fetch
+  check "it leaves the cluster as it is" prints 'skipped: ' k logs "$(job restore)"
 }
 
+# On one machine, as another user, and amid a renewal of the CA: other-0 has a certificate of the new CA, and ca.pem has only that CA.
 second_release() {
-  for each in "init --id other" "operator backup" "node other-"{0,1,2}; do actors certificates $each --directory other > /dev/null; done
+  local values=clusterId=other,tls.secret=other,tls.trustBundle=trust,rollout.waitSeconds=20,userId=1000680000,shareMachines=true
+  for each in "init --id other" "operator backup" "node other-"{1,2}; do actors certificates $each --directory other > /dev/null; done
+  for each in "init --id other" "node other-0"; do actors certificates $each --directory renewed > /dev/null; done
+  k create configmap trust --from-literal "ca.pem=$(cat {other,renewed}/ca.pem)"
+  cp renewed/* other
   k create secret generic other --from-file other
-  helm -n shop install other ./deploy --set clusterId=other,tls.secret=other,rollout.waitSeconds=20 --wait > /dev/null
+  # Beside IPv4, .NET finds no IPv6, as with a kernel that lacks it.
+  helm -n shop install other /lab/chart.tgz --set "$values" --set 'nodeSelector.kubernetes\.io/hostname=m1' \
+    --set-string "settings.DOTNET_SYSTEM_NET_DISABLEIPV6=$((!IPV6))" --wait > /dev/null
   for each in db other; do check "helm test passes for $each" prints 'Phase: +Succeeded' helm -n shop test $each; done
 
   k delete pvc data-other-0 --wait=false

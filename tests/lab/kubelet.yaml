@@ -1,7 +1,6 @@
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 clusterDomain: cluster.local
-clusterDNS: [10.0.0.100]
 # Only the lab reaches the kubelet.
 authorization: { mode: AlwaysAllow }
 authentication: { webhook: { enabled: false }, anonymous: { enabled: true } }

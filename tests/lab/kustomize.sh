@@ -16,7 +16,7 @@ adapted() { sed "s/\bapplication\b/$folder/; s/\bshop\b/$namespace/g; s/ --id ac
 follow() { eval "$(manual "$1" | adapted | sed "${2:-}")" >> manual.log; }
 start_writes() {
   local address
-  address=$(get service/http .spec.clusterIP):8080
+  address=$(address_of http):8080
   if [ "$folder" = silo ]; then write_to "https://$address/registers"; else write_to "http://$address/notes"; fi
   serves
 }

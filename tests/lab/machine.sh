@@ -1,4 +1,4 @@
-# The first process of a Kubernetes machine, with containerd and a kubelet: machine.sh N
+# The first process of a Kubernetes machine, with containerd and a kubelet: machine.sh N POD_SUBNET NAME_SERVER
 set -eu
 source /repository/tests/lab/isolation.sh
 n=$1
@@ -21,11 +21,11 @@ pretend vm/overcommit_memory 1
 pretend vm/panic_on_oom 0
 mount --make-rshared /
 
-sysctl -q net.ipv4.ip_forward=1
+sysctl -q net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1
 # Without an address of its own, a bridge changes its address as pods come and go.
 ip link add cni0 address "02:00:00:00:02:0$n" type bridge
 mkdir /run/network
-jq -n --arg subnet "10.1.$n.0/24" '{ cniVersion: "0.4.0", name: "lab", type: "bridge", isDefaultGateway: true, ipam: { type: "host-local", $subnet } }' \
+jq -n --arg subnet "$2" '{ cniVersion: "0.4.0", name: "lab", type: "bridge", isDefaultGateway: true, ipam: { type: "host-local", $subnet } }' \
   > /run/network/lab.conf
 
 cat > /run/containerd.toml << END
@@ -40,5 +40,5 @@ containerd --config /run/containerd.toml --log-level warn &
 until ctr version &> /dev/null; do sleep 1; done
 ctr --namespace k8s.io images import /lab/images.tar
 kubelet --kubeconfig "$KUBECONFIG" --config /repository/tests/lab/kubelet.yaml --node-ip "10.0.0.$n" --max-open-files "$(ulimit -Hn)" \
-  --node-labels "topology.kubernetes.io/zone=zone-$((n % 3))" --housekeeping-interval 60s &
+  --node-labels "topology.kubernetes.io/zone=zone-$((n % 3))" --housekeeping-interval 60s --cluster-dns "$3" &
 wait

@@ -43,9 +43,10 @@ connect() {
 object_store() {
   local ENDPOINT=http://$hub:8333 KEY=shop SECRET=lab PASSWORD=lab
   jq -n '{ identities: [{ name: "shop", credentials: [{ accessKey: "shop", secretKey: "lab" }], actions: ["Read", "List", "Write"] }] }' > s3.json
+  [ "${IPV6:-0}" = 0 ] || ENDPOINT="http://[$gateway]:8333"
   mkdir -p s3
-  daemon s3 weed server -dir s3 -ip $hub -master.telemetry=false -master.volumeSizeLimitMB 64 -volume.max 32 -s3 -s3.config s3.json
-  await "the object store answers" curl -s $ENDPOINT
+  daemon s3 weed server -dir s3 -ip $hub -ip.bind 0.0.0.0 -master.telemetry=false -master.volumeSizeLimitMB 64 -volume.max 32 -s3 -s3.config s3.json
+  await "the object store answers" curl -s "$ENDPOINT"
   weed shell -master $hub:9333 <<< "s3.bucket.create -name shop-backups" &>> s3.log || true
   eval "$(manual 'config create' offsite)" > /dev/null
 }
