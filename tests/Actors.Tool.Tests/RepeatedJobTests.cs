@@ -9,15 +9,13 @@ public sealed class RepeatedJobTests : FakeNodeTests
     private const string Gone = "db-3..invalid";
 
     [Theory]
-    [InlineData("n2", true, "localhost", true)]
-    [InlineData("n2", false, Gone, true)]
-    [InlineData("n2", false, "localhost", false)]
-    [InlineData("n2", true, "", false)]
-    [InlineData("n1", true, Gone, false)]
-    [InlineData("n1", false, Gone, false)]
-    public async Task A_removal_is_skipped_only_if_no_voter_would_stop(string node, bool decides, string host, bool skips)
+    [InlineData("n2", Gone, true)]
+    [InlineData("n2", "localhost", false)]
+    [InlineData("n2", "", false)]
+    [InlineData("n1", Gone, false)]
+    public async Task A_removal_is_skipped_only_for_an_unlisted_node_without_a_host(string node, string host, bool skips)
     {
-        Node.Status = ClusterNodesTests.StatusOf(Node) with { Decides = decides };
+        Node.Status = ClusterNodesTests.StatusOf(Node);
         Tool.Environment["ACTORS_UNLESS_GONE"] = host;
 
         Assert.Equal(skips, await Tool.RunAsync("remove", node) == 0);

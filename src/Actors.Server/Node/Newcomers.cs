@@ -19,7 +19,7 @@ internal sealed class Newcomers(Func<string, bool> isNode, TimeProvider time) : 
 
     private readonly Dictionary<string, Waiting> _waiting = [];
 
-    /// <summary>Notes the question of a waiting node. Ignores an invalid name or address.</summary>
+    /// <summary>Records a request of a waiting node. Ignores an invalid name or address.</summary>
     public void Note(string node, string address)
     {
         if (ClusterLayout.ProblemOf(node) is not null || !NodeAddress.TryParse(address, out var parsed))

@@ -46,7 +46,7 @@ internal sealed class PeerClient(
     /// <summary>The name under which the stores of this node are bound: see <see cref="ClusterConfiguration.BoundNameOf"/>.</summary>
     public string BoundName { get; set; } = self;
 
-    /// <summary>The address under which this node waits to be added; null if it does not wait. Its questions tell the others.</summary>
+    /// <summary>The address at which this node waits to be added; null if it does not wait. Describe requests carry it.</summary>
     public NodeAddress? JoinsAt { get; set; }
 
     /// <summary>Told of each configuration that another node says it is in.</summary>

@@ -11,8 +11,7 @@ internal static class RemoveCommand
     {
         var unlessGone = program.JobOption<string?>(
             "--unless-gone",
-            "For a job that may run again: succeed if the cluster does not have the node. If the cluster cannot tell, succeed only if "
-                + "this host name of the node does not exist.",
+            "For a job that may run again: succeed if this host name of the node does not exist, unless the cluster lists the node.",
             "ACTORS_UNLESS_GONE",
             host => host
         );
@@ -34,8 +33,12 @@ internal static class RemoveCommand
             )
             {
                 Skip = async (parsed, cluster, token) =>
-                    parsed.GetValue(unlessGone) is { } host && await FindGoneAsync(cluster, node, host, token) is { } reason
-                        ? Answer.Line(ExitCode.Done, new { Node = node, Skipped = true }, $"skipped: {reason}")
+                    parsed.GetValue(unlessGone) is { } host && await IsGoneAsync(host, token) && !await IsListedAsync(cluster, node, token)
+                        ? Answer.Line(
+                            ExitCode.Done,
+                            new { Node = node, Skipped = true },
+                            $"skipped: The host {host} does not exist, and no node that answers lists {node}."
+                        )
                         : null,
             },
             $"{program.Prefix}remove n1 {program.Elsewhere}"
@@ -44,33 +47,30 @@ internal static class RemoveCommand
         return command;
     }
 
-    /// <summary>Why stopping the node takes no running voter away; null if that is not known.</summary>
-    private static async Task<string?> FindGoneAsync(IClusterAccess cluster, string node, string host, CancellationToken token)
+    /// <summary>A name server that fails says nothing about the host. <c>HostResolver</c> does not tell that failure apart.</summary>
+    private static async Task<bool> IsGoneAsync(string host, CancellationToken token)
     {
         try
         {
-            var status = await cluster.AskAsync(asked => asked.GetStatusAsync(token), token);
-            if (status.Nodes.Any(each => each.Name == node))
-                return null;
-            // A starting node may know only its configured list.
-            if (status.Decides)
-                return $"The cluster has no node {node}.";
-        }
-        catch (Exception exception) when (exception is UnreachableException or RefusedException)
-        {
-            // The removal reports this, unless the host is gone.
-        }
-        try
-        {
             await Dns.GetHostAddressesAsync(host, token);
-            return null;
+            return false;
         }
         catch (SocketException exception)
         {
-            // A name server that fails says nothing about the host.
-            return exception.SocketErrorCode is SocketError.HostNotFound or SocketError.NoData
-                ? $"The host {host} does not exist, and no node that answers knows {node}."
-                : null;
+            return exception.SocketErrorCode is SocketError.HostNotFound or SocketError.NoData;
+        }
+    }
+
+    private static async Task<bool> IsListedAsync(IClusterAccess cluster, string node, CancellationToken token)
+    {
+        try
+        {
+            return (await cluster.AskAsync(asked => asked.GetStatusAsync(token), token)).Nodes.Any(each => each.Name == node);
+        }
+        catch (Exception exception) when (exception is UnreachableException or RefusedException)
+        {
+            // The job must not hold up the upgrade that starts or repairs the cluster.
+            return false;
         }
     }
 }
