@@ -92,7 +92,7 @@ grow() {
   local before
   before=$(get pods ..metadata.uid db-0 db-1 db-2)
   change --set replicas=5
-  k delete "$(job add)" --cascade foreground
+  k delete "$(job add)" --cascade=foreground
   await "without the job, the status names a waiting node" prints 'node-(joining|not-added).*db-4' tool status
   change --set backups.keep=6d
   follow replicas=5
