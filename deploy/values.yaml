@@ -3,9 +3,9 @@ clusterId: default
 clusterDomain: cluster.local
 
 images:
-  # Has actors-node and actors-tool, with the chart's appVersion as their tag. A released chart names its own registry.
+  # The registry of actors-node and actors-tool, whose tag is the chart's appVersion. A released chart names its own registry.
   registry: ""
-  # Whole names of other images. Without these and a registry, the machines must have actors-node:1 and actors-tool:1.
+  # Full image names. Without these and a registry, the machines must have actors-node:1 and actors-tool:1.
   node: ""
   tool: ""
   rclone: rclone/rclone:1
@@ -15,7 +15,7 @@ imagePullSecrets: []
 replicas: 3
 # For a trial, as in kind: lets nodes share a machine if there are too few machines.
 shareMachines: false
-# To lower replicas by one, name the last node here. A hook removes the node from the cluster before its pod ends. The name may stay.
+# To lower replicas by one, name the last node here. A hook removes the node from the cluster before its pod ends.
 remove: ""
 # Also refuses a lower count from kubectl and helm rollback. Needs the right to create a ValidatingAdmissionPolicy.
 admissionPolicy: true
@@ -26,7 +26,7 @@ tls:
   secret: ""
   # An issuer of cert-manager, whose CSI driver then gives each pod a certificate.
   issuer: ""
-  # Such as ClusterIssuer, and the group of an external issuer. Default: Issuer, and cert-manager.io.
+  # The issuer's kind, such as ClusterIssuer, and its API group. Default: Issuer, and cert-manager.io.
   issuerKind: ""
   issuerGroup: ""
   # A ConfigMap whose ca.pem has all trusted CAs. Without it, a pod trusts the ca.pem of the secret, or the CA of its own certificate.
@@ -34,7 +34,7 @@ tls:
 
 # The user and group of all pods. "auto" leaves both to the platform, as OpenShift demands. Set it before the first start.
 userId: 1654
-# Whether the nodes listen on IPv6 too. An image of 0.8 needs false on a machine whose kernel has no IPv6.
+# Whether the nodes listen on IPv6 too. An image of 0.8 needs false if the kernel has no IPv6. Null means false, as in 0.8.
 ipv6: true
 
 # Spreads the nodes evenly over at least three zones, and tells each node its zone. Kubernetes must copy the label

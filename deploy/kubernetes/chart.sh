@@ -31,9 +31,13 @@ refused() {
 # has TEXT COMMAND...
 has() { grep -qF -- "$1" <<< "$("${@:2}")" || fail "${*:2} lacks '$1'"; }
 # The commands of all jobs, each with its first argument.
-tasks() { kubectl get jobs -o 'jsonpath={range ..args}{@[0]} {@[1]}{"\n"}{end}' | cut -d= -f1 | sort -u; }
+tasks() { kubectl get jobs -o json | jq -r '.. | .args? // empty | .[:2] | join(" ")' | cut -d= -f1 | sort -u; }
 count() { kubectl get statefulset db -o 'jsonpath={.spec.replicas}'; }
 stop() { kubectl scale statefulset db --replicas 0 > /dev/null; }
+serve() {
+  ready db-0 db-1 db-2
+  expect "the ready nodes" 3 kubectl get statefulset db -o 'jsonpath={.status.readyReplicas}'
+}
 uninstall() { helm uninstall db > /dev/null; kubectl delete pods --all --force &> /dev/null; }
 claims() { expect "the claims" "$1" eval "names pvc | grep -c ^data-db"; }
 # Since Helm 4, an upgrade takes a field back from kubectl only with this option.
@@ -68,11 +72,14 @@ chart_restore() {
   hooked upgrade --install db "$chart" "${first[@]}" --set restore.enabled=true
   expect "the job after upgrade --install" "restore /fetched/backups" tasks
   refused "Keep restore.enabled=true" helm upgrade --install db "$chart" "${first[@]}"
-  ready db-0 db-1 db-2
-  expect "the ready nodes" 3 kubectl get statefulset db -o 'jsonpath={.status.readyReplicas}'
+  refused "Restore into three nodes" upgrade replicas=4
+  serve
+  refused "needs new volumes" upgrade 'restore.options={--at=14:02}'
   upgrade replicas=4
   upgrade restore.enabled=false
   expect "the jobs afterwards" "add db-3" tasks
+  uninstall
+  refused "needs new volumes" helm install db "$chart" "${first[@]}" --set restore.enabled=true,replicas=4
   refused "Restore into three nodes" helm install big "$chart" "${first[@]}" --set restore.enabled=true,replicas=4
   echo "No upgrade deletes the job for which the nodes wait."
 }
@@ -98,9 +105,11 @@ chart_shrink() {
 
 chart_reinstall() {
   local from
-  for from in new released; do
-    release "reinstall-$from" replicas=5 "$([ $from = new ] || echo "$released")"
+  for from in "$chart" "$released"; do
+    release "reinstall-$RANDOM" replicas=3 "$from"
+    helm upgrade db "$from" --reuse-values --set replicas=5 > /dev/null
     claims 5
+    refused "take a voter" helm rollback db 1
     uninstall
     refused "--set replicas=5" helm install db "$chart" "${first[@]}"
     helm install db "$chart" "${first[@]}" --set replicas=5 > /dev/null
@@ -109,13 +118,31 @@ chart_reinstall() {
 }
 
 chart_released() {
-  local before
+  local before step
   release released replicas=4 "$released"
   before=$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')
   upgrade zones=false
   [ "$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')" = "$before" ] || fail "the values of 0.8 give other pods"
   upgrade tls.trustBundle=trust,userId=2000,shareMachines=true,replicas=3,remove=db-3
+  has db-remove helm get hooks db
   echo "With --reuse-values, a release of 0.8 keeps its pods, and takes the new values."
+
+  release released-stopped replicas=4 "$released"
+  claims 4
+  stop
+  refused "--set replicas=4" upgrade replicas=3,remove=db-3 $force
+
+  release released-stale restore.enabled=true "$released"
+  helm upgrade db "$released" --reuse-values --set replicas=4 > /dev/null
+  hooked upgrade db "$released" --reuse-values --set replicas=3,remove=db-3
+  serve
+  for step in : : stop; do
+    $step
+    hook=Failed upgrade zones=false $force
+    has "raise images.tool" cat "$work/notes"
+    expect "the jobs for the tool of 0.8" "" tasks
+  done
+  echo "The values of an earlier removal and restore give its tool no job, also in a stopped cluster."
 }
 
 chart_storage() {
@@ -138,6 +165,8 @@ END
   kubectl delete pvc data-db-1 --wait=false > /dev/null
   kubectl delete pod db-1 --force &> /dev/null
   expect "the claim of a replaced disk" 20Gi kubectl get pvc data-db-1 -o 'jsonpath={.spec.resources.requests.storage}{.metadata.deletionTimestamp}'
+  release fraction storage.size=10.1Gi
+  upgrade zones=false
   echo "The commands of the page enlarge the volumes without a restart, and a replaced volume has the new size."
 }
 
@@ -158,6 +187,8 @@ chart_nulls() {
       continue
     }
     ! grep -E 'null$|<nil>|<no value>|--[a-z]+=$|%!|(image|storage|replicas|value|name): *("")?$' "$work/rendered" || fail "$key=null renders an empty field"
+    grep -A 1 '{ "Orleans"' "$work/rendered" | grep -vx -- -- | jq -e .Orleans > /dev/null || fail "$key=null renders settings that are no JSON"
+    [[ $key != @(admissionPolicy|rollout.enabled|networkPolicy.enabled) ]] || fail "$key=null turns a protection off"
   done
   echo "A null value is refused, or leaves no field empty."
 }

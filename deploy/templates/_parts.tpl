@@ -15,20 +15,16 @@
 
 {{- define "actors.nodeSelector" }}{ matchLabels: { role: {{ .Release.Name }}-node } }{{ end }}
 
-{{- /* The node that these values remove, if any. */}}
-{{- define "actors.removed" }}
+{{- /* The node that the values name as removed, if it fits the count. */}}
+{{- define "actors.named" }}
   {{- if eq (toString .Values.remove) (print .Release.Name "-" .Values.replicas) }}{{ .Values.remove }}{{ end }}
 {{- end }}
 
-{{- /* The bytes of a quantity, such as 10Gi. */}}
-{{- define "actors.bytes" }}
-  {{- $unit := regexFind "[kMGTP]i?$|Ki$" . }}
-  {{- $bytes := trimSuffix $unit . | float64 }}
-  {{- range get (dict "k" 1 "K" 1 "M" 2 "G" 3 "T" 4 "P" 5) (trunc 1 $unit) | int | until }}
-    {{- $bytes = mulf $bytes (ternary 1024 1000 (hasSuffix "i" $unit)) }}
-  {{- end }}
-  {{- int64 $bytes }}
-{{- end }}
+{{- /* The node that this release has a hook for, if any. */}}
+{{- define "actors.removed" }}{{ if not (include "actors.omitsRemove" .) }}{{ include "actors.named" . }}{{ end }}{{ end }}
+
+{{- /* What the values restore; empty if nothing. */}}
+{{- define "actors.restored" }}{{ if .Values.restore.enabled }}{{ .Values.restore.options | default list | toJson }}{{ end }}{{ end }}
 
 {{- define "actors.claim" -}}
 { accessModes: [ReadWriteOnce], resources: { requests: { storage: {{ .size }} } }{{ with .class }}, storageClassName: {{ quote . }}{{ end }} }

@@ -2,8 +2,10 @@
 metadata:
   name: {{ .Release.Name }}-chains
   namespace: {{ quote .Release.Namespace }}
-  # The count outlives an uninstall, for guards.yaml.
-  annotations: { helm.sh/resource-policy: keep, actors/replicas: {{ quote .Values.replicas }} }
+  annotations:
+    helm.sh/resource-policy: keep
+    actors/removed: {{ include "actors.named" . | quote }}
+    actors/restored: {{ include "actors.restored" . | quote }}
 spec: {{ include "actors.claim" .Values.backups.storage }}
 {{- end }}
 

@@ -41,6 +41,6 @@ spec:
   template: {{ toJson $pod }}
 {{- end }}
 
-{{- if .Values.restore.enabled }}
+{{- if and .Values.restore.enabled (not (include "actors.omitsRestore" .)) }}
 {{ include "actors.job" (list . "restore" (include "actors.restore" . | fromYaml)) }}
 {{- end }}

@@ -12,7 +12,7 @@ data:
   {{- end }}
   appsettings.{{ $.Release.Name }}-{{ $n }}.json: |
     { "Orleans": { "Clustering": {
-      "Join": {{ ge $n 3 }}, "Restore": {{ and (lt $n 3) $.Values.restore.enabled }}, "Nodes": {{ toJson $nodes }} } } }
+      "Join": {{ ge $n 3 }}, "Restore": {{ and (lt $n 3) (not (empty $.Values.restore.enabled)) }}, "Nodes": {{ toJson $nodes }} } } }
   {{- end }}
 ---
 apiVersion: v1
