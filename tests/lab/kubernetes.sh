@@ -34,14 +34,13 @@ END
   daemon dns coredns
 }
 
-# The pods of machine N, and the way to them.
-route_to() { if ((IPV6)); then echo "fd00:1:$1::/64 via fd00::$1"; else echo "10.1.$1.0/24 via 10.0.0.$1"; fi; }
+# The subnet of the pods of machine N, and the machine's address for them.
+pods_of() { if ((IPV6)); then echo "fd00:1:$1::/64"; else echo "10.1.$1.0/24"; fi; }
+router_of() { if ((IPV6)); then echo "fd00::$1"; else echo "10.0.0.$1"; fi; }
 
 machine() {
-  local route
-  route=$(route_to "$1")
   descend "m$1"
-  exec nsenter "--net=/run/netns/m$1" unshare --mount --pid --ipc --uts --cgroup --kill-child bash "$here/machine.sh" "$1" "${route%% *}" $gateway
+  exec nsenter "--net=/run/netns/m$1" unshare --mount --pid --ipc --uts --cgroup --kill-child bash "$here/machine.sh" "$1" "$(pods_of "$1")" $gateway
 }
 
 # Directories that every machine can mount. Each is used once.
@@ -61,8 +60,8 @@ kubernetes() {
   for n in $(seq "$1"); do
     connect "$n"
     ((!IPV6)) || ip -n "m$n" address add "fd00::$n/64" dev eth0 nodad
-    ip route add $(route_to "$n")
-    for other in $(seq "$1" | grep -vx "$n"); do ip -n "m$n" route add $(route_to "$other"); done
+    ip route add "$(pods_of "$n")" via "$(router_of "$n")"
+    for other in $(seq "$1" | grep -vx "$n"); do ip -n "m$n" route add "$(pods_of "$other")" via "$(router_of "$other")"; done
     daemon "m$n" machine "$n"
   done
   volumes
