@@ -73,9 +73,9 @@ jobs:
           user: ${{ vars.NUGET_USER }}
       - name: Log in to the registry
         run: |
-          [[ $REGISTRY == ghcr.io/* ]] || { echo "::error::The repository's token is valid only at ghcr.io, and REGISTRY is $REGISTRY."; exit 1; }
-          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
-          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          [[ $REGISTRY == ghcr.* ]] || { echo "::error::The repository's token is valid only at GHCR, and REGISTRY is $REGISTRY."; exit 1; }
+          skopeo login "${REGISTRY%%/*}" --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          helm registry login "${REGISTRY%%/*}" --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
       - run: .ci/publish artifacts/release
         env:
           NUGET_API_KEY: ${{ steps.nuget.outputs.NUGET_API_KEY }}
