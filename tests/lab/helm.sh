@@ -149,6 +149,8 @@ restore() {
 # On one machine, as another user, and amid a renewal of the CA: other-0 has a certificate of the new CA, and ca.pem has only that CA.
 second_release() {
   local values=clusterId=other,tls.secret=other,tls.trustBundle=trust,rollout.waitSeconds=20,userId=1000680000,shareMachines=true
+  # The machine has other pods, and may have only two cores.
+  values+=,resources.requests.cpu=50m
   for each in "init --id other" "operator backup" "node other-"{1,2}; do actors certificates $each --directory other > /dev/null; done
   for each in "init --id other" "node other-0"; do actors certificates $each --directory renewed > /dev/null; done
   k create configmap trust --from-literal "ca.pem=$(cat {other,renewed}/ca.pem)"
