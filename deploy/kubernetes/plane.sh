@@ -33,7 +33,7 @@ kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure
 kube-scheduler --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 &> "$work/scheduler.log" &
 
 # Volumes of the network, which every machine can mount.
-for volume in $(seq 120); do
+for volume in $(seq 200); do
   echo ---
   echo "{ apiVersion: v1, kind: PersistentVolume, metadata: { name: volume-$volume },
     spec: { capacity: { storage: 50Gi }, accessModes: [ReadWriteOnce], hostPath: { path: $work/volume-$volume } } }"
