@@ -68,9 +68,15 @@ chart_template() {
 }
 
 chart_restore() {
+  local before
   release restore restore.enabled=true
   hooked upgrade --install db "$chart" "${first[@]}" --set restore.enabled=true
-  expect "the job after upgrade --install" "restore /fetched/backups" tasks
+  expect "the job after upgrade --install" db-restore names jobs
+  upgrade images.tool=tool:2
+  before=$(kubectl get jobs -o 'jsonpath={..uid}')
+  upgrade zones=false
+  expect "the job with another image" tool:2 kubectl get jobs -o 'jsonpath={..containers[*].image}'
+  [ "$(kubectl get jobs -o 'jsonpath={..uid}')" = "$before" ] || fail "an upgrade replaces the unchanged job"
   refused "Keep restore.enabled=true" helm upgrade --install db "$chart" "${first[@]}"
   refused "Restore into three nodes" upgrade replicas=4
   serve
@@ -124,7 +130,7 @@ chart_released() {
   upgrade zones=false
   [ "$(kubectl get statefulset/db deployment/db-follower -o 'jsonpath={..spec.template}')" = "$before" ] || fail "the values of 0.8 give other pods"
   upgrade tls.trustBundle=trust,userId=2000,shareMachines=true,replicas=3,remove=db-3
-  has db-remove helm get hooks db
+  helm get hooks db | grep -x "  name: db-remove" > /dev/null || fail "the hook has lost its name"
   echo "With --reuse-values, a release of 0.8 keeps its pods, and takes the new values."
 
   release released-stopped replicas=4 "$released"
@@ -178,7 +184,7 @@ chart_one_machine() {
 }
 
 chart_nulls() {
-  local key all=monitoring.enabled=true,restore.enabled=true
+  local key off="" all=monitoring.enabled=true,restore.enabled=true
   # The keys of values.yaml, as in backups.storage.size.
   for key in $({ printf '%s\n' "apiVersion: v1" "kind: Values" values:; sed 's/^/  /' "$chart/values.yaml"; } | as_json |
     jq -r '.values | paths | select(all(type == "string")) | join(".")'); do
@@ -188,8 +194,9 @@ chart_nulls() {
     }
     ! grep -E 'null$|<nil>|<no value>|--[a-z]+=$|%!|(image|storage|replicas|value|name): *("")?$' "$work/rendered" || fail "$key=null renders an empty field"
     grep -A 1 '{ "Orleans"' "$work/rendered" | grep -vx -- -- | jq -e .Orleans > /dev/null || fail "$key=null renders settings that are no JSON"
-    [[ $key != @(admissionPolicy|rollout.enabled|networkPolicy.enabled) ]] || fail "$key=null turns a protection off"
+    ! diff <(render "$all,$key=false" 2> /dev/null) "$work/rendered" > /dev/null || off+=" $key"
   done
+  for key in admissionPolicy rollout.enabled networkPolicy.enabled; do [[ "$off " == *" $key "* ]] || fail "$key=null does not mean false, as in 0.8"; done
   echo "A null value is refused, or leaves no field empty."
 }
 

@@ -1,4 +1,4 @@
-{{- /* What Helm sees of the cluster, for guards.yaml and the notes. "helm template" sees nothing. */}}
+{{- /* What Helm sees of the cluster, for guards.yaml, the notes, and what releases of 0.8 rely on. "helm template" sees nothing. */}}
 
 {{- define "actors.liveSet" }}{{ lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | toJson }}{{ end }}
 
@@ -66,4 +66,15 @@ that cannot repeat these jobs. So a job with nothing to do is omitted in the fir
     {{- $bytes = mulf $bytes (ternary 1024 1000 (hasSuffix "i" $unit)) }}
   {{- end }}
   {{- divf $bytes (ternary 1000 1 (eq $unit "m")) | int64 }}
+{{- end }}
+
+{{- /* (list $ PLAIN HASHED HASH): whether a job can have its plain name, which scripts for 0.8 use. Only a visible cluster can tell. */}}
+{{- define "actors.mayKeepName" }}
+  {{- $jobs := lookup "batch/v1" "Job" (first .).Release.Namespace "" }}
+  {{- $may := hasKey $jobs "items" }}
+  {{- range $jobs.items }}
+    {{- $differs := and (eq .metadata.name (index $ 1)) (ne (dig "metadata" "labels" "actors/hash" "" .) (last $)) }}
+    {{- if or $differs (eq .metadata.name (index $ 2)) }}{{ $may = false }}{{ end }}
+  {{- end }}
+  {{- if $may }}yes{{ end }}
 {{- end }}

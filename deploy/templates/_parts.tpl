@@ -125,8 +125,11 @@ spec:
 {{- /* (list $ TASK JOB): completes a job. Kubernetes refuses to change a job's pod, so other values give the job another name. */}}
 {{- define "actors.job" }}
   {{- $release := (first .).Release }}
-  {{- $name := printf "%s-%s" (print $release.Name "-" (index . 1) | trunc 54 | trimSuffix "-") (toJson (last .) | sha256sum | trunc 8) }}
-  {{- $labels := dict "app.kubernetes.io/instance" $release.Name "app.kubernetes.io/component" (index . 1) }}
+  {{- $hash := toJson (last .) | sha256sum | trunc 8 }}
+  {{- $plain := print $release.Name "-" (index . 1) }}
+  {{- $name := printf "%s-%s" ($plain | trunc 54 | trimSuffix "-") $hash }}
+  {{- if and (ne (index . 1) "add") (include "actors.mayKeepName" (list (first .) $plain $name $hash)) }}{{ $name = $plain }}{{ end }}
+  {{- $labels := dict "app.kubernetes.io/instance" $release.Name "app.kubernetes.io/component" (index . 1) "actors/hash" $hash }}
   {{- $metadata := dict "name" $name "namespace" $release.Namespace "labels" $labels }}
   {{- merge (dict "apiVersion" "batch/v1" "kind" "Job" "metadata" $metadata) (last .) | toYaml }}
 {{- end }}
