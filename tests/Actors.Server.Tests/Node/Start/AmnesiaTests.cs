@@ -28,6 +28,7 @@ public sealed class AmnesiaTests
     {
         await using var nodes = await BareNodes.StartImpatientAsync();
         var bound = nodes["n1"].Registers.StoreId;
+        await Task.WhenAll(LearnStoresAsync(nodes["n2"], of: "n1"), LearnStoresAsync(nodes["n3"], of: "n1"));
         await nodes.StopAsync("n1");
         Directory.Delete(nodes.DirectoryOf("n1"), recursive: true);
         await nodes.StartAsync("n1");
@@ -227,10 +228,7 @@ public sealed class AmnesiaTests
     public async Task One_node_that_remembers_is_enough_to_refuse_a_wiped_store()
     {
         await using var nodes = await BareNodes.StartImpatientAsync();
-        var key = NodeKeys.Stores("n1");
-        while (nodes["n2"].Registers.Inspect(key).Chosen is null)
-            if ((await nodes["n2"].Registers.ReadAsync(key, CancellationToken.None)).Proposal is { } stores)
-                await nodes["n2"].Registers.LearnAsync(key, stores);
+        await LearnStoresAsync(nodes["n2"], of: "n1");
         await Task.WhenAll(nodes.StopAsync("n1"), nodes.StopAsync("n3"));
         Directory.Delete(nodes.DirectoryOf("n1"), recursive: true);
         await nodes.StartAsync("n1");
@@ -277,6 +275,15 @@ public sealed class AmnesiaTests
         await nodes.StartAsync("n2");
         await first;
         Assert.Null(nodes["n1"].NotVotingReason);
+    }
+
+    /// <summary>A peer may have missed which stores a node has. It then refuses a wiped store only for its repeated start.</summary>
+    private static async Task LearnStoresAsync(MembershipHost peer, string of)
+    {
+        var key = NodeKeys.Stores(of);
+        while (peer.Registers.Inspect(key).Chosen is null)
+            if ((await peer.Registers.ReadAsync(key, CancellationToken.None)).Proposal is { } stores)
+                await peer.Registers.LearnAsync(key, stores);
     }
 
     /// <summary>What a register holds: on a busy machine, a majority may be silent for longer than one call waits.</summary>
