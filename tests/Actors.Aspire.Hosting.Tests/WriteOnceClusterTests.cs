@@ -13,28 +13,30 @@ namespace Actors.AspireTests;
 /// <summary>The sample <c>Orders</c>, started by Aspire's own orchestrator.</summary>
 public sealed class WriteOnceClusterTests
 {
+    private const int Ports = 50;
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact(Explicit = true)]
     public async Task Decisions_outlast_a_restart_of_three_nodes_their_change_to_servers_and_a_restart_of_those()
     {
         using var store = new TempDirectory();
-        var port = FreePorts.Consecutive(50);
-        await RunAsync(store.Path, Nodes, async application =>
+        var port = FreePorts.Consecutive(Ports);
+        await RunAsync(store.Path, port, Nodes, async application =>
         {
             Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-n1", "/orders/17/ship"));
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n2", "/orders/17/cancel"));
         });
-        await RunAsync(store.Path, Nodes, async application =>
+        await RunAsync(store.Path, port, Nodes, async application =>
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-n3", "/orders/17/cancel"))
         );
-        await RunAsync(store.Path, Servers, async application =>
+        await RunAsync(store.Path, port, Servers, async application =>
         {
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g1", "/orders/17/cancel"));
             Assert.Equal(HttpStatusCode.OK, await PostAsync(application, "orders-g1", "/orders/18/ship"));
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g2", "/orders/18/cancel"));
         });
-        await RunAsync(store.Path, Servers, async application =>
+        await RunAsync(store.Path, port, Servers, async application =>
             Assert.Equal(HttpStatusCode.Conflict, await PostAsync(application, "orders-g1", "/orders/18/cancel"))
         );
         var folders = Directory.GetDirectories(Path.Combine(store.Path, ".aspire", "orders"));
@@ -50,12 +52,15 @@ public sealed class WriteOnceClusterTests
     /// <summary>Runs an app host until its silos have done something.</summary>
     private static async Task RunAsync(
         string store,
+        int port,
         Func<IDistributedApplicationBuilder, WriteOnceCluster> add,
         Func<DistributedApplication, Task> use
     )
     {
         var orchestrator = PathOf("dcpclipath");
         Assert.SkipUnless(OperatingSystem.IsLinux() && File.Exists(orchestrator), $"'{orchestrator}' does not run here");
+        // The silos of the previous app host may still be stopping.
+        await Eventually.IsAsync("the ports are free", () => Task.FromResult(Enumerable.Range(port, Ports).All(FreePorts.IsFree)));
         await using var builder = DistributedApplicationTestingBuilder.Create();
         builder.Configuration["Aspire:Store:Path"] = store;
         // It does not start, and must have a path.
