@@ -38,7 +38,7 @@
 {{- end }}
 
 {{- /*
-The only exception to rendering from the values alone. A release of 0.8 may keep "remove" or "restore.enabled" from long ago, and pin a tool
+An exception to rendering from the values alone. A release of 0.8 may keep "remove" or "restore.enabled" from long ago, and pin a tool
 that cannot repeat these jobs. So a job with nothing to do is omitted in the first upgrade from 0.8, and while --reuse-values keeps its values.
 */}}
 {{- define "actors.hasOldTool" }}
