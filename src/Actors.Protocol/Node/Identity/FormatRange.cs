@@ -17,8 +17,11 @@ internal sealed record FormatRange(int Min, int Max)
     /// lineages of states, incremental backups and feeds. No release has run in formats 11 to 13.</summary>
     public const int Third = 14;
 
-    /// <summary>The format of 0.7 to 0.9. Everything that 0.6 cannot read waits for it.</summary>
+    /// <summary>The format of 0.7 and 0.8. Everything that 0.6 cannot read waits for it.</summary>
     public const int Fourth = 15;
+
+    /// <summary>The format of 0.9. It stores each reminder as a row of its own.</summary>
+    public const int Fifth = 16;
 
     /// <summary>What to do about a running silo of 0.4 or earlier. Its program, stores and backups work with this release.</summary>
     public const string UpgradeSteps =
@@ -26,7 +29,7 @@ internal sealed record FormatRange(int Min, int Max)
         + "downtime, upgrade all silos one release at a time instead: see docs/compatibility.md.";
 
     /// <summary>The formats that this build reads. docs/compatibility.md describes each format.</summary>
-    public static FormatRange Present { get; } = new(First, Fourth);
+    public static FormatRange Present { get; } = new(First, Fifth);
 
     /// <summary>The previous release, and the latest format that it reads.</summary>
     public static (string Name, int Format) LastRelease { get; } = ("0.8", Fourth);
