@@ -8,27 +8,29 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Actors.Upgrade.Tests;
 
-/// <summary>The latest format, beside real processes of the last release that cannot read it.</summary>
+/// <summary>The latest format, beside real processes of the last release of each earlier format.</summary>
 [Collection(nameof(Installations))]
 public sealed class FormatTests(Installations installed)
 {
     private const string Guest = UpgradeCluster.Guest,
-        Waiter = "client 127.0.0.1",
-        StoreRefusal = "has format 2; this version reads format 1. Use the version that wrote it.";
+        Waiter = "client 127.0.0.1";
 
     private static readonly int Latest = FormatRange.Present.Max;
 
-    private static readonly string Refusal =
-        $"The cluster works in format {Latest}, and this version reads formats 3 to {FormatRange.Third}. "
-        + "Install a later version here.";
-
     private static readonly LockCounts AllHeld = new(Waiting: 0, Held: 3, Lost: 0, Refused: 0);
 
-    [Fact(Explicit = true)]
-    public async Task It_waits_for_the_nodes_guests_and_clients_of_the_release_and_then_keeps_them_out_also_of_a_restored_cluster()
+    [Theory(Explicit = true)]
+    [InlineData("0.6", FormatRange.Third, "has format 2; this version reads format 1. Use the version that wrote it.")]
+    [InlineData("0.8", FormatRange.Fourth, null)]
+    public async Task It_waits_for_the_nodes_guests_and_clients_of_a_release_and_then_keeps_them_out_also_of_a_restored_cluster(
+        string name,
+        int format,
+        string? storeRefusal
+    )
     {
+        var refusal = $"The cluster works in format {Latest}, and this version reads formats 3 to {format}. Install a later version here.";
         using var data = new TempDirectory();
-        var (release, backup) = (installed.Of(Release.BeforeLatestFormat), Path.Combine(data.Path, "backup"));
+        var (release, backup) = (installed.Of(new Release(name)), Path.Combine(data.Path, "backup"));
         Heard lost;
         await using (var nodes = await UpgradeCluster.StartAsync(installed, release, hasLoad: true))
         {
@@ -45,27 +47,28 @@ public sealed class FormatTests(Installations installed)
             await nodes.AskAsync("n1", HttpMethod.Put, "/stored");
             await nodes.AskAsync("n2", HttpMethod.Post, "/format/hold");
             await nodes.StopAsync("n3");
-            await WaitsForAsync(nodes, isHeld: true, "n3", $"guest {Guest}", Waiter);
+            await WaitsForAsync(nodes, format, isHeld: true, "n3", $"guest {Guest}", Waiter);
             await nodes.StartAsync("n3", Build.Present);
-            await WaitsForAsync(nodes, isHeld: true, $"guest {Guest}", Waiter);
+            await WaitsForAsync(nodes, format, isHeld: true, $"guest {Guest}", Waiter);
             Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/mine"));
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, Guest));
             await nodes.ChangeAsync(Build.Present, Guest);
             await nodes.AskAsync(Guest, HttpMethod.Post, "/format/begin?despiteClients=false");
-            await WaitsForAsync(nodes, isHeld: false, Waiter);
+            await WaitsForAsync(nodes, format, isHeld: false, Waiter);
             Assert.Equal("decided", await RunClientAsync(nodes, release));
 
             await nodes.AskAsync("n3", HttpMethod.Post, "/format/begin?despiteClients=true");
 
             await Eventually.IsAsync("the new format begins", async () => (await StatusAsync(nodes)).Format == Latest);
+            Assert.StartsWith($"Rollback to {Release.Last.Name} is no longer possible", (await StatusAsync(nodes)).WayBack);
             Assert.Equal("mine", await nodes.AskAsync(Guest, HttpMethod.Put, "/registers/of-guest/other"));
             await load.EndAsync();
             lost = (await nodes.Clients["n1"].GetFromJsonAsync<Heard>("/streams/ada/last"))!;
-            Assert.Equal(Refusal, await RunClientAsync(nodes, release));
-            await RefusesAsync(nodes.ChangeAsync(release, Guest), Refusal);
-            await RefusesAsync(nodes.ChangeAsync(release, "n2"), StoreRefusal);
+            Assert.Equal(refusal, await RunClientAsync(nodes, release));
+            await RefusesAsync(nodes.ChangeAsync(release, Guest), refusal);
+            await RefusesAsync(nodes.ChangeAsync(release, "n2"), storeRefusal ?? refusal);
             await Eventually.IsAsync("the client that waits has ended", () => Task.FromResult(waiter.HasExited));
-            Assert.Equal(Refusal, await waiter.StandardOutput.ReadToEndAsync());
+            Assert.Equal(refusal, await waiter.StandardOutput.ReadToEndAsync());
             Assert.Equal(AllHeld, await CountLocksAsync(nodes, "n1"));
         }
 
@@ -78,7 +81,7 @@ public sealed class FormatTests(Installations installed)
             await Eventually.IsAsync("the event arrives", async () => await listener.HeardAsync() is [.., { Event: "restored" }]);
             Assert.True((await listener.HeardAsync())[^1].Number > lost.Number);
         }
-        await RefusesAsync(again.StartAsync("n1", release), StoreRefusal);
+        await RefusesAsync(again.StartAsync("n1", release), storeRefusal ?? refusal);
     }
 
     private static async Task HoldLocksAsync(UpgradeCluster nodes, string name)
@@ -96,10 +99,10 @@ public sealed class FormatTests(Installations installed)
     private static async Task<ClusterStatus> StatusAsync(UpgradeCluster nodes) =>
         (await nodes.Clients["n1"].GetFromJsonAsync<ClusterStatus>("/status"))!;
 
-    private static Task WaitsForAsync(UpgradeCluster nodes, bool isHeld, params string[] names) =>
+    private static Task WaitsForAsync(UpgradeCluster nodes, int format, bool isHeld, params string[] names) =>
         Eventually.IsAsync($"the format waits for {string.Join(", ", names)}", async () =>
-            await StatusAsync(nodes) is { Format: FormatRange.Third, BeganWithThisRelease: false, Next: { } next } status
-            && status.FormatHeld == isHeld
+            await StatusAsync(nodes) is { CanGoBack: true, BeganWithThisRelease: false, Next: { } next } status
+            && (status.Format, status.FormatHeld) == (format, isHeld)
             && next.Contains($" waits for {string.Join(", ", names)}.", StringComparison.Ordinal)
         );
 

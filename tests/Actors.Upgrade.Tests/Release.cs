@@ -17,9 +17,6 @@ internal sealed record Release(string Name)
 
     public static Release Last => All[^1];
 
-    /// <summary>The last release that cannot read the latest format.</summary>
-    public static Release BeforeLatestFormat { get; } = new("0.6");
-
     /// <summary>Our own assemblies, as a zip file. Kept only while a test runs them.</summary>
     public string Assemblies => Path.Combine(s_all, Name, "actors.zip");
 

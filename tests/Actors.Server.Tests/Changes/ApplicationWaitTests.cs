@@ -15,13 +15,13 @@ namespace Actors.Server.Tests;
 /// <summary>Servers that are upgraded while their application is stopped.</summary>
 public sealed class ApplicationWaitTests
 {
-    private const int Earlier = FormatRange.Third,
-        Later = FormatRange.Fourth;
+    private const int Earlier = FormatRange.Fourth,
+        Later = FormatRange.Fifth;
 
     private static readonly SiloId Web = new("web", "127.0.0.1:1@1");
 
     private static readonly SiloDeclaration Application = new(
-        "0.6",
+        "0.8",
         Earlier,
         "default",
         new Dictionary<string, string> { ["cart"] = "" },

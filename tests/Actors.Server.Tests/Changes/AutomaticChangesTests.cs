@@ -205,11 +205,12 @@ public sealed class AutomaticChangesTests
     }
 
     [Theory]
+    [InlineData(5, true, FormatRange.Fifth, true)]
     [InlineData(5, true, FormatRange.Fourth, true)]
     [InlineData(5, false, FormatRange.Fourth, false)]
     [InlineData(5, true, FormatRange.Third, false)]
     [InlineData(7, true, FormatRange.Fourth, false)]
-    public void A_large_cluster_is_set_up_to_colocate_only_by_a_majority_of_empty_nodes_of_this_release(
+    public void A_large_cluster_is_set_up_to_colocate_only_by_a_majority_of_empty_nodes_that_can(
         int all,
         bool isEmpty,
         int format,
@@ -226,10 +227,10 @@ public sealed class AutomaticChangesTests
         var first = AutomaticChanges.First(
             [node, node with { Node = "n2" }, node with { Node = "n3", Formats = new(FormatRange.First, format), IsEmpty = isEmpty }],
             all,
-            FormatRange.Fourth
+            FormatRange.Present.Max
         );
 
-        Assert.Equal((colocates, colocates ? FormatRange.Fourth : FormatRange.First), (first.Colocates, first.Format));
+        Assert.Equal((colocates, colocates ? format : FormatRange.First), (first.Colocates, first.Format));
     }
 
     private static async Task<BareNodes> StartAsync(FormatRange formats)
