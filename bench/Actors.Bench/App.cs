@@ -4,6 +4,7 @@ using Actors.Bench.Backups;
 using Actors.Bench.Feeds;
 using Actors.Bench.Growth;
 using Actors.Bench.Inheritance;
+using Actors.Bench.ManySilos;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Results;
@@ -38,7 +39,8 @@ internal sealed class App(TextWriter output, TextWriter error)
             root.Add(option);
         root.SetAction(MeasureAsync);
         root.Add(CallerCommand());
-        root.Add(SiloCommand());
+        root.Add(SiloCommand<SiloSettings>(SiloProcess.Command, SiloProcess.RunAsync));
+        root.Add(SiloCommand<GuestSettings>(GuestProcess.Command, (guests, token) => new GuestProcess(guests).RunAsync(token)));
         var parsed = root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Errors.Count == 0)
             return await parsed.InvokeAsync(
@@ -74,17 +76,17 @@ internal sealed class App(TextWriter output, TextWriter error)
         return command;
     }
 
-    /// <summary>What this program starts for each silo of <c>--storage</c>, <c>--restart</c> and <c>--soak</c>.</summary>
-    private Command SiloCommand()
+    /// <summary>What this program starts for the silos of an application, with their settings as JSON.</summary>
+    private Command SiloCommand<TSettings>(string name, Func<TSettings, CancellationToken, Task> run)
     {
         var settings = new Argument<string>("settings");
-        var command = new Command(SiloProcess.Command) { settings };
+        var command = new Command(name) { settings };
         command.Hidden = true;
         command.SetAction(
             (parsed, cancellationToken) =>
             {
-                var silo = JsonSerializer.Deserialize<SiloSettings>(parsed.GetRequiredValue(settings))!;
-                return TryAsync(() => SiloProcess.RunAsync(silo, cancellationToken), cancellationToken);
+                var silo = JsonSerializer.Deserialize<TSettings>(parsed.GetRequiredValue(settings))!;
+                return TryAsync(() => run(silo, cancellationToken), cancellationToken);
             }
         );
         return command;

@@ -6,6 +6,7 @@ using Actors.Bench.Background;
 using Actors.Bench.Backups;
 using Actors.Bench.Cold;
 using Actors.Bench.Heavy;
+using Actors.Bench.ManySilos;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Starts;
@@ -45,7 +46,7 @@ internal sealed class InsteadOptions
         GrowMax
     );
 
-    private readonly Option<string[]> _part = OptionKinds.Names("--part", "P", "What --chains measures.", NamesOf<ChainPart>());
+    private readonly Option<string[]> _part = OptionKinds.Names("--part", "P", "What --chains measures.", OptionKinds.NamesOf<ChainPart>());
 
     private readonly Option<int?> _soak = OptionKinds.Count(
         "--soak",
@@ -72,7 +73,7 @@ internal sealed class InsteadOptions
         "--overload",
         "P",
         "Instead: offer more calls than the cluster can take, and compare the goodput with the capacity.",
-        NamesOf<OverloadPart>(),
+        OptionKinds.NamesOf<OverloadPart>(),
         ArgumentArity.ZeroOrMore
     );
 
@@ -128,7 +129,7 @@ internal sealed class InsteadOptions
         "--layout",
         "L",
         "Where the application of --storage and --restart runs.",
-        NamesOf<Layout>()
+        OptionKinds.NamesOf<Layout>()
     );
 
     private readonly Option<bool> _activations = new("--activations")
@@ -162,6 +163,8 @@ internal sealed class InsteadOptions
         Description = "Instead: build release 0.7 too, and compare steady writes of grain state with it. Needs root.",
     };
 
+    private readonly SilosOptions _silos = new();
+
     public IEnumerable<Option> All =>
         [
             _grow,
@@ -188,6 +191,7 @@ internal sealed class InsteadOptions
             _start,
             _against,
             _steady,
+            .. _silos.All,
         ];
 
     /// <summary>How many registers to store; null to compare systems.</summary>
@@ -198,7 +202,7 @@ internal sealed class InsteadOptions
 
     /// <summary>How many states to back up continuously, and what to measure of that; null to compare systems.</summary>
     public (int States, ChainPart[] Parts)? Chains(ParseResult parsed) =>
-        parsed.GetValue(_chains) is { } states ? (states, Chosen<ChainPart>(parsed.GetValue(_part))) : null;
+        parsed.GetValue(_chains) is { } states ? (states, OptionKinds.Chosen<ChainPart>(parsed.GetValue(_part))) : null;
 
     /// <summary>How many states come and go; null to compare systems.</summary>
     public int? Soak(ParseResult parsed) => parsed.GetValue(_soak);
@@ -212,7 +216,10 @@ internal sealed class InsteadOptions
     /// <summary>What to overload; null to compare systems.</summary>
     public (OverloadPart[] Parts, string[] Systems)? Overload(ParseResult parsed) =>
         parsed.GetResult(_overload) is { Implicit: false }
-            ? (Chosen<OverloadPart>(parsed.GetValue(_overload)), parsed.GetValue(_on) is [_, ..] some ? some : OverloadResult.Systems)
+            ? (
+                OptionKinds.Chosen<OverloadPart>(parsed.GetValue(_overload)),
+                parsed.GetValue(_on) is [_, ..] some ? some : OverloadResult.Systems
+            )
             : null;
 
     /// <summary>The run that compares something else than systems; null if none was asked for.</summary>
@@ -235,6 +242,7 @@ internal sealed class InsteadOptions
         : parsed.GetValue(_start) ? new StartRun(new ActorsSystem(silo), settings, progress)
         : parsed.GetValue(_against) is { } revision ? new AgainstRun(revision, settings, progress)
         : parsed.GetValue(_steady) ? new SteadyRun(settings, progress)
+        : _silos.Plan(parsed) is { } plan ? new SilosRun(plan, settings, progress)
         : null;
 
     /// <summary>The systems whose servers can be in different places.</summary>
@@ -242,12 +250,5 @@ internal sealed class InsteadOptions
     public static IReadOnlyList<IPlacedSystem> Placed(string silo) =>
         [new ActorsSystem(silo, hosts: DelayedNetwork.Addresses), new EtcdSystem(DelayedNetwork.Addresses)];
 
-    private Layout[] Layouts(ParseResult parsed) => Chosen<Layout>(parsed.GetValue(_layout));
-
-    private static string[] NamesOf<T>()
-        where T : struct, Enum => [.. Enum.GetNames<T>().Select(name => name.ToLowerInvariant())];
-
-    private static T[] Chosen<T>(string[]? names)
-        where T : struct, Enum =>
-        names is [_, ..] ? [.. names.Select(name => Enum.Parse<T>(name, ignoreCase: true)).Distinct()] : Enum.GetValues<T>();
+    private Layout[] Layouts(ParseResult parsed) => OptionKinds.Chosen<Layout>(parsed.GetValue(_layout));
 }

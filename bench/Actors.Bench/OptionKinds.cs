@@ -45,6 +45,13 @@ internal static class OptionKinds
             CustomParser = result => Within(result, 1, 3600),
         };
 
+    public static string[] NamesOf<T>()
+        where T : struct, Enum => [.. Enum.GetNames<T>().Select(name => name.ToLowerInvariant())];
+
+    public static T[] Chosen<T>(string[]? names)
+        where T : struct, Enum =>
+        names is [_, ..] ? [.. names.Select(name => Enum.Parse<T>(name, ignoreCase: true)).Distinct()] : Enum.GetValues<T>();
+
     private static double? Within(ArgumentResult result, double least, double most)
     {
         var text = result.Tokens[0].Value;

@@ -10,6 +10,7 @@ public sealed class AppTests
     [InlineData("--callers", "0")]
     [InlineData("--seconds", "soon")]
     [InlineData("--faster")]
+    [InlineData("--silos", "guests", "--guests", "3", "0")]
     [InlineData("--page", "--storage")]
     [InlineData("--page", "storage", "nothing")]
     public async Task Bad_arguments_are_refused_with_a_word_of_help(params string[] arguments)

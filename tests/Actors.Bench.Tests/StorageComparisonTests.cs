@@ -1,3 +1,4 @@
+using Actors.Bench.ManySilos;
 using Actors.Bench.Results;
 using Actors.Bench.Storage;
 
@@ -54,6 +55,20 @@ public sealed class StorageComparisonTests
     [InlineData(3, 69)]
     public void A_write_may_take_15_percent_more_than_the_round_trip_to_the_nearest_place(int place, int most) =>
         Assert.Matches($"nearest +≤ {most} +reached", Text(new Measurement(1, "write-once", $"uneven, place {place}", 1, P50Ms: 21)));
+
+    [Theory]
+    [InlineData(1000, "reached", "reached")]
+    [InlineData(700, "reached", "not reached: 0.7 of 1")]
+    [InlineData(500, "not reached: 0.5 of 0.6", "not reached: 0.5 of 1")]
+    public void Many_writers_are_compared_with_one_for_a_required_figure_and_for_an_aim(double all, string required, string aim)
+    {
+        var text = Text(
+            SilosComparison.Of(SilosPlan.Whole),
+            [new(1, "30 guests", "map changes, one writes", 0, 1000), new(1, "30 guests", "map changes, all write", 0, all)]
+        );
+        Assert.Matches($"  map changes/s, all write +≥ 0.6 × map changes, one writes +{required}", text);
+        Assert.Matches($"aim: map changes/s, all write +≥ 1 × map changes, one writes +{aim}", text);
+    }
 
     [Fact]
     public void A_table_of_which_nothing_was_measured_is_left_out() =>

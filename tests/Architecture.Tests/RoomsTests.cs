@@ -84,6 +84,7 @@ public sealed class RoomsTests
             "Actors.ClusterClient",
             "Actors.Feeds.PostgreSql",
             "Actors.Log",
+            "Actors.Scheduling",
             "Actors.Server",
             "Actors.Storage.RocksDb",
             "Actors.Streaming",

@@ -18,7 +18,7 @@ internal static class EarlierBench
     {
         var repository = BenchOptions.Repository;
         // A clone may have no tags.
-        var released = Path.Combine(repository, "tests/Actors.Upgrade.Tests/Releases", revision, "commit");
+        var released = Path.Combine(KeptRelease.DirectoryOf(revision), "commit");
         var name = File.Exists(released) ? (await File.ReadAllTextAsync(released, cancellationToken)).Trim() : revision;
         var commit = (await GitAsync(["-C", repository, "rev-parse", "--verify", $"{name}^{{commit}}"], cancellationToken)).Trim();
         var source = Path.Combine(directory, commit);

@@ -5,6 +5,7 @@ using Actors.Bench.Background;
 using Actors.Bench.Cold;
 using Actors.Bench.Feeds;
 using Actors.Bench.Heavy;
+using Actors.Bench.ManySilos;
 using Actors.Bench.Overload;
 using Actors.Bench.Places;
 using Actors.Bench.Results;
@@ -35,6 +36,10 @@ internal sealed record Section(string Name, string Arguments, string Length, Fun
         Compared(ColdComparison.Comparison, "--cold 10000000", ThreeRounds),
         Compared(BackgroundComparison.Comparison, "--background 100000", "--rounds 1"),
         Compared(GuestComparison.Comparison, "--storage --layout guests", "--rounds 1"),
+        Silos("silos", "guests", "--rounds 3 --seconds 1 --warm-up 24"),
+        Silos("silos-nodes", "nodes", "--rounds 3 --seconds 1 --warm-up 24"),
+        Silos("silos-reminders", "reminders", "--rounds 2"),
+        Silos("silos-streams", "streams", ""),
         Compared(ActivationComparison.Comparison, "--activations", Quick),
         Compared(StreamComparison.Comparison, "--streams", Quick),
         Compared(TlsComparison.Comparison, "--tls", Quick),
@@ -64,6 +69,9 @@ internal sealed record Section(string Name, string Arguments, string Length, Fun
             lines => string.Join("\n\n", Report.Numbers(comparison, [.. lines.Select(MeasurementJson.Read)]).Select(Tables.Markdown)),
             comparison
         );
+
+    private static Section Silos(string name, string part, string length) =>
+        Compared(SilosComparison.Of(SilosPlan.Whole) with { Name = name }, $"--silos {part}", length);
 
     private static Section Single<T>(string name, string arguments, string length = "")
         where T : IFigures => new(name, $"--{name} {arguments}", length, lines => Table(Read<T>(lines)));

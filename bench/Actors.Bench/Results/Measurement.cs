@@ -37,6 +37,17 @@ internal sealed record Measurement(
     /// <summary>The answer to an order that measures nothing.</summary>
     public static readonly Measurement None = new(0, "", "", 0);
 
+    /// <summary>The synced writes of all servers for one operation.</summary>
+    [JsonPropertyName("syncs")]
+    public double? Syncs { get; init; }
+
+    /// <summary>The bytes on the network for one operation.</summary>
+    [JsonPropertyName("bytes")]
+    public double? Bytes { get; init; }
+
+    [JsonPropertyName("heap_bytes")]
+    public double? HeapBytes { get; init; }
+
     public OpenLoopResult? OpenLoop { get; init; }
 
     /// <inheritdoc cref="OverloadRow.Lost"/>

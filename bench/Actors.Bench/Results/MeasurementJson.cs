@@ -21,6 +21,8 @@ internal sealed partial class MeasurementJson : JsonSerializerContext
                 ReadyS = Short(measurement.ReadyS),
                 CorePercent = Short(measurement.CorePercent),
                 FailedPercent = Short(measurement.FailedPercent),
+                Syncs = Short(measurement.Syncs),
+                Bytes = Short(measurement.Bytes),
             },
             Default.Measurement
         );

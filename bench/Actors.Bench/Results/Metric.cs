@@ -18,6 +18,9 @@ internal sealed record Metric(
     string? OtherWorkload = null
 )
 {
+    /// <summary>What it should be, beyond its target; null if nothing is said.</summary>
+    public Target? Aim { get; init; }
+
     /// <summary>This number of a system in each round that has it.</summary>
     public IReadOnlyDictionary<int, double> Find(IEnumerable<Measurement> all, string system, string? workload) =>
         (

@@ -14,9 +14,22 @@ internal static class Report
             yield return table;
     }
 
-    /// <summary>A row for each target that can be compared: its number, the target, the verdict.</summary>
+    /// <summary>A row for each target that can be compared, and then for each aim: its number, the target, the verdict.</summary>
     private static IReadOnlyList<IReadOnlyList<string>> Verdicts(Comparison comparison, IReadOnlyList<Measurement> all) =>
-        [.. Parts(comparison, all).SelectMany(part => part.Rows).Select(row => row.Verdict).OfType<IReadOnlyList<string>>()];
+        [
+            .. Parts(comparison, all)
+                .Concat(Parts(Aims(comparison), all))
+                .SelectMany(part => part.Rows)
+                .Select(row => row.Verdict)
+                .OfType<IReadOnlyList<string>>(),
+        ];
+
+    private static Comparison Aims(Comparison comparison) =>
+        comparison with
+        {
+            Metrics = [.. comparison.Metrics.Select(metric => metric with { What = $"aim: {metric.What}", Target = metric.Aim })],
+            Further = [.. comparison.Further.Select(Aims)],
+        };
 
     /// <summary>All numbers, and ours in times of each other system's.</summary>
     public static IEnumerable<Table> Numbers(Comparison comparison, IReadOnlyList<Measurement> all) =>

@@ -16,7 +16,8 @@ internal sealed class PostgresServers : IAsyncDisposable
     private const int AlonePort = 7641,
         PrimaryPort = 7642,
         Standbys = 2,
-        ConnectionsPerSilo = 30;
+        ConnectionsPerSilo = 30,
+        ConnectionsPerGuest = 12;
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
@@ -41,6 +42,14 @@ internal sealed class PostgresServers : IAsyncDisposable
     {
         var port = name == StoringGrains.Replicated ? PrimaryPort : AlonePort;
         silo.AddAdoNetGrainStorage(name, options => (options.Invariant, options.ConnectionString) = ("Npgsql", ConnectionTo(port)));
+    }
+
+    /// <summary>Gives one of many silos a pool of its own, which the application's name tells apart.</summary>
+    public static void AddMembershipAndReminders(ISiloBuilder silo, int number)
+    {
+        var connection = $"{Alone};Maximum Pool Size={ConnectionsPerGuest};Application Name={number}";
+        silo.UseAdoNetClustering(options => (options.Invariant, options.ConnectionString) = ("Npgsql", connection));
+        silo.UseAdoNetReminderService(options => (options.Invariant, options.ConnectionString) = ("Npgsql", connection));
     }
 
     /// <param name="directory">Where their data goes; empty.</param>
@@ -144,6 +153,23 @@ internal sealed class PostgresServers : IAsyncDisposable
         }
     }
 
+    /// <summary>Stores reminders in the server without standbys, as Orleans' provider would.</summary>
+    public static async Task FillAsync(IEnumerable<ReminderEntry> reminders, CancellationToken cancellationToken)
+    {
+        await using var connection = new NpgsqlConnection($"{Alone};Pooling=false;Command Timeout=0");
+        await connection.OpenAsync(cancellationToken);
+        await using (var rows = await connection.BeginBinaryImportAsync("copy reminders from stdin (format binary)", cancellationToken))
+        {
+            foreach (var one in reminders)
+            {
+                var (period, hash) = ((long)one.Period.TotalMilliseconds, (int)one.GrainId.GetUniformHashCode());
+                await rows.WriteRowAsync(cancellationToken, "actors", $"{one.GrainId}", one.ReminderName, one.StartAt, period, hash, 0);
+            }
+            await rows.CompleteAsync(cancellationToken);
+        }
+        await SettleAsync(cancellationToken);
+    }
+
     /// <summary>Stops them gracefully, because a killed PostgreSQL leaves shared memory behind.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -159,11 +185,11 @@ internal sealed class PostgresServers : IAsyncDisposable
 
     private async Task StartNewAsync(int port, CancellationToken cancellationToken)
     {
-        var schema = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Storage", "postgres.sql"), cancellationToken);
         var data = await NewDirectoryAsync(port, cancellationToken);
         await RunAsync("initdb", ["--pgdata", data, "--username", User, "--auth", "trust", "--no-locale", "-EUTF8"], cancellationToken);
         await StartAsync(data, port, cancellationToken);
-        await ExecuteAsync(port, schema, cancellationToken);
+        foreach (var script in (string[])["postgres.sql", "postgres-silos.sql"])
+            await ExecuteAsync(port, File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Storage", script)), cancellationToken);
     }
 
     private async Task StartReplicatedAsync(CancellationToken cancellationToken)
@@ -199,7 +225,7 @@ internal sealed class PostgresServers : IAsyncDisposable
 
     private async Task StartAsync(string data, int port, CancellationToken cancellationToken)
     {
-        var command = CommandOf("postgres", ["-D", data, "-h", Host, "-p", $"{port}", "-k", "", "-N", "400"]);
+        var command = CommandOf("postgres", ["-D", data, "-h", Host, "-p", $"{port}", "-k", "", "-N", "800"]);
         var spec = new ServerSpec($"PostgreSQL at port {port}", data, command[0], command[1..], [port]);
         var server = ServerProcess.Start(_around?.Invoke(spec) ?? spec);
         _servers.Add(server);

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using System.Text.Json;
 using Actors.Bench.Growth;
 using Actors.Bench.Places;
@@ -17,8 +16,6 @@ internal sealed record SiloCluster(string Program) : IServers
 
     /// <summary>Where a server has its HTTP, after the ports of its node.</summary>
     private const int HttpOffset = 5;
-
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     public string Name => "the silos";
 
@@ -75,7 +72,7 @@ internal sealed record SiloCluster(string Program) : IServers
         [
             .. Enumerable
                 .Range(0, Count)
-                .Select(silo => silo < First ? Server(directory, silo) : Application(directory, silo))
+                .Select(silo => silo < First ? Server(directory, silo, BenchOptions.Node) : Application(directory, silo))
                 .Select(server => NarrowDisks?.Under(server, isNarrow: true) ?? server),
         ];
 
@@ -135,41 +132,22 @@ internal sealed record SiloCluster(string Program) : IServers
     public static Task<Measurement> OrderAsync(RunningSystem running, SiloOrder order, int node = 0) =>
         running.GuardAsync(token => SendAsync(running, ((SiloCluster)running.System).First + node, order, token));
 
-    private static async Task<Measurement> SendAsync(RunningSystem running, int node, SiloOrder order, CancellationToken cancellationToken)
+    private static Task<Measurement> SendAsync(RunningSystem running, int node, SiloOrder order, CancellationToken cancellationToken)
     {
         var path = SiloSettings.SocketOf(node, (running.System as SiloCluster)?.Apart?.Temp);
-        await using var stream = new NetworkStream(await ConnectAsync(path, cancellationToken), ownsSocket: true);
-        await stream.WriteAsync((byte[])[.. JsonSerializer.SerializeToUtf8Bytes(order), (byte)'\n'], cancellationToken);
-        var answer = await new StreamReader(stream).ReadToEndAsync(cancellationToken);
-        return answer.StartsWith('{')
-            ? MeasurementJson.Read(answer)
-            : throw new BenchException($"Silo {ActorsHosts.NameOf(node)} has failed at {order}. {answer}");
+        return OrderSocket.SendAsync(path, $"Silo {ActorsHosts.NameOf(node)}", order, cancellationToken);
     }
 
-    private static async Task<Socket> ConnectAsync(string path, CancellationToken cancellationToken)
-    {
-        for (; ; await Task.Delay(RetryDelay, cancellationToken))
-        {
-            var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-            try
-            {
-                await socket.ConnectAsync(new UnixDomainSocketEndPoint(path), cancellationToken);
-                return socket;
-            }
-            catch (SocketException)
-            {
-                socket.Dispose();
-            }
-        }
-    }
+    public static string HttpOf(int server) => $"http://127.0.0.1:{SiloSettings.PortOf(server) + HttpOffset}";
 
-    private static ServerSpec Server(string directory, int node)
+    /// <param name="program">The build of <c>actors-node</c>.</param>
+    public static ServerSpec Server(string directory, int node, string program)
     {
         var (name, port) = (ActorsHosts.NameOf(node), SiloSettings.PortOf(node));
         var nodes = Enumerable.Range(0, SiloSettings.Count).Select(one => $"{ActorsHosts.NameOf(one)}={SiloSettings.LoopbackOf(one)}");
         string[] cluster = ["--cluster", string.Join(',', nodes), "--cluster-id", ActorsHosts.ClusterId];
         var (data, http) = (Path.Combine(directory, name), port + HttpOffset);
-        string[] arguments = [BenchOptions.Node, .. cluster, "--node", name, "--data", data, "--urls", $"http://127.0.0.1:{http}"];
+        string[] arguments = [program, .. cluster, "--node", name, "--data", data, "--urls", HttpOf(node)];
         return new ServerSpec($"server {name}", data, "dotnet", arguments, [port, port + 1, port + 2, http]);
     }
 

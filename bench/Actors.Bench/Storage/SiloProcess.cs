@@ -1,8 +1,5 @@
 using System.Net;
-using System.Net.Sockets;
-using System.Text.Json;
 using Actors.Bench.Overload;
-using Actors.Bench.Results;
 using Actors.Bench.Systems.Actors;
 using Actors.Server.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,8 +9,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Actors.Bench.Storage;
 
-/// <summary>A silo with the measured grains, in a process of its own. Once it is ready, it reads a <see cref="SiloOrder"/> from each
-/// connection to its socket, and answers with a measurement, or with the text of an error.</summary>
+/// <summary>A silo with the measured grains, in a process of its own. Once it is ready, it takes each <see cref="SiloOrder"/> at its
+/// <see cref="OrderSocket"/>.</summary>
 internal static class SiloProcess
 {
     /// <summary>The command that starts it.</summary>
@@ -72,41 +69,11 @@ internal static class SiloProcess
             while ((await health.CheckHealthAsync(check => check.Name == "node", cancellationToken)).Status == HealthStatus.Unhealthy)
                 await Task.Delay(ProbeDelay, cancellationToken);
             var callers = new SiloCallers(host.Services, settings.Node % SiloSettings.Count);
-            await ServeAsync(SiloSettings.SocketOf(settings.Node), callers, cancellationToken);
+            await OrderSocket.ServeAsync<SiloOrder>(SiloSettings.SocketOf(settings.Node), callers.RunAsync, cancellationToken);
         }
         finally
         {
             await host.StopAsync(CancellationToken.None);
-        }
-    }
-
-    private static async Task ServeAsync(string path, SiloCallers callers, CancellationToken cancellationToken)
-    {
-        File.Delete(path);
-        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        listener.Bind(new UnixDomainSocketEndPoint(path));
-        listener.Listen();
-        while (true)
-        {
-            await using var stream = new NetworkStream(await listener.AcceptAsync(cancellationToken), ownsSocket: true);
-            if (await new StreamReader(stream).ReadLineAsync(cancellationToken) is not { } line)
-                continue;
-            // Sockets complete on the thread that serves all of them.
-            var answer = await Task.Run(() => AnswerAsync(line, callers, cancellationToken), cancellationToken);
-            await using var writer = new StreamWriter(stream);
-            await writer.WriteAsync(answer);
-        }
-    }
-
-    private static async Task<string> AnswerAsync(string line, SiloCallers callers, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return MeasurementJson.Line(await callers.RunAsync(JsonSerializer.Deserialize<SiloOrder>(line)!, cancellationToken));
-        }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested)
-        {
-            return $"{exception}";
         }
     }
 }

@@ -18,6 +18,9 @@ public sealed class Receiver : Grain, IGrainWithStringKey, IAsyncObserver<SentEv
 
     private static readonly ConcurrentDictionary<(int, long), TaskCompletionSource> s_expected = new();
 
+    /// <summary>What all receivers of this process do before they take an event; null for nothing.</summary>
+    internal static Func<SentEvent, Task>? Work { get; set; }
+
     /// <summary>Completes when the event has come. Call it before the event is sent.</summary>
     internal static Task ExpectAsync(int producer, long number) =>
         (s_expected[(producer, number)] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
@@ -26,11 +29,12 @@ public sealed class Receiver : Grain, IGrainWithStringKey, IAsyncObserver<SentEv
     public Task OnSubscribed(IStreamSubscriptionHandleFactory handleFactory) => handleFactory.Create<SentEvent>().ResumeAsync(this);
 
     /// <inheritdoc/>
-    public Task OnNextAsync(SentEvent item, StreamSequenceToken? token = null)
+    public async Task OnNextAsync(SentEvent item, StreamSequenceToken? token = null)
     {
+        if (Work is { } work)
+            await work(item);
         if (s_expected.TryRemove((item.Producer, item.Number), out var expected))
             expected.SetResult();
-        return Task.CompletedTask;
     }
 
     /// <inheritdoc/>

@@ -1,0 +1,111 @@
+using System.Collections.Concurrent;
+using System.Text;
+using Actors.Bench.Load;
+using Actors.Bench.Results;
+using Actors.Log.KeyValues;
+using Actors.Log.Locks;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Actors.Bench.ManySilos;
+
+internal enum Operation
+{
+    MapChange,
+    StreamEvent,
+    LockGrant,
+    Reminder,
+}
+
+/// <param name="ByAll">Whether the callers are spread over all silos, or are all in the first one.</param>
+/// <param name="IsPaced">Whether the calls come at <see cref="GuestLoads.PerSecond"/>, or from a closed loop.</param>
+internal sealed record GuestLoad(Operation Operation, bool ByAll, bool IsPaced)
+{
+    /// <summary>A reminder is registered by the silo that owns it, so all silos write.</summary>
+    public static IReadOnlyList<GuestLoad> All { get; } =
+    [
+        .. from isPaced in (bool[])[false, true]
+        from operation in Enum.GetValues<Operation>()
+        from byAll in (bool[])[true, false]
+        where byAll || operation != Operation.Reminder
+        select new GuestLoad(operation, byAll, isPaced),
+    ];
+
+    public string What =>
+        Operation switch
+        {
+            Operation.MapChange => "map change",
+            Operation.StreamEvent => "stream event",
+            Operation.LockGrant => "lock grant",
+            _ => "reminder",
+        };
+
+    public string By =>
+        Operation == Operation.Reminder ? ""
+        : ByAll ? ", all write"
+        : ", one writes";
+
+    public override string ToString() => $"{What}s{By}{(IsPaced ? $", {GuestLoads.PerSecond}/s" : "")}";
+}
+
+/// <summary>The callers of one load in the silos of this process.</summary>
+internal sealed class GuestLoads(IServiceProvider[] silos, GuestLoad load)
+{
+    public const int Callers = 60,
+        PerSecond = 200;
+
+    private const int KeysOfMap = 1_000,
+        EventBytes = 200;
+
+    private static long s_last;
+
+    private readonly ConcurrentQueue<Task> _deliveries = [];
+
+    /// <param name="hasServers">Whether to count the <see cref="Costs"/>, of all calls of the load.</param>
+    public async Task<Measurement> RunAsync(LoadTimes times, bool hasServers, CancellationToken token)
+    {
+        // All silos follow the map and the locks, whichever silos write.
+        await Task.WhenAll(silos.Select(silo => OpenAsync(silo, token)));
+        var (before, first) = (hasServers ? await Costs.BeginAsync(token) : null, s_last);
+        var result = await (
+            load.IsPaced
+                ? PoissonLoop.RunAsync(PerSecond, () => CallAsync(Random.Shared.Next(Callers), token), times, [], token)
+                : ClosedLoop.RunAsync(Callers, (caller, _) => CallAsync(caller, token), times, [], null, token)
+        );
+        await Task.WhenAll(_deliveries).WaitAsync(TimeSpan.FromMinutes(3), token);
+        var (used, calls) = (before is null ? null : await before.EndAsync(token), s_last - first);
+        return new(0, "", "", 0, result.OpsPerSecond, result.P50Ms, result.P99Ms)
+        {
+            Syncs = used?.Syncs / calls,
+            Bytes = used?.Bytes / calls,
+        };
+    }
+
+    private Task OpenAsync(IServiceProvider silo, CancellationToken token) =>
+        load.Operation switch
+        {
+            Operation.MapChange => silo.GetRequiredService<KeyValueMap>().GetAsync("0", token),
+            Operation.LockGrant => silo.GetRequiredService<LockService>().Leases.FindAsync("0", token),
+            _ => Task.CompletedTask,
+        };
+
+    private async Task CallAsync(int caller, CancellationToken token)
+    {
+        var (silo, number) = (silos[load.ByAll ? caller % silos.Length : 0], Interlocked.Increment(ref s_last));
+        switch (load.Operation)
+        {
+            case Operation.MapChange:
+                var value = Encoding.UTF8.GetBytes(Keys.Value(caller, number));
+                await silo.GetRequiredService<KeyValueMap>().SetAsync($"{number % KeysOfMap}", value, cancellationToken: token);
+                break;
+            case Operation.StreamEvent:
+                _deliveries.Enqueue(await new GuestStreams(silo).SendAsync(caller, number, EventBytes));
+                break;
+            case Operation.LockGrant:
+                await (await silo.GetRequiredService<LockService>().AcquireAsync($"{number}", cancellationToken: token)).DisposeAsync();
+                break;
+            default:
+                await silo.GetRequiredService<IGrainFactory>().GetGrain<IRemindedUser>(number).RemindAsync();
+                break;
+        }
+    }
+}

@@ -1,0 +1,71 @@
+using Actors.Bench.Results;
+using Actors.Bench.Streams;
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
+using Orleans.Streams;
+
+namespace Actors.Bench.ManySilos;
+
+/// <summary>The events that a silo sends. Each stream has one <see cref="Receiver"/>.</summary>
+internal sealed class GuestStreams(IServiceProvider silo)
+{
+    public const int Subscribers = 1_000,
+        FirstEvents = 90;
+
+    private const string Provider = "events";
+    private const int BacklogEventBytes = 10_000,
+        SmallEventBytes = 100,
+        Senders = 64;
+
+    public static void Add(ISiloBuilder silo, bool hasBacklog)
+    {
+        silo.AddWriteOnceStreams(Provider);
+        if (!hasBacklog)
+            return;
+        // The subscribers hang while the backlog grows. No event is to be repeated or dead-lettered for that.
+        silo.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = TimeSpan.FromMinutes(30));
+        silo.Services.Configure<StreamPullingAgentOptions>(Provider, options => options.MaxEventDeliveryTime = TimeSpan.FromHours(1));
+    }
+
+    /// <summary>Completes when the event is stored.</summary>
+    /// <returns>A task that completes when a subscriber in this process has the event.</returns>
+    public async Task<Task> SendAsync(int stream, long number, int size)
+    {
+        var (bytes, received) = (new byte[size], Receiver.ExpectAsync(stream, number));
+        Random.Shared.NextBytes(bytes);
+        await silo.GetRequiredKeyedService<IStreamProvider>(Provider)
+            .GetStream<SentEvent>(StreamId.Create(Receiver.Space, $"{stream}"))
+            .OnNextAsync(new SentEvent(stream, number, bytes));
+        return received;
+    }
+
+    /// <summary>The subscribers hang until all events are stored. Then each takes another time for an event, up to 0.5 s.</summary>
+    public async Task<Measurement> DrainAsync(int megabytes, FetchedBytes fetched, CancellationToken token)
+    {
+        var stored = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Receiver.Work = async sent =>
+        {
+            await stored.Task;
+            await Task.Delay(sent.Producer / 2, token);
+        };
+        var deliveries = new Task[megabytes * (1_000_000 / BacklogEventBytes)];
+        await Parallel.ForAsync(
+            0,
+            deliveries.Length,
+            new ParallelOptions { MaxDegreeOfParallelism = Senders, CancellationToken = token },
+            async (number, _) => deliveries[number] = await SendAsync(number % Subscribers, number, BacklogEventBytes)
+        );
+        var before = await fetched.ReadAsync();
+        stored.SetResult();
+        await Task.WhenAll(deliveries).WaitAsync(token);
+        Receiver.Work = null;
+        return Measurement.None with { Bytes = (await fetched.ReadAsync() - before) / (megabytes * 1e6) };
+    }
+
+    /// <summary>Sends small events in turn, each to another stream.</summary>
+    public async Task ProduceAsync()
+    {
+        for (var stream = 0; stream < FirstEvents; stream++)
+            _ = await SendAsync(stream, -1, SmallEventBytes);
+    }
+}

@@ -1,0 +1,131 @@
+using Actors.Bench.Results;
+
+namespace Actors.Bench.ManySilos;
+
+/// <summary>Compares many guests with few, with PostgreSQL and with an earlier release.</summary>
+internal static class SilosComparison
+{
+    public const string Own = "write-once",
+        Occurrence = "an occurrence",
+        Start = "the start of a guest",
+        Backlog = "a backlog",
+        Producer = "a new producer";
+
+    /// <summary>The share of a rate that more writers or more guests must keep.</summary>
+    private const double RateLeast = 0.6;
+
+    public static Comparison Of(SilosPlan plan)
+    {
+        var (few, many) = (plan.Guests[0], plan.Guests[^1]);
+        string[] fewer = [.. plan.Guests.SkipLast(1).Select(guests => NameOf(Own, guests))];
+        return new("silos", NameOf(Own, many), fewer, [.. Scaling(NameOf(Own, many), NameOf(Own, few))])
+        {
+            Further =
+            [
+                .. many == few ? [] : (Comparison[])[WithOthers(many)],
+                WithEarlier(NameOf(Own, few), NameOf(SilosPlan.Earlier, few)),
+                WithEarlier(NameOf(Own, 3, SilosPart.Nodes), NameOf(SilosPlan.Earlier, 3, SilosPart.Nodes)),
+                new("", Own, [SilosPlan.Postgres], [.. Starts()]),
+                new("", Own, [SilosPlan.Earlier], [.. Fetches(plan)]),
+            ],
+        };
+    }
+
+    /// <summary>What the tables call a cluster.</summary>
+    public static string NameOf(string system, int silos, SilosPart part = SilosPart.Guests) =>
+        $"{silos} {(part == SilosPart.Nodes ? "nodes" : "guests")}{(system == Own ? "" : $", {system}")}";
+
+    /// <summary>The loads that the other systems get with many guests. An earlier release takes long for the others.</summary>
+    public static bool IsCompared(GuestLoad load) => load.Operation is Operation.MapChange or Operation.Reminder;
+
+    private static IEnumerable<Metric> Scaling(string many, string few)
+    {
+        foreach (var load in GuestLoad.All)
+            yield return load switch
+            {
+                { IsPaced: true } or { ByAll: false } => Speed(load),
+                { Operation: Operation.Reminder } => Speed(load).AtLeast(RateLeast, 1, few),
+                _ => Speed(load).AtLeast(RateLeast, 1, many, $"{load with { ByAll = false }}"),
+            };
+        foreach (var load in GuestLoad.All.Where(load => load is { ByAll: true, IsPaced: false }))
+        {
+            yield return Syncs($"a {load.What}", $"{load}");
+            yield return Bytes($"a {load.What}", $"{load}");
+        }
+        yield return Syncs(Occurrence, Occurrence).AtMost(2, 1, few);
+        yield return Bytes(Occurrence, Occurrence);
+    }
+
+    private static Comparison WithOthers(int guests)
+    {
+        var postgres = NameOf(SilosPlan.Postgres, guests);
+        return new(
+            "",
+            NameOf(Own, guests),
+            [NameOf(SilosPlan.Earlier, guests), postgres],
+            [
+                .. from load in GuestLoad.All.Where(IsCompared)
+                let aim = load is { Operation: Operation.Reminder, IsPaced: false } ? Target.AtLeast(new Bound(1, postgres)) : null
+                select Speed(load) with
+                {
+                    Aim = aim,
+                },
+                Syncs(Occurrence, Occurrence),
+                Bytes(Occurrence, Occurrence),
+            ]
+        );
+    }
+
+    private static Comparison WithEarlier(string own, string earlier) =>
+        new(
+            "",
+            own,
+            [earlier],
+            [.. GuestLoad.All.Select(load => load.IsPaced ? Speed(load).AtMost(1.2, 1, earlier) : Speed(load).AtLeast(0.8, 1, earlier))]
+        );
+
+    private static IEnumerable<Metric> Starts() =>
+        [
+            new Metric("start of the tenth guest, s", Start, 0, one => one.ReadyS, 1).AtMost(2, 1, SilosPlan.Postgres),
+            new Metric("its heap, MB", Start, 0, one => one.HeapBytes / 1e6, 1).AtMost(2, 1, SilosPlan.Postgres),
+            new("MB that it fetches", Start, 0, one => one.Bytes / 1e6, 1),
+        ];
+
+    private static IEnumerable<Metric> Fetches(SilosPlan plan) =>
+        [
+            new Metric($"bytes fetched for a byte of a backlog of {plan.BacklogMB} MB", Backlog, 0, one => one.Bytes, 2).AtMost(6, 1.5),
+            new(
+                $"MB fetched for a new guest's first {GuestStreams.FirstEvents} events",
+                Producer,
+                0,
+                one => one.Bytes / 1e6,
+                2,
+                Target.AtMost(new Bound(5))
+            ),
+            new("time of these events, s", Producer, 0, one => one.ReadyS, 2),
+            new("MB fetched before, with the queues that the guest takes over", $"before {Producer}", 0, one => one.Bytes / 1e6, 1),
+        ];
+
+    private static Metric Speed(GuestLoad load) =>
+        load.IsPaced
+            ? new($"p50 ms, {load}", $"{load}", 0, one => one.P50Ms, 1)
+            : new($"{load.What}s/s{load.By}", $"{load}", 0, one => one.OpsS, 0);
+
+    private static Metric Syncs(string what, string workload) => new($"syncs for {what}", workload, 0, one => one.Syncs, 2);
+
+    private static Metric Bytes(string what, string workload) => new($"kB for {what}", workload, 0, one => one.Bytes / 1e3, 1);
+
+    private static Metric AtLeast(this Metric metric, double required, double aim, string system, string? workload = null) =>
+        metric with
+        {
+            Target = Target.AtLeast(new Bound(required, system, workload)),
+            Aim = Target.AtLeast(new Bound(aim, system, workload)),
+        };
+
+    private static Metric AtMost(this Metric metric, double required, double aim, string? system = null) =>
+        metric with
+        {
+            Target = Target.AtMost(new Bound(required, system)),
+            Aim = Target.AtMost(new Bound(aim, system)),
+        };
+}

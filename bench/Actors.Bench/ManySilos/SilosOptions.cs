@@ -1,0 +1,96 @@
+using System.CommandLine;
+
+namespace Actors.Bench.ManySilos;
+
+/// <summary>The parts of <c>--silos</c>. Each has clusters of its own.</summary>
+internal enum SilosPart
+{
+    /// <summary>Rates, latencies and the cost of a schedule on more and more guests.</summary>
+    Guests,
+
+    /// <summary>The same rates and latencies on three nodes.</summary>
+    Nodes,
+
+    /// <summary>The start of one of ten guests with many reminders.</summary>
+    Reminders,
+
+    /// <summary>The bytes that a backlog and a new producer fetch.</summary>
+    Streams,
+}
+
+/// <summary>What <c>--silos</c> measures.</summary>
+/// <param name="Guests">The sizes of the cluster, in ascending order.</param>
+/// <param name="Beside">The other systems.</param>
+internal sealed record SilosPlan(SilosPart[] Parts, int[] Guests, string[] Beside, int Reminders, int BacklogMB)
+{
+    public const string Earlier = "0.8",
+        Postgres = "postgres";
+
+    public static SilosPlan Whole { get; } = new(Enum.GetValues<SilosPart>(), [3, 10, 30], [Earlier, Postgres], 1_000_000, 200);
+}
+
+/// <summary>The options of <c>--silos</c>.</summary>
+internal sealed class SilosOptions
+{
+    private static readonly SilosPlan Whole = SilosPlan.Whole;
+
+    private readonly Option<string[]> _silos = OptionKinds.Names(
+        "--silos",
+        "P",
+        "Instead: compare maps, locks, streams, reminders and schedules on few and many guests. Needs root.",
+        OptionKinds.NamesOf<SilosPart>(),
+        ArgumentArity.ZeroOrMore
+    );
+
+    private readonly Option<int[]> _guests = new("--guests")
+    {
+        Description = $"The numbers of guests of --silos, each 1 to {GuestLoads.Callers}. [default: {string.Join(' ', Whole.Guests)}]",
+        HelpName = "N",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
+    private readonly Option<string[]> _beside = OptionKinds.Names(
+        "--beside",
+        "S",
+        "What --silos compares with.",
+        [.. Whole.Beside, "none"]
+    );
+
+    private readonly Option<int?> _reminders = OptionKinds.Count(
+        "--reminders",
+        "How many reminders --silos stores.",
+        $"{Whole.Reminders}",
+        Whole.Reminders
+    );
+
+    private readonly Option<int?> _backlog = OptionKinds.Count(
+        "--backlog",
+        "The MB of the backlog of --silos.",
+        $"{Whole.BacklogMB}",
+        10_000
+    );
+
+    public SilosOptions() =>
+        _guests.Validators.Add(guests =>
+        {
+            if (
+                guests.Tokens.FirstOrDefault(token => !int.TryParse(token.Value, out var count) || count is < 1 or > GuestLoads.Callers) is
+                { } wrong
+            )
+                guests.AddError($"'{wrong.Value}' is no number from 1 to {GuestLoads.Callers}.");
+        });
+
+    public IEnumerable<Option> All => [_silos, _guests, _beside, _reminders, _backlog];
+
+    /// <summary>Null if <c>--silos</c> was not asked for.</summary>
+    public SilosPlan? Plan(ParseResult parsed) =>
+        parsed.GetResult(_silos) is { Implicit: false }
+            ? new(
+                OptionKinds.Chosen<SilosPart>(parsed.GetValue(_silos)),
+                parsed.GetValue(_guests) is [_, ..] guests ? [.. guests.Distinct().Order()] : Whole.Guests,
+                parsed.GetValue(_beside) is [_, ..] beside ? beside : Whole.Beside,
+                parsed.GetValue(_reminders) ?? Whole.Reminders,
+                parsed.GetValue(_backlog) ?? Whole.BacklogMB
+            )
+            : null;
+}
