@@ -85,7 +85,7 @@ internal sealed class Routes : IDisposable
 
     public async Task<AcceptorAnswer> SendAsync(int node, AcceptorRequest request, CancellationToken cancellationToken)
     {
-        var batch = BatchCodec.Encode(request, _layout);
+        var batch = BatchCodec.Encode(request, _layout, BatchCodec.ConfirmedFrom);
         var direct = Volatile.Read(ref _direct[node])?.Connection;
         var answer = direct is not null
             ? await direct.ProcessAsync(batch, cancellationToken).ConfigureAwait(false)

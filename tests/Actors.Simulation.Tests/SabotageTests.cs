@@ -11,6 +11,8 @@ public class SabotageTests
     {
         [("accept-any-store", 3)] = 189,
         [("accept-any-store", 5)] = 189,
+        [("any-digest-fits", 3)] = 76,
+        [("any-digest-fits", 5)] = 152,
         [("back-up-against-owner", 3)] = 230,
         [("back-up-against-owner", 5)] = 230,
         [("ballot-below-owner", 3)] = 55,

@@ -19,6 +19,9 @@ internal static class BatchCodec
     /// one message.</summary>
     public const int BytesMax = 17 * 1024 * 1024;
 
+    /// <summary>Smaller values are sent again with the decision: that saves the acceptor a look at what it holds.</summary>
+    public const int ConfirmedFrom = 1024;
+
     private const int NodeNameBytesMax = 64;
 
     // A forged count must not make the reader allocate more than the input can hold.

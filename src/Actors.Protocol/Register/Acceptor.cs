@@ -6,6 +6,9 @@ namespace Actors.Protocol.Register;
 /// </summary>
 internal static class Acceptor
 {
+    /// <summary>A smaller value costs little beside its reply, and its reader need not wait for one certain acceptor.</summary>
+    public const int DigestFrom = 256;
+
     /// <summary>Answers one message. Pure: nothing has changed until the caller stores the step's state.</summary>
     /// <exception cref="InvariantException">Two different values are called chosen, or were sent at one ballot.</exception>
     public static AcceptorStep Handle(AcceptorState state, AcceptorMessage message) =>
@@ -13,6 +16,7 @@ internal static class Acceptor
         {
             Learn learn => OnLearn(state, learn.Proposal),
             Confirm confirm => OnConfirm(state, confirm.Id),
+            Read { WithValue: false } when ValueDigest.Replaces(state.Held, DigestFrom) => Handle(ValueDigest.Of(state), new Read()),
             // A decision never changes, so it answers every message.
             _ when state.Chosen is { } chosen => Answer(new Chosen(chosen)),
             Prepare prepare => OnPrepare(state, prepare.Ballot),

@@ -34,7 +34,8 @@ internal sealed record Confirm(ProposalId Id) : AcceptorMessage;
 internal sealed record Trim : AcceptorMessage;
 
 /// <summary>Report what you hold, without a promise.</summary>
-internal sealed record Read : AcceptorMessage;
+/// <param name="WithValue">False if the <see cref="ValueDigest"/> of a large value suffices. That needs format 16.</param>
+internal sealed record Read(bool WithValue = true) : AcceptorMessage;
 
 /// <summary>Report your generation, if you can purge: see <see cref="PurgeList"/>.</summary>
 internal sealed record ReadGeneration : AcceptorMessage;

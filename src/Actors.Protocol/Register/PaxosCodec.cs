@@ -29,7 +29,8 @@ internal static class PaxosCodec
         ReadLastKind = 7,
         ReadLastDigestKind = 8,
         ReadGenerationKind = 9,
-        TrimmingAcceptKind = 10;
+        TrimmingAcceptKind = 10,
+        ReadDigestKind = 11;
     private const byte PromiseKind = 1,
         AcceptedKind = 2,
         NackKind = 3,
@@ -88,8 +89,8 @@ internal static class PaxosCodec
                 output.WriteByte(LearnKind);
                 Write(output, learn.Proposal);
                 break;
-            case Read:
-                output.WriteByte(ReadKind);
+            case Read read:
+                output.WriteByte(read.WithValue ? ReadKind : ReadDigestKind);
                 break;
             case Trim:
                 output.WriteByte(TrimKind);
@@ -118,6 +119,7 @@ internal static class PaxosCodec
             TrimmingAcceptKind => new Accept(ReadProposedBallot(ref input), ReadProposal(ref input)) { Trims = true },
             LearnKind => new Learn(ReadProposal(ref input)),
             ReadKind => new Read(),
+            ReadDigestKind => new Read(WithValue: false),
             TrimKind => new Trim(),
             ConfirmKind => new Confirm(ReadId(ref input)),
             ReadLastKind => new ReadLast(WithValue: true),

@@ -129,7 +129,9 @@ internal sealed class Proposer
 
     /// <summary>The same for a reply that may have come after the decision.</summary>
     public bool IsVoteForDecision(AcceptorReply? reply) =>
-        reply is Accepted accepted && accepted.Ballot == Ballot && Count<Accepted>() >= _quorums.SizeAt(Ballot);
+        reply is Accepted accepted
+            ? accepted.Ballot == Ballot && Count<Accepted>() >= _quorums.SizeAt(Ballot)
+            : reply is Report && PairOf(reply) is { } pair && HasQuorum(pair);
 
     /// <summary>Whether it reads, and a classic quorum has shown votes of the fast round. Alone, they prove nothing.</summary>
     public bool SeesFastVotes =>
@@ -201,13 +203,12 @@ internal sealed class Proposer
     private Proposal? FindChosen()
     {
         foreach (var reply in _replies)
-        {
-            var pair = PairOf(reply);
-            if (pair is not null && _replies.Count(other => PairOf(other) == pair) >= _quorums.SizeAt(pair.Ballot))
+            if (PairOf(reply) is { } pair && HasQuorum(pair))
                 return pair.Proposal;
-        }
         return null;
     }
+
+    private bool HasQuorum(AcceptedPair pair) => _replies.Count(reply => PairOf(reply) == pair) >= _quorums.SizeAt(pair.Ballot);
 
     /// <summary>What an acceptor has voted for. An inherited pair is no vote: counted, it could complete a quorum that a promise has
     /// stopped.</summary>

@@ -17,6 +17,9 @@ internal static class ValueDigest
 
     public static bool Is(Proposal proposal) => proposal.Value.ContentType == ContentType;
 
+    /// <summary>Whether to send a digest: for a value of at least some bytes, and for one that looks like a digest.</summary>
+    public static bool Replaces(Proposal? held, int bytesMin) => held is not null && (held.Value.Bytes.Length >= bytesMin || Is(held));
+
     /// <summary>Whether a reply shows a proposal, whole or as its digest.</summary>
     public static bool Shows(Proposal? shown, Proposal whole) => shown?.Id == whole.Id && shown == (Is(shown) ? Of(whole) : whole);
 

@@ -26,15 +26,12 @@ internal sealed class DirectTransport(
     HostResolver? resolver = null
 ) : IAcceptorTransport, IDisposable
 {
-    /// <summary>Smaller values are sent again with the decision: that saves the acceptor a look at what it holds.</summary>
-    private const int ConfirmedFrom = 1024;
-
     private readonly Dictionary<string, DirectLink> _links = [];
 
     public async Task<AcceptorAnswer> SendAsync(string node, AcceptorRequest request, CancellationToken cancellationToken) =>
         LinkTo(node)?.Connection is { } direct
             ? await BatchCodec
-                .Send(request, layout(), ConfirmedFrom, batch => direct.ProcessAsync(batch, cancellationToken))
+                .Send(request, layout(), BatchCodec.ConfirmedFrom, batch => direct.ProcessAsync(batch, cancellationToken))
                 .ConfigureAwait(false)
                 ?? throw new OtherConfigurationException($"'{node}' belongs to another cluster.")
             : await otherwise.SendAsync(node, request, cancellationToken).ConfigureAwait(false);

@@ -50,6 +50,7 @@ public sealed class GoldenWireTests
         ("last slot none", new LastSlot(-1, AcceptorState.Initial)),
         ("last slot digest", new LastSlot(300, ValueDigest.Of(AcceptorState.Initial with { Chosen = Nothing }))),
         ("accept that trims", new Accept(Ballot.Fast, Nothing) { Trims = true }),
+        ("read digest", new Read(WithValue: false)),
     ];
 
     private static string GoldenFile => Path.Combine(AppContext.BaseDirectory, "Golden", $"wire-v{PaxosCodec.Version}.txt");

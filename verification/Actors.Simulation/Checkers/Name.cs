@@ -36,6 +36,7 @@ internal static class Name
             Learn learn => $"learn {Of(learn.Proposal)}",
             Confirm => "confirm",
             Trim => "trim",
+            Read { WithValue: false } => "read a digest",
             ReadLast => "read the last slot",
             _ => "read",
         };

@@ -106,6 +106,10 @@ internal sealed record Sabotage(string Name, string Mistake, Func<Boundary> Make
         new("last-slot-before-inheriting", "report no last slot of a log that is yet to be inherited", () =>
             new LastSlotBeforeInheriting()
         ),
+        // Digests.cs
+        new("trust-the-source", "take the vote of the one acceptor that sends a slot for the decision", () => new TrustTheSource()),
+        new("any-digest-fits", "count the digest of another value as a vote for the one that was sent", () => new AnyDigestFits()),
+        new("digest-is-nothing", "take an acceptor that shows a digest for one without a vote", () => new DigestIsNothing()),
         // Colocation.cs
         new("ride-after-part", "let a trim ride on an accept whose slot follows a part of a state", () => new RideAfterPart()),
         new("floor-at-proposed", "trim a state below the slot of an accept, which may lose", () => new FloorAtProposed()),

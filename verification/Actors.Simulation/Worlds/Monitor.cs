@@ -27,8 +27,14 @@ internal sealed class Monitor(
     private readonly PromiseChecker _promise = new();
     private readonly BallotChecker _ballot = new();
     private readonly List<HistoryEntry> _history = [];
+    private readonly Dictionary<Proposal, Proposal> _byDigest = [];
 
-    public void OnProposed(RegisterKey key, Proposal proposal) => _validity.OnProposed(key, proposal);
+    public void OnProposed(RegisterKey key, Proposal proposal)
+    {
+        _validity.OnProposed(key, proposal);
+        if (ValueDigest.Replaces(proposal, Acceptor.DigestFrom))
+            _byDigest[ValueDigest.Of(proposal)] = proposal;
+    }
 
     public void OnSent(object? sender, RegisterMessage message)
     {
@@ -41,6 +47,8 @@ internal sealed class Monitor(
     {
         if (PurgeList.Covers(message.Key))
             return;
+        if (reply is Report { Accepted: { } shown } digest && ValueDigest.Is(shown.Proposal))
+            reply = digest with { Accepted = shown with { Proposal = _byDigest[shown.Proposal] } };
         var acceptor = changes.AcceptorsOf(node, epoch, message.Key);
         if (!changes.MayAnswer(node, epoch, message.Key, reply))
             Note("Inheritance", $"{node.Name} has not inherited what its store must know, and yet its acceptor of {message.Key} answers");

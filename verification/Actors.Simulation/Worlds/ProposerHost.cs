@@ -128,7 +128,9 @@ internal sealed class ProposerHost
     private ClusterLayout Used => InFormat(_world.Boundary.ProposesIn(_layout));
 
     private ClusterLayout InFormat(ClusterLayout layout) =>
-        _world.Plan is { Writers: 0, Purges: false, Zones: null } ? layout : Layouts.In(layout, layout.Epoch, FormatRange.Present.Max);
+        _world.Plan is { Writers: 0, Purges: false, Zones: null, Digests: false }
+            ? layout
+            : Layouts.In(layout, layout.Epoch, FormatRange.Present.Max);
 
     private void Run(Action<TimeSpan> call)
     {

@@ -16,6 +16,11 @@ internal sealed class Workload
         .. new[] { 0, 4 * 1024, 32 * 1024, RegisterValue.MaxBytes }.Select(bytes => new RegisterValue(new byte[bytes], "")),
     ];
 
+    private static readonly RegisterValue[] DigestedValues =
+    [
+        .. new[] { 0, 1, 2, 3 }.Select(more => new RegisterValue(new byte[Acceptor.DigestFrom - 1 + more], "")),
+    ];
+
     private readonly World _world;
     private readonly RegisterKey[] _keys;
     private readonly List<Call> _open = [];
@@ -40,7 +45,11 @@ internal sealed class Workload
     {
         var proposal = Name.Proposal(
             ++_proposals,
-            random.Pick(_world.Plan.BytesPerSecond is null ? Values : LargeValues),
+            random.Pick(
+                _world.Plan.BytesPerSecond is not null ? LargeValues
+                : _world.Plan.Digests ? DigestedValues
+                : Values
+            ),
             random.NextInt64()
         );
         _world.Monitor.OnProposed(key, proposal);

@@ -120,6 +120,9 @@ internal sealed class WorldPlan
     /// <summary>How many callers append to that log, slot by slot: see <see cref="HaveWriters"/>.</summary>
     public int Writers { get; private set; }
 
+    /// <summary>Whether values are so large that reads get digests: see <see cref="HaveDigests"/>.</summary>
+    public bool Digests { get; private set; }
+
     /// <summary>How many activations of a grain read and write its state. Default: none, whatever the seed.</summary>
     public int Activations { get; set; }
 
@@ -212,6 +215,9 @@ internal sealed class WorldPlan
 
     /// <summary>Makes the registers slots of a log to which some writers append. Other callers come only beside a write.</summary>
     public void HaveWriters() => (Writers, Trims, Keys, CallsPerKey) = (1 + (int)(Seed % 3), true, 24, 0);
+
+    /// <summary>Makes the registers slots of a log, with values that a read gets from only one acceptor.</summary>
+    public void HaveDigests() => (Digests, Trims, Keys) = (true, true, 16);
 
     /// <summary>Has activations and collectors work on states, for long enough that logs have several lives.</summary>
     public void HavePurges()

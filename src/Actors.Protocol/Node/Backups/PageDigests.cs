@@ -9,16 +9,14 @@ internal static class PageDigests
     /// <summary>Smaller values, such as floors, travel as they are.</summary>
     private const int BytesMin = 64;
 
-    /// <summary>A page with digests. A value that looks like one gets one too.</summary>
+    /// <summary>A page with digests.</summary>
     public static StorePage Of(StorePage page) =>
         page with
         {
             Registers =
             [
                 .. page.Registers.Select(row =>
-                    row.Value.Held is { } held && (held.Value.Bytes.Length >= BytesMin || ValueDigest.Is(held))
-                        ? new(row.Key, ValueDigest.Of(row.Value))
-                        : row
+                    ValueDigest.Replaces(row.Value.Held, BytesMin) ? new(row.Key, ValueDigest.Of(row.Value)) : row
                 ),
             ],
         };

@@ -56,6 +56,9 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
     /// <summary>The message of the present phase. Only replies to it are awaited.</summary>
     public AcceptorMessage? Latest { get; private set; }
 
+    /// <summary>For a read that asks only one acceptor for a large value; otherwise null.</summary>
+    public DigestRead? Digests { get; set; }
+
     /// <summary>Whether the outcome is also right for another caller: see <see cref="ProposerEngine"/>.</summary>
     public bool Admits(Proposal? other, long? bound) => !Done && bound == Bound && (own is not null || (other is null && !HasLeft));
 
@@ -98,7 +101,8 @@ internal sealed class Operation(RegisterKey key, Proposal? own, Proposer propose
         OnNextMessage();
     }
 
-    public override bool Awaits(AcceptorMessage message) => !Done && ReferenceEquals(Latest, message);
+    public override bool Awaits(AcceptorMessage message) =>
+        !Done && (ReferenceEquals(Latest, message) || (Latest is Read && ReferenceEquals(Digests?.OfDigest, message)));
 
     public Outcome Outcome(OutcomeKind kind, Proposal? proposal) =>
         new(kind, proposal, Answered, Rounds)

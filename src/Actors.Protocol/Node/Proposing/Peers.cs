@@ -140,6 +140,17 @@ internal sealed class Peers(ClusterLayout layout, StoreMarks marks, ProposerOpti
         return count;
     }
 
+    /// <summary>Of some acceptors of a register, the one that should answer first; null if all are suspected.</summary>
+    public int? Quickest(Operation operation, Predicate<int> among, TimeSpan now)
+    {
+        var (quickest, least) = ((int?)null, TimeSpan.MaxValue);
+        for (var i = 0; i < operation.Acceptors.Length; i++)
+            if (_all[operation.Acceptors[i]] is { Suspected: false } peer && among(i))
+                if (peer.RoundTrips.Patience + peer.Distance(now) is var time && time < least)
+                    (quickest, least) = (i, time);
+        return quickest;
+    }
+
     /// <summary>Whether the fast round is faster than a classic one. It takes one round trip to a larger quorum, and a classic round takes
     /// two to a smaller one. So a classic round is faster if only the larger quorum needs a node that is far away.</summary>
     public bool IsFastRoundBest(Operation operation, Func<Peer, TimeSpan, TimeSpan> distance, TimeSpan now)

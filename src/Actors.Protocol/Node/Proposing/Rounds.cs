@@ -42,16 +42,25 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             GiveUp(operation);
         if (operation.IsOvertaken)
             return;
-        Advance(operation, acceptor, reply, now);
+        if (operation.Digests is { } digests && message is Read read)
+            foreach (var (sender, whole) in digests.OnReply(acceptor, read, reply))
+                if (operation.Done)
+                    OnLateReply(operation, sender, whole);
+                else
+                    Advance(operation, sender, whole, now);
+        else
+            Advance(operation, acceptor, reply, now);
         if (reply is Report)
             Hasten(operation, now);
+        else
+            FetchValue(operation, now);
     }
 
     /// <summary>An acceptor has replied after the end. If it has voted for the decision, its hint need not carry the value again.</summary>
     public static void OnLateReply(Operation operation, int acceptor, AcceptorReply reply)
     {
-        if (operation.Straggler is var (straggler, hint) && straggler == acceptor && operation.Proposer.IsVoteForDecision(reply))
-            hint.IsHeld = true;
+        if (operation.Straggler is var (straggler, hint) && straggler == acceptor)
+            hint.IsHeld |= operation.Proposer.IsVoteForDecision(operation.Digests?.Restore(reply) ?? reply);
     }
 
     /// <summary>No replies will come to a batch: its node is skipped from now on.</summary>
@@ -59,7 +68,10 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
     {
         Suspect(batch.Peer, now);
         foreach (var envelope in batch.Envelopes)
+        {
+            (envelope.Operation as Operation)?.Digests?.OnOver(envelope.Acceptor, envelope.Message.Message);
             Hasten(envelope.Operation, now);
+        }
     }
 
     /// <summary>An operation needs attention: its round may be late, or the pause after a lost one is over.</summary>
@@ -72,7 +84,7 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             return;
         if (now < operation.LateAt)
             SetTimer(operation, operation.LateAt, now);
-        else if (peers.Queues(operation, now))
+        else if (FetchValue(operation, now) || peers.Queues(operation, now))
             SetTimer(operation, now + peers.Patience(operation, random), now);
         else
             GoOn(operation, now);
@@ -164,13 +176,41 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
         SetTimer(operation, now + peers.Patience(operation, random), now);
         // Skipping the suspects would leave no quorum, so they are asked too: the suspicion may be wrong.
         var all = peers.Reachable(operation) < peers.Layout.Quorums.Classic;
+        var digests = message is Read ? BeginDigests(operation, now) : null;
         for (var i = 0; i < operation.Acceptors.Length; i++)
-            peers.Post(
-                operation.Acceptors[i],
-                new Envelope(operation, i, new(operation.Key, message, operation.Generation), now),
-                all,
-                now
-            );
+            Post(operation, i, digests is null || digests.Source == i ? message : digests.OfDigest!, all, now);
+    }
+
+    private void Post(Operation operation, int acceptor, AcceptorMessage message, bool suspectsToo, TimeSpan now) =>
+        peers.Post(
+            operation.Acceptors[acceptor],
+            new Envelope(operation, acceptor, new(operation.Key, message, operation.Generation), now),
+            suspectsToo,
+            now
+        );
+
+    /// <summary>Logs are read in bulk, so a slot travels once. Null if all acceptors are to send the value.</summary>
+    private DigestRead? BeginDigests(Operation operation, TimeSpan now)
+    {
+        if (peers.Layout.Format < FormatRange.Fifth || KeySpace.KindOfAny(operation.Key) != KeyKind.System)
+            return null;
+        (operation.Digests ??= new(operation.Acceptors.Length)).Begin(peers.Quickest(operation, static _ => true, now) ?? 0);
+        return operation.Digests;
+    }
+
+    /// <summary>If the source of a read lacks a value that others have shown, or is skipped, asks one of those.</summary>
+    /// <returns>Whether such a value is under way. Then the read is not late: asking again would only bring more copies.</returns>
+    private bool FetchValue(Operation operation, TimeSpan now)
+    {
+        if (operation is not { Done: false, Proposer.Phase: ProposerPhase.Reading, Digests: { LacksValue: true } digests })
+            return false;
+        if (digests.Source is { } source && operation.IsAsked(source) && !peers.All[operation.Acceptors[source]].Suspected)
+            return true;
+        if (peers.Quickest(operation, digests.MayAsk, now) is not { } next)
+            return false;
+        digests.Ask(next);
+        Post(operation, next, operation.Latest!, suspectsToo: false, now);
+        return true;
     }
 
     /// <summary>Skips those of the nodes that are asked which have owed an answer for long.</summary>
@@ -187,11 +227,14 @@ internal sealed class Rounds(Peers peers, Timers timers, ProposerOptions options
             Hasten(envelope.Operation, now);
     }
 
-    /// <summary>Begins a classic round if a fast quorum has become impossible: a dead node costs a round trip, not a timeout.</summary>
+    /// <summary>Turns to another source of a value, or begins a classic round if a fast quorum has become impossible: a dead node costs a
+    /// round trip, not a timeout.</summary>
     private void Hasten(Question? question, TimeSpan now)
     {
         if (
-            question is Operation { Done: false, Proposer: { Phase: ProposerPhase.FastAccepting } or { SeesFastVotes: true } } operation
+            question is Operation { Done: false } operation
+            && !FetchValue(operation, now)
+            && operation.Proposer is { Phase: ProposerPhase.FastAccepting } or { SeesFastVotes: true }
             && peers.Reachable(operation) < peers.Layout.Quorums.Fast
         )
             GoOn(operation, now);
