@@ -4,47 +4,65 @@ using Orleans.Serialization;
 
 namespace Actors.Streaming.Agents;
 
-/// <summary>Reads events from the log for subscriptions that need earlier ones than memory has. Each gets a part, and more once it has
-/// taken that. What was read serves all subscriptions that wait, because many fall behind together, for example while a database is
-/// down.</summary>
+/// <summary>Reads events from the log for subscriptions that need earlier ones than memory has. Many fall behind together, for example
+/// while a database is down, and then catch up at different speeds. So a read begins when one of them waits, and serves all that lag at
+/// that place: the slower ones keep their events until they get to them. No subscription waits for another one to make room.</summary>
 internal sealed class HistoryReader(QueueLog log, EventCache cache, Serializer serializer)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>All that have read from the log, and still may. They share as much memory as the cache has.</summary>
-    private readonly HashSet<EventCursor> _lagging = [];
-
-    private readonly List<EventCursor> _waiting = [];
+    /// <summary>Those of <see cref="EventCache.Lagging"/> that have asked for a read.</summary>
+    private readonly HashSet<EventCursor> _asking = [];
 
     /// <summary>Runs until the agent ends. Every other read is for the subscription that lags least, so that it waits for no long
     /// search of another.</summary>
     public async Task RunAsync()
     {
         QueueReader[] readers = [log.NewReader(), log.NewReader()];
-        for (var turn = 0; _waiting.Count > 0 || await cache.LogReads.WaitToReadAsync(cache.Ended).ConfigureAwait(false); turn ^= 1)
+        for (var turn = 0; ; turn ^= 1)
+            if (FindStarts() is var (first, last))
+                await (turn == 0 || first == last ? ReadAsync(readers[0], first) : ReadAsync(readers[1], last)).ConfigureAwait(false);
+            else
+                await cache.LogReads.WaitToReadAsync(cache.Ended).ConfigureAwait(false);
+    }
+
+    /// <summary>Where to read for the first and the last subscription that waits; null if none does.</summary>
+    private (long First, long Last)? FindStarts()
+    {
+        lock (cache.Lock)
         {
             while (cache.LogReads.TryRead(out var cursor))
-                _waiting.Add(cursor);
-            _lagging.UnionWith(_waiting);
-            _lagging.RemoveWhere(static cursor => cursor.IsDisposed || !cursor.IsBehindMemory);
-            _waiting.RemoveAll(static cursor => cursor.IsDisposed);
-            if (_waiting.Count == 0)
-                continue;
-            var places = _waiting.ConvertAll(static cursor => cursor.Next);
-            var (first, last) = (places.Min(), log.Positions.SlotOf(places.Max()));
-            var from = turn == 0 ? first : places.Where(place => log.Positions.SlotOf(place) > last - QueueReader.BlockMax).Min();
-            await ReadAsync(readers[from == first ? 0 : 1], from).ConfigureAwait(false);
+                _asking.Add(cursor);
+            cache.Lagging.RemoveWhere(static cursor => !cursor.IsBehindMemory);
+            _asking.IntersectWith(cache.Lagging);
+            var places = _asking.Where(static cursor => cursor.IsWaiting).Select(static cursor => cursor.Next).ToList();
+            return places.Count == 0 ? null : (StartFor(places.Min()), StartFor(places.Max()));
         }
     }
 
-    /// <summary>Reads some slots, and removes the subscriptions that can go on.</summary>
+    /// <summary>A read begins a little earlier if other subscriptions can then come along.</summary>
+    private long StartFor(long place)
+    {
+        var earliest = log.Positions.Of(Math.Max(0, log.Positions.SlotOf(place) - (QueueReader.BlockMax / 2)));
+        return cache
+            .Lagging.Where(cursor => cursor.Next >= earliest && cursor.Next < place && cursor.HasRoom(ShareOf(cursor)))
+            .Aggregate(place, static (first, cursor) => Math.Min(first, cursor.Next));
+    }
+
+    /// <summary>All that lag share as much memory as the cache has. A quarter of it is for those that ask, so that many subscribers that
+    /// hang leave enough for one that works.</summary>
+    private long ShareOf(EventCursor cursor) =>
+        (cache.BytesMax * 3 / 4 / cache.Lagging.Count) + (_asking.Contains(cursor) ? cache.BytesMax / 4 / _asking.Count : 0);
+
     private async Task ReadAsync(QueueReader reader, long from)
     {
         try
         {
             var read = await reader.ReadEventsAsync(from, cache.Start, serializer, cache.Ended).ConfigureAwait(false);
-            var (events, share) = (read.Events.ToLookup(static events => events.StreamId), cache.BytesMax / Math.Max(1, _lagging.Count));
-            _waiting.RemoveAll(cursor => cursor.Supply(from, events[cursor.StreamId], read.Next, read.AreTrimmed, share));
+            var events = read.Events.ToLookup(static events => events.StreamId);
+            lock (cache.Lock)
+                foreach (var cursor in cache.Lagging.ToList())
+                    cursor.Supply(from, events[cursor.StreamId], read.Next, read.AreTrimmed, ShareOf(cursor));
         }
         catch (Exception) when (!cache.Ended.IsCancellationRequested)
         {

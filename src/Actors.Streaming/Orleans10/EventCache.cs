@@ -52,6 +52,9 @@ internal sealed class EventCache : IQueueCache
     /// <summary>Cursors that wait for events from the log.</summary>
     public ChannelReader<EventCursor> LogReads => _logReads.Reader;
 
+    /// <summary>The cursors that have events from the log or need some, and some that no longer do. Hold the lock.</summary>
+    public HashSet<EventCursor> Lagging { get; } = [];
+
     /// <summary>The position behind all events that were read.</summary>
     public long End { get; private set; }
 

@@ -3,8 +3,8 @@ using Orleans.Streams;
 
 namespace Actors.Streaming.Orleans10;
 
-/// <summary>Where a cursor begins, and where it goes on after a read of the log. Orleans may skip the first batch of a new cursor, because
-/// the subscriber has it already. So that batch has the token that was asked for, even if it has no events.</summary>
+/// <summary>Where a cursor begins. Orleans may skip the first batch of a new cursor, because the subscriber has it already. So that batch
+/// has the token that was asked for, even if it has no events.</summary>
 internal sealed partial class EventCursor
 {
     private long _behindAhead;
@@ -62,45 +62,6 @@ internal sealed partial class EventCursor
             Math.Max(Next, position),
             position > Next ? null : _asked
         );
-    }
-
-    /// <summary>Takes what was read from the log for it, and wakes the subscription if it can go on.</summary>
-    /// <param name="from">The first position that was read.</param>
-    /// <param name="read">The events of its stream from there on.</param>
-    /// <param name="next">The position behind all that was read.</param>
-    /// <param name="isTrimmed">Whether the log has lost what comes before that position.</param>
-    /// <param name="bytesMax">How many bytes to take, besides one event.</param>
-    /// <returns>Whether it can go on: it has events or a gap, or the next events are in memory.</returns>
-    public bool Supply(long from, IEnumerable<EventBatch> read, long next, bool isTrimmed, long bytesMax)
-    {
-        lock (cache.Lock)
-        {
-            if (NeedsLog && Next >= from && Next < next)
-                Take(read, next, isTrimmed, bytesMax);
-            _isWaiting = _taken == _ahead.Count && _gap is null && NeedsLog;
-            if (!_isWaiting && !IsDisposed)
-                cache.Subscriptions.Wake(streamId);
-            return !_isWaiting;
-        }
-    }
-
-    private void Take(IEnumerable<EventBatch> read, long next, bool isTrimmed, long bytesMax)
-    {
-        // A subscription in its turn has had these events from the agent that trimmed them.
-        if (isTrimmed && Next < Math.Min(next, cache.Delivered))
-            NoteGap(Next, 0, next);
-        List<EventBatch> ahead = [.. _ahead.Skip(_taken)];
-        foreach (var events in read.Where(events => events.Position >= Next))
-        {
-            if (bytesMax < 0)
-            {
-                next = events.Position;
-                break;
-            }
-            bytesMax -= events.Bytes;
-            ahead.AddRange(events.Position == _asked?.SequenceNumber ? From(events, _asked.EventIndex) : [Marked(events)]);
-        }
-        GoTo(ahead, next, next > _asked?.SequenceNumber ? null : _asked);
     }
 
     private void BeginAt(StreamSequenceToken token)

@@ -5,7 +5,8 @@ namespace Actors.Streaming.Orleans10;
 
 /// <summary>
 /// Where a subscription is in its stream. It returns the events that are in memory. If it needs earlier ones, it returns nothing until they
-/// were read from the log; then the queue wakes the subscription. This part is what Orleans calls; the other one places the cursor.
+/// were read from the log; then the queue wakes the subscription. This part is what Orleans calls; the others place the cursor, and
+/// take events from the log.
 /// </summary>
 /// <param name="cache">Its lock guards all cursors.</param>
 /// <param name="stream">The events of the stream.</param>
@@ -20,7 +21,7 @@ internal sealed partial class EventCursor(EventCache cache, StreamEvents stream,
     private EventBatch? _current;
     private QueueCacheMissException? _gap;
     private bool _isAtEnd,
-        _isWaiting,
+        _hasMoved,
         _isOutOfTurn,
         _hasFailed,
         _isRecovering;
@@ -36,10 +37,21 @@ internal sealed partial class EventCursor(EventCache cache, StreamEvents stream,
     public long Next { get; private set; }
 
     /// <summary>Whether events from <see cref="Next"/> on may be in the log only.</summary>
-    public bool NeedsLog { get; private set; }
+    public bool NeedsLog
+    {
+        get;
+        private set
+        {
+            if ((field = value) && !IsDisposed)
+                cache.Lagging.Add(this);
+        }
+    }
+
+    /// <summary>Whether it has asked for a read of the log, and its subscription is to be woken after that.</summary>
+    public bool IsWaiting { get; private set; }
 
     /// <summary>Whether it has events from the log, or needs some.</summary>
-    public bool IsBehindMemory => NeedsLog || _taken < _ahead.Count;
+    public bool IsBehindMemory => NeedsLog || IsWaiting || _taken < _ahead.Count;
 
     public bool IsDisposed { get; private set; }
 
@@ -62,6 +74,7 @@ internal sealed partial class EventCursor(EventCache cache, StreamEvents stream,
     {
         lock (cache.Lock)
         {
+            _hasMoved = true;
             if (_hasFailed)
                 TakeBack();
             // Orleans asks for more once it has delivered a batch, or has recorded its failure. It delivers a group when it is full, or
@@ -116,6 +129,7 @@ internal sealed partial class EventCursor(EventCache cache, StreamEvents stream,
             IsDisposed = true;
             cache.Subscriptions.OnDisposed(Lag, Subscriber);
             stream.Cursors.Remove(this);
+            cache.Lagging.Remove(this);
             cache.Release(streamId, stream);
         }
     }
@@ -133,9 +147,9 @@ internal sealed partial class EventCursor(EventCache cache, StreamEvents stream,
         }
         if (NeedsLog)
         {
-            if (!_isWaiting)
+            if (!IsWaiting)
                 cache.ReadLogFor(this);
-            _isWaiting = true;
+            IsWaiting = true;
             return null;
         }
         var next = stream.FirstFrom(Next);
