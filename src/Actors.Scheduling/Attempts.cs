@@ -68,6 +68,9 @@ internal sealed class Attempts(string name, Func<ScheduleOptions> present, JobCa
                 .FirstOrDefault(held => held.Grant.Token == seen.Token)
                 .Lock
                 ?? lockName;
+        // Even a refused request is a write, and all other silos would make one for each attempt that outlasts the lease.
+        if (seen.Node is not null && seen.Node != store.Nodes.Own)
+            await store.Locks.Leases.WatchAsync(lockName, cancellationToken).AnyAsync(static holder => holder is null, cancellationToken);
         return await store.Locks.HoldAsync(lockName, Timeout.InfiniteTimeSpan, Options.Lease, cancellationToken);
     }
 

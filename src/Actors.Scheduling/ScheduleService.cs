@@ -71,8 +71,8 @@ internal sealed partial class ScheduleService(
                 var seen = await store.FindAsync(job.Name, stopping);
                 SeeThrough(seen, open, planned => attempts.SeeThroughAsync(planned, stopping));
                 var lookedAt = store.Time.GetTimestamp();
-                var (now, all, up) = await FindClocksAsync(SilosOf(job, value), node.IsInForce(seen), stopping);
-                if (node.Tell(seen, now, all, up) is { } news)
+                var (now, all, up, oneSuffices) = await FindClocksAsync(SilosOf(job, value), node.IsInForce(seen), stopping);
+                if (node.Tell(seen, now, all, up, oneSuffices) is { } news)
                 {
                     if (await store.AskAsync(news, stopping))
                         continue;
@@ -118,17 +118,18 @@ internal sealed partial class ScheduleService(
             own
         );
 
-    /// <summary>The time by which this silo reports, the silos whose reports count, and those of them that are up.</summary>
-    private async Task<(TimeSpan Now, IReadOnlyList<string> All, IReadOnlyList<string> Up)> FindClocksAsync(
+    /// <summary>The time by which this silo reports, the silos whose reports count, those of them that are up, and whether one
+    /// report suffices.</summary>
+    private async Task<(TimeSpan Now, IReadOnlyList<string> All, IReadOnlyList<string> Up, bool OneSuffices)> FindClocksAsync(
         ScheduleSilos silos,
         bool isInForce,
         CancellationToken stopping
     )
     {
         if (!silos.CountsHolders)
-            return (store.Now, store.Nodes.All, store.Nodes.Up);
-        var holders = silos.HoldersFor(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, isInForce);
-        return (await NodeTime.NowAsync(stopping), holders, holders);
+            return (store.Now, store.Nodes.All, store.Nodes.Up, false);
+        var (holders, oneSuffices) = silos.HoldersFor(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, isInForce);
+        return (await NodeTime.NowAsync(stopping), holders, holders, oneSuffices);
     }
 
     private static void SeeThrough(Schedule? seen, Dictionary<TimeSpan, Task> open, Func<TimeSpan, Task> begin)

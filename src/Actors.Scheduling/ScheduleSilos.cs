@@ -27,17 +27,17 @@ internal sealed class ScheduleSilos(SiloView silos, string serviceId, string nam
     /// counts.</summary>
     /// <param name="self">This silo.</param>
     /// <param name="isInForce">Whether its calendar counts. Then those with another one are left out: they report nothing for it.</param>
-    public IReadOnlyList<string> HoldersFor(SiloAddress self, bool isInForce)
+    /// <returns>The names, and whether the report of any one suffices.</returns>
+    public (IReadOnlyList<string> Names, bool OneSuffices) HoldersFor(SiloAddress self, bool isInForce)
     {
         var holders = silos.Silos.Where(silo => FeatureOf(silo) is not null).DistinctBy(static silo => silo.Name).ToList();
-        if (!silos.IsComplete || holders.Find(silo => silo.Address.Equals(self)) is not { } here)
-            return [];
+        if (!silos.IsComplete || !holders.Exists(silo => silo.Address.Equals(self)))
+            return ([], false);
         if (isInForce)
             holders.RemoveAll(silo => !IsAlike(silo, nameof(own.Expression), nameof(own.TimeZone)));
-        // They have one time and would all report the same, so none waits for a guest that hangs.
-        return isInForce && holders.TrueForAll(silo => IsAlike(silo, nameof(own.Missed), nameof(own.MayOverlap)))
-            ? [here.Name]
-            : [.. holders.Select(static silo => silo.Name)];
+        // They have one time and would all report the same, so no majority is needed, which guests that hang could block.
+        var oneSuffices = isInForce && holders.TrueForAll(silo => IsAlike(silo, nameof(own.Missed), nameof(own.MayOverlap)));
+        return ([.. holders.Select(static silo => silo.Name)], oneSuffices);
     }
 
     /// <summary>The options of an attempt. One silo's must not use up an occurrence that the others would finish, or let it run beside

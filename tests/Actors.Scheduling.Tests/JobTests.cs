@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Actors.Protocol.Register;
 using Actors.Protocol.Scheduling;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -28,6 +29,38 @@ public sealed class JobTests : IAsyncDisposable
             status.Occurrences is [{ State: OccurrenceState.Done or OccurrenceState.Failed }]
         );
         Assert.Equal((OccurrenceState.Done, 1), (status.Occurrences[0].State, disposed));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Other_nodes_do_not_ask_for_the_lock_of_an_attempt_that_outlasts_its_lease()
+    {
+        var (ends, asking, following) = (new TaskCompletionSource(), new ConcurrentBag<string>(), new ConcurrentBag<string>());
+        _nodes.Work = (_, _, _) => ends.Task;
+        await _nodes.StartAsync(Daily);
+        await _nodes.UntilKnownAsync(Daily);
+        foreach (var (node, registers) in _nodes.Registers)
+            registers.Fault = (call, next) =>
+            {
+                if (SlotKey.TryParse(call.Key, out var slot) && slot.Log == "schedules/shop/locks")
+                    if (call.Kind == RegisterCallKind.Propose)
+                        asking.Add(node);
+                    else if (call.Kind == RegisterCallKind.Wait && slot.Slot > 0)
+                        following.Add(node);
+                return next();
+            };
+        _nodes.Move(UntilDue);
+        await _nodes.UntilBegunAsync(1);
+        var runner = _nodes.Begun.Single().Node;
+        var other = _nodes.Clocks.Keys.First(node => node != runner);
+        await Eventually.IsAsync("another node watches the lock", () =>
+        {
+            if (!following.Contains(other))
+                _nodes.Move(TimeSpan.FromMinutes(30), other);
+            return Task.FromResult(following.Contains(other));
+        });
+        Assert.DoesNotContain(other, asking);
+        ends.SetResult();
+        await _nodes.UntilAsync("it is done", status => status.Occurrences is [{ State: OccurrenceState.Done, Attempts: 1 }]);
     }
 
     /// <summary>Its disk may be full.</summary>

@@ -1,8 +1,13 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
+using Actors.Protocol.Log;
+using Actors.Protocol.Register;
 using Actors.Protocol.Scheduling;
 using Actors.Server.Scheduling;
 using Actors.Server.Sharing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace Actors.Scheduling.Tests;
 
@@ -79,6 +84,35 @@ public sealed class ScheduledSilosTests
                 .AddSchedule<FailingJob>("rare", "0 0 29 2 *", o =>
                     (o.Attempts, o.RetryDelay, o.Lease) = (attempts, TimeSpan.Zero, TimeSpan.FromHours(1))
                 );
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task If_a_node_lacks_a_schedule_one_silo_reports_each_occurrence()
+    {
+        var begun = new ConcurrentQueue<ScheduledAttempt>();
+        await using var cluster = SiloCluster.Prepare(nodes: 5);
+        await Task.WhenAll([cluster.StartAsync("n1"), .. cluster.Nodes.Skip(1).Select(node => cluster.StartWithAsync(node, Add))]);
+        var log = $"schedules/{cluster.Services("n1").GetRequiredService<IOptions<ClusterOptions>>().Value.ServiceId}";
+        var (registers, reports, next) = (cluster.Registers("n1"), new List<TimeSpan>(), 0);
+        // On a busy machine, a report may be so late that another silo stands in.
+        await Eventually.IsAsync("five occurrences in a row have one report each", async () =>
+        {
+            for (
+                ;
+                (await registers.ReadAsync(new SlotKey(log, next).Key, TestContext.Current.CancellationToken)).Proposal is { } slot;
+                next++
+            )
+                reports.AddRange(SlotBatch.Decode(slot.Value).Entries.Select(ReportedIn).OfType<TimeSpan>());
+            return reports.CountBy(static planned => planned).Select(static each => each.Value).ToList() is [.., 1, 1, 1, 1, 1, _];
+        });
+        Assert.NotEmpty(begun);
+
+        void Add(ISiloBuilder silo) => silo.Services.AddSingleton(begun).AddSchedule<Job>("often", "* * * * * *");
+
+        static TimeSpan? ReportedIn(LogEntry entry) =>
+            entry.Payload.Span.IndexOf("\"due\""u8) < 0
+                ? null
+                : JsonSerializer.Deserialize<ScheduleCommand>(entry.Payload.Span, ScheduleStore.Options.Json)!.Due!.Report?.First;
     }
 
     private sealed class FailingJob(ConcurrentQueue<ScheduledAttempt> begun) : IScheduledJob

@@ -18,8 +18,8 @@ public sealed class SchedulingTests
             happened.UnionWith(world.Counts.Keys);
         }
         Assert.Equal(
-            "abandoned jobs, attempts, calendars, cancelled running, cancelled waiting, crashes, cuts, late results, left out, pauses, "
-                + "removals, restarts of 0.4, takes over, wrong clocks",
+            "abandoned jobs, attempts, calendars, cancelled running, cancelled waiting, crashes, cuts, hung reporters, late results, "
+                + "left out, pauses, removals, reports of guests, restarts of 0.4, takes over, wrong clocks",
             string.Join(", ", happened.Order())
         );
     }

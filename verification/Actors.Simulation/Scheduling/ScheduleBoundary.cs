@@ -12,6 +12,9 @@ internal class ScheduleBoundary
     /// <summary>Whether a node lets go of the lock when it abandons a job.</summary>
     public virtual bool ReleasesAbandoned => true;
 
+    /// <summary>The guests among which a guest looks for its turn to report.</summary>
+    public virtual IReadOnlyList<string> Reporters(string guest, IReadOnlyList<string> all) => all;
+
     /// <summary>The table after a command, and whether the command took effect.</summary>
     public virtual (ScheduleTable Table, bool Done) Apply(ScheduleTable table, ScheduleCommand command) => table.Apply(command);
 }
@@ -29,6 +32,8 @@ internal sealed record ScheduleSabotage(string Name, string Mistake, Func<Schedu
         new("late-result", "let an abandoned job that returns replace the result of its occurrence", () => new LateResult()),
         new("cancel-attempt", "cancel only the attempt, so that another one follows", () => new CancelAttempt()),
         new("abandon-with-lock", "keep the lock for a job that was abandoned", () => new AbandonWithLock()),
+        new("only-first-reports", "leave all reports to the first guest", () => new OnlyFirstReports()),
+        new("all-report", "let each guest report at once", () => new AllReport()),
     ];
 
     /// <summary>The first world in which the mistake is caught; null if it is not. Its seed is the number of worlds needed.</summary>
@@ -97,6 +102,17 @@ internal sealed record ScheduleSabotage(string Name, string Mistake, Func<Schedu
     {
         public override (ScheduleTable Table, bool Done) Apply(ScheduleTable table, ScheduleCommand command) =>
             base.Apply(table, command.Ends is { } end ? command with { Ends = end with { AttemptsMax = int.MaxValue } } : command);
+    }
+
+    private sealed class OnlyFirstReports : ScheduleBoundary
+    {
+        public override IReadOnlyList<string> Reporters(string guest, IReadOnlyList<string> all) =>
+            ScheduleWorld.IsFirst(guest, all) ? all : [];
+    }
+
+    private sealed class AllReport : ScheduleBoundary
+    {
+        public override IReadOnlyList<string> Reporters(string guest, IReadOnlyList<string> all) => [guest];
     }
 
     private sealed class AbandonWithLock : ScheduleBoundary

@@ -24,6 +24,9 @@ internal sealed class SchedulePlan
         Hanging = random.Pick([0, 0, 0.3]);
         TimeLimit = Hanging > 0 && random.Chance(0.5) ? TimeSpan.FromMinutes(3) : null;
         HasEarlierNode = random.Chance(0.3);
+        HasGuests = random.Chance(0.3);
+        if (HasGuests)
+            (Nodes, FirstHangs) = (8, random.Chance(0.5));
     }
 
     public long Seed { get; }
@@ -48,8 +51,14 @@ internal sealed class SchedulePlan
     /// <summary>After what time an attempt is given up; null for never.</summary>
     public TimeSpan? TimeLimit { get; }
 
-    /// <summary>Whether the first node runs 0.4, which gives up no attempt.</summary>
+    /// <summary>Whether the first node runs an earlier release, which gives up no attempt, and waits for no other report.</summary>
     public bool HasEarlierNode { get; }
+
+    /// <summary>Whether guests have the schedule. They share the time of the nodes, so that one report suffices.</summary>
+    public bool HasGuests { get; }
+
+    /// <summary>Whether the guest that reports first stands still from some time on, and is never declared dead.</summary>
+    public bool FirstHangs { get; }
 
     /// <summary>After what time the others know that a node is up or down.</summary>
     public TimeSpan SeenAfter { get; }

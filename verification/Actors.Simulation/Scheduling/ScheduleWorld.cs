@@ -7,7 +7,7 @@ namespace Actors.Simulation.Scheduling;
 /// The nodes of a cluster and one schedule, generated from a seed. The log and the locks are linearizable, as the rest of the product
 /// guarantees. One clock at a time is wrong, by seconds or by a year. No occurrence opens early or twice, none runs after its result or
 /// gets another one, no two attempts run at a time, and none is lost if all are to run. After the faults, the schedule goes on, even
-/// if jobs never end.
+/// if jobs never end. If guests have the schedule, few of them report each occurrence then, and one that hangs stops none.
 /// </summary>
 internal sealed class ScheduleWorld
 {
@@ -15,6 +15,9 @@ internal sealed class ScheduleWorld
 
     /// <summary>The true time of day at the beginning of the world.</summary>
     public static readonly TimeSpan Start = TimeSpan.FromDays(20_000);
+
+    /// <summary>The first guest, the guest of the latest occurrence, and one of an earlier release.</summary>
+    private const int ReportsMax = 3;
 
     private static readonly TimeSpan HealedFor = TimeSpan.FromMinutes(40);
 
@@ -25,6 +28,7 @@ internal sealed class ScheduleWorld
     private readonly SortedSet<TimeSpan> _opened = [];
     private readonly Dictionary<TimeSpan, OccurrenceState> _results = [];
     private readonly Dictionary<string, TimeSpan> _knownSince = [];
+    private readonly Dictionary<TimeSpan, int> _reports = [];
     private (SchedulingNode Node, TimeSpan Right, int Told)? _wrong;
 
     public ScheduleWorld(SchedulePlan plan, ScheduleBoundary? boundary = null, bool traced = false)
@@ -42,6 +46,8 @@ internal sealed class ScheduleWorld
         PlanFault(SetClock);
         if (plan.Removes)
             Events.After(plan.FaultsEnd * _removals.NextDouble(), Remove);
+        if (plan.FirstHangs)
+            Events.After(plan.FaultsEnd * _faults.NextDouble(), HangFirst);
         if (plan.Hanging > 0)
             new ScheduleOperator(this, _nodes).Watch();
         if (plan.ChangesCalendar)
@@ -81,6 +87,13 @@ internal sealed class ScheduleWorld
 
     public ICalendar CalendarOf(bool isLater) => isLater ? new Every(Plan.Period, Plan.Period / 2) : new Every(Plan.Period, TimeSpan.Zero);
 
+    /// <summary>Whether a guest reports before all others.</summary>
+    public static bool IsFirst(string guest, IReadOnlyList<string> all) => ReportOrder.DelayOf(guest, all, Name, seen: null) == default;
+
+    /// <summary>The nodes that seem to be up, and have the calendar of one.</summary>
+    public IReadOnlyList<string> UpLike(SchedulingNode one) =>
+        [.. _nodes.Where(node => node.SeemsUp && node.HasLaterCalendar == one.HasLaterCalendar).Select(node => node.Name)];
+
     public void Count(string what) => Counts[what] = Counts.GetValueOrDefault(what) + 1;
 
     /// <summary>Brings something from a node to a quorum, or back. It may be lost or take long.</summary>
@@ -99,6 +112,8 @@ internal sealed class ScheduleWorld
         var (before, after) = (Tables[^1].Schedules.GetValueOrDefault(Name), table.Schedules.GetValueOrDefault(Name));
         if (after is not null && after.Last != default && after.Last != before?.Last)
             OnDue(after);
+        if (command.Due is { Report: { } report, Quorum.Majority: 1 } && Plan.HasGuests)
+            OnGuestReport(report.First);
         if (command.Begins is { } begin && done && _results.ContainsKey(begin.Planned))
             Report("Once", $"{command.Node} may begin {Shown(begin.Planned)} again after its result");
         if (command.Ends is { } end && done && (end.Error is null || end.AttemptsMax == 0))
@@ -150,6 +165,13 @@ internal sealed class ScheduleWorld
         _opened.Add(planned);
     }
 
+    private void OnGuestReport(TimeSpan planned)
+    {
+        Count("reports of guests");
+        if ((_reports[planned] = _reports.GetValueOrDefault(planned) + 1) > ReportsMax && planned > Start + Plan.FaultsEnd + Plan.Period)
+            Report("Crowd", $"{Shown(planned)} is reported more than {ReportsMax} times");
+    }
+
     /// <summary>A node was told that its work counts, or the operator that the occurrence is cancelled.</summary>
     private void OnResult(AttemptEnd end)
     {
@@ -175,6 +197,12 @@ internal sealed class ScheduleWorld
                 node.CutUntil = Events.Now + time;
                 break;
         }
+    }
+
+    private void HangFirst()
+    {
+        Count("hung reporters");
+        _nodes.Single(node => IsFirst(node.Name, Names)).Hang();
     }
 
     private void Remove()

@@ -15,6 +15,9 @@ internal sealed class SchedulingNode
 
     private readonly ScheduleWorld _world;
     private readonly SeededRandom _random;
+    private readonly TimeSpan _sharedSkew;
+    private ScheduleNode? _rules;
+    private TimeSpan? _alarm;
     private Occurrence? _seen;
     private (TimeSpan Planned, long Token)? _running;
     private TimeSpan _seenAt,
@@ -23,12 +26,13 @@ internal sealed class SchedulingNode
         _applied;
     private bool _isTelling,
         _isWaiting,
-        _isWorking;
+        _isWorking,
+        _hangs;
 
     public SchedulingNode(ScheduleWorld world, string name)
     {
         (_world, Name, _random) = (world, name, world.Plan.Stream(name));
-        ClockSkew = SchedulePlan.Skew * ((2 * _random.NextDouble()) - 1);
+        ClockSkew = _sharedSkew = SchedulePlan.Skew * ((2 * _random.NextDouble()) - 1);
         After(TimeSpan.Zero, Tick);
     }
 
@@ -68,10 +72,14 @@ internal sealed class SchedulingNode
 
     private Schedule? View => _world.Tables[_applied].Find(ScheduleWorld.Name);
 
-    private ScheduleNode Rules => new(ScheduleWorld.Name, Name, _world.CalendarOf(HasLaterCalendar), _world.Plan.Missed, mayOverlap: false);
+    private ScheduleNode Rules =>
+        _rules ??= new(ScheduleWorld.Name, Name, _world.CalendarOf(HasLaterCalendar), _world.Plan.Missed, mayOverlap: false);
 
     /// <summary>The process stands still.</summary>
     public void Freeze(TimeSpan time) => _awakeAt = _world.Events.Now + time;
+
+    /// <summary>The machine stands still until the world ends.</summary>
+    public void Hang() => _hangs = true;
 
     /// <summary>The process ends, and another one starts later.</summary>
     public void Crash(TimeSpan down)
@@ -82,7 +90,7 @@ internal sealed class SchedulingNode
         (IsUp, _isTelling, _isWaiting, _isWorking, _seen, _running) = (false, false, false, false, null, null);
         After(down, () =>
         {
-            IsUp = true;
+            (IsUp, _rules, _alarm) = (true, null, null);
             Tick();
         });
     }
@@ -106,7 +114,7 @@ internal sealed class SchedulingNode
 
         void Run()
         {
-            if (process != _process)
+            if (process != _process || _hangs)
                 return;
             if (_awakeAt > _world.Events.Now)
                 _world.Events.At(_awakeAt, Run);
@@ -126,7 +134,7 @@ internal sealed class SchedulingNode
 
     private void Look()
     {
-        if (!_isTelling && Rules.Tell(View, Now, _world.Names, _world.Up) is { } news)
+        if (!_isTelling && (_world.Plan.HasGuests ? TellAsGuest() : Rules.Tell(View, Now, _world.Names, _world.Up)) is { } news)
         {
             _isTelling = true;
             if (news.Knows is { } knows)
@@ -137,6 +145,20 @@ internal sealed class SchedulingNode
             Abandon(_running!.Value.Token, "It is cancelled.");
         if (!_isWorking)
             TryAttempt();
+    }
+
+    /// <summary>A guest reports by the time of the nodes, whatever its own clock shows.</summary>
+    private ScheduleCommand? TellAsGuest()
+    {
+        var (now, isInForce) = (ScheduleWorld.Start + _world.Events.Now + _sharedSkew, Rules.IsInForce(View));
+        var all =
+            !isInForce ? _world.Up
+            : IsEarlier ? [Name]
+            : _world.Boundary.Reporters(Name, _world.UpLike(this));
+        var news = Rules.Tell(View, now, all, all, oneSuffices: isInForce);
+        if (Rules.NextAfter(View, now) is { } next && next != _alarm)
+            After((_alarm = next).Value - now, Look);
+        return news;
     }
 
     private void TryAttempt()
