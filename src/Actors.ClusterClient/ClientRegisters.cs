@@ -65,6 +65,8 @@ public sealed class ClientRegisters : ILogRegisters, IClusterInspector, IDisposa
 
     AdmissionGate ILogRegisters.Gate => Gate;
 
+    ILogPeers? ILogRegisters.Peers => _proposers.OfLogs;
+
     int ILogRegisters.Format => _proposers.Format;
 
     RunningMachines ILogRegisters.Machines { get; } = new();

@@ -1,4 +1,5 @@
 using Actors.ClusterClient.Relay;
+using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Proposing;
@@ -9,7 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace Actors.ClusterClient;
 
 /// <summary>A client as a proposer of one cluster: an engine for this cluster only, and the routes to its nodes.</summary>
-internal sealed class ClusterProposer : IDisposable
+internal sealed class ClusterProposer : ILogPeers, IDisposable
 {
     /// <summary>No node could be reached.</summary>
     public static readonly Outcome Unreachable = new(OutcomeKind.NoQuorum, null, 0, 0);
@@ -50,7 +51,7 @@ internal sealed class ClusterProposer : IDisposable
             _relayed = new RelayListener(nodes, _decided, LookAsync, End, time, logger);
         }
         var layout = handshake.ToLayout();
-        (Cluster, Format) = (ClusterOf(handshake), handshake.Format);
+        (Cluster, Format, Nodes) = (ClusterOf(handshake), handshake.Format, layout.Nodes);
         // The name is never reused. So no other proposer shares a ballot with this client, and no incarnation must be stored.
         var ids = new ProposerIds(_name, incarnation: 1, Random.Shared);
         _proposer = new ProposerLoop(
@@ -74,6 +75,10 @@ internal sealed class ClusterProposer : IDisposable
 
     /// <inheritdoc cref="ClusterLayout.Format"/>
     public int Format { get; }
+
+    public IReadOnlyList<string> Nodes { get; }
+
+    public bool IsNode => false;
 
     /// <summary>Whether a node shows the fingerprint of another cluster, or nodes contradict each other.</summary>
     public bool IsOver => _isBroken || _routes.IsOver;
@@ -110,7 +115,7 @@ internal sealed class ClusterProposer : IDisposable
         return _relayed.WaitAsync(key, cancellationToken);
     }
 
-    /// <inheritdoc cref="Infrastructure.ILogRegisters.IsRelayed"/>
+    /// <inheritdoc cref="ILogRegisters.IsRelayed"/>
     public bool IsRelayed(SlotKey slot) => _relayed?.IsRelayed(slot) == true;
 
     /// <summary>Makes all nodes forget the slots of a log below one, with the next messages to them.</summary>
@@ -122,6 +127,19 @@ internal sealed class ClusterProposer : IDisposable
     /// <inheritdoc cref="ProposerEngine.ReadLast"/>
     public Task<Outcome> ReadLastAsync(SlotKey log, TimeSpan timeout, CancellationToken cancellationToken) =>
         _proposer.ReadLastAsync(log, timeout, cancellationToken);
+
+    public bool Reaches(string node) => _routes.ConnectionTo(node) is not null;
+
+    public async Task<DecidedSlots?> AppendAsync(string node, ForwardedEntries entries)
+    {
+        if (_routes.ConnectionTo(node) is not { } direct)
+            return null;
+        var decided = await direct.AppendAsync(entries with { LatestFormat = FormatRange.Present.Max }).ConfigureAwait(false);
+        // Readers of the log in this process would fetch the slots again.
+        for (var i = 0; i < decided?.Winners.Length; i++)
+            _decided.Add(new SlotKey(entries.Log, decided.First + i).Key, decided.Winners[i]);
+        return decided;
+    }
 
     /// <summary>Ends all calls with <see cref="NodeStoppedException"/>.</summary>
     public void Dispose()

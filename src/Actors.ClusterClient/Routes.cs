@@ -83,6 +83,18 @@ internal sealed class Routes : IDisposable
     /// <summary>Whether that was so recently that no other cluster can have taken its place.</summary>
     public bool IsHeard => _time.GetElapsedTime(HeardAt) < (_heardOver is { HasEnded: false } ? ConnectedFor : HeardFor);
 
+    /// <summary>The open direct connection to a node; null if there is none.</summary>
+    public DirectConnection? ConnectionTo(string node)
+    {
+        if (!_layout.Nodes.Contains(node))
+            return null;
+        var connection = Volatile.Read(ref _direct[_layout.IndexOf(node)])?.Connection;
+        // A client that only forwards sends no batch, and would never find a node that has moved.
+        if (connection is null && (_own[_layout.IndexOf(node)] is null || LacksLink(_layout.IndexOf(node))))
+            Search(afterPause: true);
+        return connection;
+    }
+
     public async Task<AcceptorAnswer> SendAsync(int node, AcceptorRequest request, CancellationToken cancellationToken)
     {
         var batch = BatchCodec.Encode(request, _layout, BatchCodec.ConfirmedFrom);

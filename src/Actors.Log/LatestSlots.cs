@@ -3,25 +3,31 @@ using Actors.Protocol.Register;
 
 namespace Actors.Log;
 
-/// <summary>The winners of the latest slots, for nodes that forward their entries to this one.</summary>
+/// <summary>The winners of the latest slots, for replicas that forward their entries to this node. Not thread-safe.</summary>
 internal sealed class LatestSlots
 {
-    private const int Kept = 16;
+    private const int SlotsMax = 256;
 
-    private readonly (long Slot, Proposal? Winner)[] _slots = new (long, Proposal?)[Kept];
+    /// <summary>Half of what a direct connection carries at a time.</summary>
+    private const int BytesMax = 1024 * 1024;
+
+    private readonly SortedList<long, Proposal> _winners = [];
+    private long _bytes;
 
     public void Add(long slot, Proposal winner)
     {
-        if (slot >= _slots[slot % Kept].Slot)
-            _slots[slot % Kept] = (slot, winner);
+        if (_winners.TryAdd(slot, winner))
+            _bytes += winner.Value.Bytes.Length;
+        for (; _winners.Count > SlotsMax || _bytes > BytesMax; _winners.RemoveAt(0))
+            _bytes -= _winners.GetValueAtIndex(0).Value.Bytes.Length;
     }
 
     /// <summary>Successive slots up to <paramref name="end"/>, none before <paramref name="from"/>.</summary>
     public DecidedSlots Below(long end, long from)
     {
         var first = end;
-        while (first > from && first > end - Kept && _slots[(first - 1) % Kept] is ({ } slot, not null) && slot == first - 1)
+        while (first > from && _winners.ContainsKey(first - 1))
             first--;
-        return new DecidedSlots(first, [.. Enumerable.Range(0, (int)(end - first)).Select(i => _slots[(first + i) % Kept].Winner!)]);
+        return new DecidedSlots(first, [.. Enumerable.Range(0, (int)(end - first)).Select(i => _winners[first + i])]);
     }
 }

@@ -10,7 +10,7 @@ namespace Actors.Log;
 /// until its slot is decided, so a living appender leaves no gaps, and it follows what other nodes append. The replica has all rules.
 /// </summary>
 /// <remarks>If the log is trimmed beyond this driver, or a step throws, the driver ends, and its owner makes a new one.</remarks>
-internal sealed class LogDriver : IAsyncDisposable
+internal sealed partial class LogDriver : IAsyncDisposable
 {
     /// <summary>The most that may wait to be proposed: 32 MiB, some 500 full slots.</summary>
     public const long WaitingSizeMax = 32 * 1024 * 1024;
@@ -23,7 +23,8 @@ internal sealed class LogDriver : IAsyncDisposable
     private readonly Action<AppliedSlot>? _apply;
     private readonly PendingAppends _appends = new();
     private readonly OwnProposals _proposed;
-    private readonly LatestSlots _latest = new();
+    private readonly LogRole _role;
+    private readonly LatestSlots? _latest;
     private readonly LogPeer _peer;
     private readonly CancellationTokenSource _stopping = new();
     private TaskCompletionSource? _moved;
@@ -32,6 +33,9 @@ internal sealed class LogDriver : IAsyncDisposable
     /// <summary>Behind the replica only if a slot has failed while it was applied. A reader must not take that slot for applied.</summary>
     private long _next;
     private long _ownMoveAt;
+
+    /// <summary>Until then, the entries of others are history, and show no present writer.</summary>
+    private volatile bool _isStarted;
     private readonly AppendBackoff _backoff;
     private readonly AppendGathering _gathering;
     private readonly CancellationTokenRegistration _ended;
@@ -41,14 +45,22 @@ internal sealed class LogDriver : IAsyncDisposable
     /// <param name="options">Valid options.</param>
     /// <param name="time">The clock.</param>
     /// <param name="apply">Called with each slot in turn, under a lock. An exception ends the driver.</param>
-    public LogDriver(LogSlots slots, LogReplica replica, LogOptions options, TimeProvider time, Action<AppliedSlot>? apply = null)
+    /// <param name="role">Only a replica is started. The others begin with <see cref="SkipToEndAsync"/>.</param>
+    public LogDriver(
+        LogSlots slots,
+        LogReplica replica,
+        LogOptions options,
+        TimeProvider time,
+        Action<AppliedSlot>? apply = null,
+        LogRole role = LogRole.Replica
+    )
     {
         (_slots, _replica, _options, _time, _apply) = (slots, replica, options, time, apply);
-        _next = replica.Next;
+        (_next, _isStarted) = (replica.Next, role != LogRole.Replica);
         _proposed = new OwnProposals(slots.Name);
         _backoff = new AppendBackoff(time, _stopping.Token);
         _gathering = new AppendGathering(Pump);
-        _peer = new LogPeer(slots, AppendForPeerAsync, time);
+        (_role, _peer, _latest) = (role, new LogPeer(slots, role, time), role == LogRole.Appender ? new() : null);
         _ended = slots.Ended.Register(() =>
         {
             Stop(EndedCluster.Refusal());
@@ -62,14 +74,12 @@ internal sealed class LogDriver : IAsyncDisposable
     /// <param name="options">Valid options.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends the start.</param>
-    /// <param name="apply">Called with the first slot that the driver has read, and each slot in turn.</param>
     public static async Task<LogDriver> StartAtEndAsync(
         LogSlots slots,
         int window,
         LogOptions options,
         TimeProvider time,
-        CancellationToken cancellationToken,
-        Action<long, AppliedSlot>? apply = null
+        CancellationToken cancellationToken
     )
     {
         while (true)
@@ -77,7 +87,7 @@ internal sealed class LogDriver : IAsyncDisposable
             var end = await slots.FindEndAsync(0, cancellationToken).ConfigureAwait(false);
             var from = await slots.FindKeptAsync(Math.Max(0, end - window), end, cancellationToken).ConfigureAwait(false);
             var replica = new LogReplica(from, new EntryWindow(window));
-            var driver = new LogDriver(slots, replica, options, time, apply is null ? null : slot => apply(from, slot));
+            var driver = new LogDriver(slots, replica, options, time);
             try
             {
                 await driver.StartAsync(cancellationToken).ConfigureAwait(false);
@@ -125,6 +135,7 @@ internal sealed class LogDriver : IAsyncDisposable
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         await ReachEndAsync(cancellationToken).ConfigureAwait(false);
+        _isStarted = true;
         var follower = new LogFollower(_slots, this, _options, _time);
         _following = RestartingLoop.RunAsync(
             () => follower.RunAsync(_stopping.Token),
@@ -138,7 +149,6 @@ internal sealed class LogDriver : IAsyncDisposable
     /// <exception cref="LogFullException">Too many entries wait.</exception>
     public Task<AppliedEntry> AppendAsync(EntryId id, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
-        _peer.OnOwn();
         var turn = Queue(new LogEntry(id, payload));
         Pump();
         return TurnAsync(id, turn, cancellationToken);
@@ -204,7 +214,6 @@ internal sealed class LogDriver : IAsyncDisposable
         lock (_lock)
             Break(new ObjectDisposedException(nameof(LogDriver), $"The log '{_slots.Name}' has been disposed."));
         _ended.Unregister();
-        _peer.Dispose();
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _following.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -242,43 +251,6 @@ internal sealed class LogDriver : IAsyncDisposable
         }
     }
 
-    /// <summary>Appends the entries that another node has forwarded to this one.</summary>
-    private Task<DecidedSlots?> AppendForPeerAsync(long next, SlotBatch batch) =>
-        _peer.ServeAsync(async () =>
-        {
-            var turns = batch.Entries.Select(entry => (entry.Id, Turn: Queue(entry))).ToList();
-            Pump();
-            await Task.WhenAll(turns.Select(entry => TurnAsync(entry.Id, entry.Turn, _stopping.Token))).ConfigureAwait(false);
-            lock (_lock)
-                return _latest.Below(_replica.Next, next);
-        });
-
-    /// <summary>Forwards entries to the node that currently appends. If that fails, they wait again.</summary>
-    private async Task ForwardAsync(string node, SlotBatch batch)
-    {
-        await Detached.FromCaller();
-        try
-        {
-            if (await _peer.AppendAsync(node, Next, batch, _stopping.Token).ConfigureAwait(false) is { } decided)
-            {
-                await CatchUpAsync(decided.First, _stopping.Token).ConfigureAwait(false);
-                for (var i = 0; i < decided.Winners.Length; i++)
-                    OnDecided(decided.First + i, decided.Winners[i]);
-            }
-        }
-        catch (Exception)
-        {
-            // The other node may go on to append, so this one is behind, and would propose for slots that are decided.
-            await ReachEndAsync(_stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-        lock (_lock)
-        {
-            _replica.OnForwarded(batch);
-            _ownMoveAt = _time.GetTimestamp();
-        }
-        Pump();
-    }
-
     /// <summary>Applies all slots up to the present end of the log.</summary>
     private async Task ReachEndAsync(CancellationToken cancellationToken) =>
         await CatchUpAsync(await _slots.FindEndAsync(Next, cancellationToken).ConfigureAwait(false), cancellationToken)
@@ -312,17 +284,24 @@ internal sealed class LogDriver : IAsyncDisposable
             Break(slot < _replica.Next ? null : new LogTrimmedException(_slots.Name, slot));
             return;
         }
-        _latest.Add(slot, winner);
-        _peer.OnDecided(slot, winner.Id);
-        _replica.OnDecided(slot, won ?? SlotBatch.Decode(winner.Value));
         if (wasProposed)
             _ownMoveAt = _time.GetTimestamp();
-        Advance();
+        if (won is not null)
+            _endAt = _ownMoveAt;
+        if (slot < _replica.Next)
+            return;
+        var batch = won ?? SlotBatch.Decode(winner.Value);
+        if (won is null && _isStarted && _replica.IsOfOthers(batch))
+            _peer.OnOthers();
+        _latest?.Add(slot, winner);
+        _replica.OnDecided(slot, batch);
+        Advance(_appends.Count);
     }
 
-    private void Advance()
+    /// <param name="open">How many entries had callers before this step.</param>
+    private void Advance(int open)
     {
-        var (before, open) = (_replica.Next, _appends.Count);
+        var before = _replica.Next;
         while (_replica.TakeApplied() is { } applied)
         {
             _apply?.Invoke(applied);
@@ -330,6 +309,7 @@ internal sealed class LogDriver : IAsyncDisposable
             foreach (var entry in applied.Entries)
                 _appends.Complete(entry);
         }
+        _next = _replica.Next;
         if (_appends.Count < open)
             _gathering.OnAnswered(open - _appends.Count, _appends.Count);
         if (_replica.Next == before)
@@ -384,7 +364,7 @@ internal sealed class LogDriver : IAsyncDisposable
     /// <summary>Forwards or proposes the next batch; null if none is due.</summary>
     private Task? SendNext()
     {
-        if (_peer.Other is { } node)
+        if (ChooseNode() is { } node)
             return TakeForward() is { } batch ? ForwardAsync(node, batch) : null;
         return TakeProposal() is { } proposal ? ProposeAsync(proposal) : null;
     }
@@ -403,12 +383,6 @@ internal sealed class LogDriver : IAsyncDisposable
         }
     }
 
-    private SlotBatch? TakeForward()
-    {
-        lock (_lock)
-            return Broken is null && !Gathers() ? _replica.TakeForward() : null;
-    }
-
     private SlotProposal? TakeProposal()
     {
         lock (_lock)
@@ -419,7 +393,7 @@ internal sealed class LogDriver : IAsyncDisposable
 
     private async Task ProposeAsync(SlotProposal wanted)
     {
-        var own = new Proposal(_peer.NewId(), wanted.Batch.Encode());
+        var own = new Proposal(ProposalId.New(), wanted.Batch.Encode());
         var started = _time.GetTimestamp();
         SystemKey key;
         lock (_lock)
@@ -429,9 +403,7 @@ internal sealed class LogDriver : IAsyncDisposable
         // This decision sends the next batch, which belongs to other callers.
         await Detached.FromCaller();
         var winner = outcome.Proposal!;
-        // The winner need not leave slots to other nodes, because they forward their entries to it.
-        if (!_peer.IsOthers(winner.Id))
-            _backoff.OnDecided(winner == own, outcome.IsContested, _time.GetElapsedTime(started), Pump);
+        _backoff.OnDecided(winner == own, outcome.IsContested, _time.GetElapsedTime(started), Pump);
         OnDecided(wanted.Slot, winner);
 
         async Task<Outcome> AskAsync(CancellationToken cancellationToken)

@@ -1,147 +1,118 @@
 using System.Buffers.Binary;
-using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using Actors.Infrastructure;
 using Actors.Protocol.Log;
-using Actors.Protocol.Register;
 
 namespace Actors.Log;
 
 /// <summary>
-/// Knows which node appends to a log at present: the one that won the latest slot. This is only a hint. Each node marks its proposals, so
-/// the winner of a slot names its node.
+/// Chooses the node to which a writer forwards its entries, and calls it. The name of the log ranks the nodes, so logs spread over them,
+/// and all writers turn to the same next node. A writer that is alone forwards nothing, and saves the detour.
 /// </summary>
 /// <param name="slots">The log.</param>
-/// <param name="append">Appends entries of other nodes.</param>
-internal sealed class LogPeer(LogSlots slots, AppendForPeer append, TimeProvider time) : IDisposable
+/// <param name="role">What the writer does.</param>
+internal sealed class LogPeer(LogSlots slots, LogRole role, TimeProvider time)
 {
-    /// <summary>How the ids of a node's proposals begin. Hashed once for each node, because each slot is compared with all.</summary>
-    private static readonly ConcurrentDictionary<string, uint> Marks = new();
+    /// <summary>For how long after its last entry another writer counts as present.</summary>
+    public static readonly TimeSpan WritersLast = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan HintLasts = TimeSpan.FromSeconds(1),
-        SilenceLasts = TimeSpan.FromSeconds(5),
-        PatienceMin = TimeSpan.FromMilliseconds(20),
+    /// <summary>A node that takes longer counts as failed.</summary>
+    public static readonly TimeSpan CallMax = TimeSpan.FromSeconds(2);
+
+    /// <summary>If so many nodes fail a writer, more would only delay its own proposal.</summary>
+    private const int CandidatesMax = 3;
+
+    private static readonly TimeSpan SilenceLasts = TimeSpan.FromSeconds(5),
+        PatienceMin = TimeSpan.FromMilliseconds(100),
         PatienceMax = TimeSpan.FromSeconds(1);
 
-    private volatile Appender? _appender;
-    private volatile Silence? _silent;
-    private volatile Service? _service;
-    private long _ownAt;
-    private int _serving;
-    private TimeSpan _patience = TimeSpan.FromMilliseconds(200);
+    private readonly long _writer = Random.Shared.NextInt64();
+    private volatile Ranking? _ranking;
+    private long _othersAt = Never;
+    private long _patience = TimeSpan.FromMilliseconds(250).Ticks;
 
-    /// <summary>The node to forward entries to; null if this node appends itself. While it appends for others, it forwards nothing, because
-    /// its entries may be theirs.</summary>
-    public string? Other =>
-        Volatile.Read(ref _serving) == 0
-        && _appender is { } appender
-        && appender.Node != slots.Peers?.Name
-        && time.GetElapsedTime(appender.Since) < HintLasts
-            ? appender.Node
-            : null;
+    private static long Never => long.MinValue;
 
-    /// <summary>An id for a proposal of this node.</summary>
-    public ProposalId NewId()
+    /// <summary>Whether other writers have lately appended.</summary>
+    public bool HasOthers => IsWithin(Volatile.Read(ref _othersAt), WritersLast);
+
+    /// <summary>How long to wait for a node before the writer proposes by itself. Follows the time that the answers take.</summary>
+    public TimeSpan Patience => TimeSpan.FromTicks(Volatile.Read(ref _patience));
+
+    /// <summary>The nodes that a log's writers ask, in order.</summary>
+    public static IEnumerable<string> Rank(string log, IEnumerable<string> nodes) =>
+        nodes
+            .OrderBy(node => BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes($"{node}\n{log}"))))
+            .Take(CandidatesMax);
+
+    /// <summary>Another writer has appended.</summary>
+    public void OnOthers() => Volatile.Write(ref _othersAt, time.GetTimestamp());
+
+    /// <summary>The first node that can be reached and has not lately failed; null if there is none.</summary>
+    public Candidate? Choose()
     {
-        var id = ProposalId.New();
-        if (slots.Peers is not { } peers)
-            return id;
-        Span<byte> bytes = stackalloc byte[16];
-        id.Value.TryWriteBytes(bytes);
-        BinaryPrimitives.WriteUInt32BigEndian(bytes, MarkOf(peers.Name));
-        return new ProposalId(new Guid(bytes));
-    }
-
-    /// <summary>Whether the proposal comes from another node that takes entries of this one.</summary>
-    public bool IsOthers(ProposalId id) => slots.Peers is { } peers && NodeOf(id, peers) is { } node && node != peers.Name;
-
-    /// <summary>A slot is decided.</summary>
-    public void OnDecided(long slot, ProposalId winner)
-    {
-        if (slots.Peers is { } peers && slot > (_appender?.Slot ?? -1) && NodeOf(winner, peers) is { } node)
-            _appender = new Appender(node, slot, time.GetTimestamp());
-    }
-
-    /// <summary>This node has an entry of its own. So it also appends for others, as long as its registers are the same.</summary>
-    public void OnOwn()
-    {
-        Volatile.Write(ref _ownAt, time.GetTimestamp());
-        if (slots.Peers is not { } peers || peers == _service?.Of)
-            return;
-        _service?.End.Dispose();
-        _service = new Service(peers, peers.Serve(slots.Name, append));
-    }
-
-    /// <summary>Appends entries that another node forwards to this one. Returns null to decline if this node has no entries of its own:
-    /// then the other node appends alone, and saves the detour.</summary>
-    public async Task<DecidedSlots?> ServeAsync(Func<Task<DecidedSlots>> appendAll)
-    {
-        if (time.GetElapsedTime(Volatile.Read(ref _ownAt)) >= HintLasts)
+        if (role == LogRole.Appender || slots.Peers is not { Nodes: var nodes } peers)
             return null;
-        Interlocked.Increment(ref _serving);
-        try
-        {
-            return await appendAll().ConfigureAwait(false);
-        }
-        finally
-        {
-            Interlocked.Decrement(ref _serving);
-        }
+        if (_ranking is not { } ranking || ranking.Nodes != nodes)
+            _ranking = ranking = new(nodes, [.. Rank(slots.Name, nodes).Select(node => new Candidate(node))]);
+        foreach (var candidate in ranking.Candidates)
+            if (!IsWithin(Volatile.Read(ref candidate.FailedAt), SilenceLasts) && peers.Reaches(candidate.Node))
+                return candidate;
+        return null;
     }
 
-    /// <summary>Forwards entries to another node.</summary>
-    /// <returns>Decided slots; null if that node declines.</returns>
-    /// <exception cref="Exception">That node did not answer in time, or could not be reached. It may still append the entries. This node
-    /// forwards nothing to it for some seconds.</exception>
-    public async Task<DecidedSlots?> AppendAsync(string node, long next, SlotBatch entries, CancellationToken cancellationToken)
+    /// <summary>Forwards entries to a node.</summary>
+    /// <returns>Null if the node declines, fails or is silent. It may still append the entries, and is passed over for some
+    /// seconds.</returns>
+    public async Task<DecidedSlots?> AppendAsync(Candidate node, long next, SlotBatch entries, CancellationToken cancellationToken)
     {
         var started = time.GetTimestamp();
         try
         {
-            var decided = slots.Peers is { } peers
-                ? await peers
-                    .AppendAsync(node, slots.Name, next, entries)
-                    .WaitAsync(_patience, time, cancellationToken)
-                    .ConfigureAwait(false)
-                : null;
-            _patience = Limited(Math.Max(4 * time.GetElapsedTime(started).Ticks, 0.9 * _patience.Ticks));
-            if (decided is null)
-                _appender = null;
-            return decided;
+            var call = slots.Peers?.AppendAsync(node.Node, new(slots.Name, next, entries, _writer, Skips: role != LogRole.Replica));
+            call?.Ignore();
+            if (call is not null && await call.WaitAsync(CallMax, time, cancellationToken).ConfigureAwait(false) is { } decided)
+            {
+                var wanted = Math.Max(4 * time.GetElapsedTime(started).Ticks, Patience.Ticks * 9 / 10);
+                Volatile.Write(ref _patience, Math.Clamp(wanted, PatienceMin.Ticks, PatienceMax.Ticks));
+                if (!decided.IsAlone)
+                    OnOthers();
+                return decided;
+            }
         }
-        catch (Exception exception)
+        catch (Exception)
         {
-            if (exception is TimeoutException)
-                _patience = Limited(2 * _patience.Ticks);
-            _silent = new Silence(node, time.GetTimestamp());
-            _appender = null;
-            throw;
+            // Whatever the cause, another node or the writer itself goes on.
         }
-    }
-
-    public void Dispose() => _service?.End.Dispose();
-
-    /// <summary>The node that made the proposal; null if it is unknown, or recently did not answer.</summary>
-    private string? NodeOf(ProposalId id, ILogPeers peers)
-    {
-        Span<byte> bytes = stackalloc byte[16];
-        id.Value.TryWriteBytes(bytes);
-        var mark = BinaryPrimitives.ReadUInt32BigEndian(bytes);
-        foreach (var node in peers.Nodes)
-            if (MarkOf(node) == mark)
-                return _silent is { } silent && silent.Node == node && time.GetElapsedTime(silent.Since) < SilenceLasts ? null : node;
+        Volatile.Write(ref node.FailedAt, time.GetTimestamp());
         return null;
     }
 
-    private static uint MarkOf(string node) =>
-        Marks.GetOrAdd(node, static name => BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(name))));
+    /// <summary>The end of the log, or a slot shortly before it. If a node answers in time, the writer fetches no slot.</summary>
+    /// <param name="known">A slot below which all are decided.</param>
+    /// <exception cref="RegisterException">There was no answer.</exception>
+    public async Task<long> AskEndAsync(long known, CancellationToken cancellationToken)
+    {
+        if (Choose() is { } node)
+        {
+            var asked = AppendAsync(node, known, SlotBatch.Empty, cancellationToken);
+            await ((Task)asked).WaitAsync(Patience, time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (asked.IsCompleted && await asked.ConfigureAwait(false) is { } decided)
+                return Math.Max(known, decided.End);
+        }
+        return await slots.FindEndAsync(known, cancellationToken).ConfigureAwait(false);
+    }
 
-    private static TimeSpan Limited(double ticks) => TimeSpan.FromTicks((long)Math.Clamp(ticks, PatienceMin.Ticks, PatienceMax.Ticks));
+    private bool IsWithin(long timestamp, TimeSpan span) => timestamp != Never && time.GetElapsedTime(timestamp) < span;
 
-    private sealed record Appender(string Node, long Slot, long Since);
+    /// <summary>A node that may append to the log.</summary>
+    internal sealed class Candidate(string node)
+    {
+        public long FailedAt = Never;
 
-    private sealed record Silence(string Node, long Since);
+        public string Node => node;
+    }
 
-    private sealed record Service(ILogPeers Of, IDisposable End);
+    private sealed record Ranking(IReadOnlyList<string> Nodes, Candidate[] Candidates);
 }

@@ -152,7 +152,7 @@ internal sealed class StreamAdapterFactory : IQueueAdapterFactory, IQueueAdapter
     private async Task SendAgainAsync(StreamId stream, Guid id, ReadOnlyMemory<byte> entry)
     {
         var log = await FindLogAsync(stream).ConfigureAwait(false);
-        await log.AppendAsync(new EntryId(id, await log.NextAsync().ConfigureAwait(false)), entry).ConfigureAwait(false);
+        await log.AppendAsync(new EntryId(id, await log.SinceAsync().ConfigureAwait(false)), entry).ConfigureAwait(false);
     }
 
     private QueueSubscriptions? SubscriptionsOf(StreamId stream) =>

@@ -60,7 +60,7 @@ internal sealed class StreamAppender : Grain, IStreamAppender
         );
 
     public async Task<long> NextAsync(StreamId stream) =>
-        await (FindOther()?.NextAsync(stream) ?? (await Queues.FindRoomAsync(stream)).NextAsync());
+        await (FindOther()?.NextAsync(stream) ?? (await Queues.FindRoomAsync(stream)).SinceAsync());
 
     public async Task AppendAsync(StreamId stream, Guid id, long since, ReadOnlyMemory<byte> entry)
     {

@@ -44,16 +44,9 @@ public sealed class LogClusterTests(ClusterFixture fixture) : IClassFixture<Clus
         await using var log = cluster.Registers(first).Log<string>("left");
         var peers = ((ILogRegisters)cluster.Registers(second)).Peers!;
         var left = new SlotBatch([new LogEntry(new EntryId(Guid.NewGuid(), 0), "\"theirs\""u8.ToArray())]);
-        // A node that does not append to the log at present declines.
-        Assert.Null(await peers.AppendAsync(first, "left", 0, left));
-        await Eventually.IsAsync("the other node appends it", async () =>
-        {
-            await log.AppendAsync("own", Token);
-            return await peers.AppendAsync(first, "left", 0, left) is { First: 0 } decided
-                && decided
-                    .Winners.SelectMany(winner => SlotBatch.Decode(winner.Value).Entries)
-                    .Any(entry => entry.Id == left.Entries[0].Id);
-        });
+        var decided = await peers.AppendAsync(first, new("left", 0, left));
+        Assert.Equal(left.Encode(), Assert.Single(decided!.Winners).Value);
+        Assert.Equal(["theirs"], (await log.ReadAsync(0, 1, Token).SingleAsync(Token)).Entries);
     }
 
     [Fact(Timeout = Hang.AfterMs)]

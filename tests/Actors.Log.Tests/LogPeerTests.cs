@@ -1,162 +1,229 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
 using Actors.Infrastructure;
+using Actors.Log.Locks;
+using Actors.Log.Locks.Leases;
 using Actors.Protocol.Log;
-using Actors.Protocol.Register;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Actors.Log.Tests;
 
-/// <summary>Several nodes that append to one log.</summary>
+/// <summary>Guests that append to one log, and forward their entries. Time passes only where a test says so.</summary>
 public sealed class LogPeerTests : IAsyncDisposable
 {
-    private readonly MemoryRegisters _registers = new();
-    private readonly ConcurrentDictionary<string, Node> _nodes = new();
-    private readonly IReplicatedLog<string> _first,
-        _second;
+    private const string Name = "orders";
+
+    private readonly FakeTimeProvider _time = new();
+    private readonly AppendingNodes _nodes;
+    private readonly SiloRegisters _guest;
+    private readonly IReplicatedLog<string> _own,
+        _other;
+    private readonly string[] _ranked;
 
     public LogPeerTests()
     {
-        _first = new Node("n1", _registers, _nodes).Log<string>("orders");
-        _second = new Node("n2", _registers, _nodes).Log<string>("orders");
+        _nodes = new(_time);
+        _guest = _nodes.Guest();
+        (_own, _other) = (_guest.Log<string>(Name, time: _time), _nodes.Registers.Connect().Log<string>(Name, time: _time));
+        _ranked = [.. LogPeer.Rank(Name, _nodes.Nodes)];
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
+    private IEnumerable<string> Asked => _nodes.Calls.Select(call => call.Node);
+
     public async ValueTask DisposeAsync()
     {
-        await _first.DisposeAsync();
-        await _second.DisposeAsync();
+        await _own.DisposeAsync();
+        await _other.DisposeAsync();
+        _nodes.Dispose();
     }
 
     [Fact]
-    public async Task Entries_are_left_to_the_node_that_appends_at_present()
+    public void Logs_spread_over_the_nodes_whatever_their_order()
     {
-        // Each append of n2 follows one of n1, and then n1 has won the latest slot, unless the machine was busy for a second.
-        await Eventually.IsAsync("n1 appends for n2", async () =>
+        var logs = Enumerable.Range(0, 300).Select(i => $"queue/{i}").ToList();
+        Assert.All(logs, log => Assert.Equal(LogPeer.Rank(log, ["n1", "n2", "n3"]), LogPeer.Rank(log, ["n3", "n1", "n2"])));
+        Assert.All(logs.CountBy(log => LogPeer.Rank(log, _nodes.Nodes).First()), node => Assert.InRange(node.Value, 70, 130));
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_lone_writer_proposes_by_itself_whatever_others_have_once_written()
+    {
+        await _other.AppendAsync("earlier", Token);
+        await _own.AppendAsync("a", Token);
+        await _own.AppendAsync("b", Token);
+        Assert.Empty(Asked);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task Beside_another_writer_the_first_node_appends_and_the_writer_asks_no_acceptor()
+    {
+        await MeetOtherAsync();
+        _guest.Registers.Fault = RegisterFaults.NoQuorum;
+        Assert.Equal(await _other.LengthAsync(Token), await _own.AppendAsync("a", Token));
+        Assert.Equal([_ranked[0]], Asked);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_writer_that_is_alone_again_stops_forwarding()
+    {
+        await MeetOtherAsync();
+        await _own.AppendAsync("a", Token);
+        _time.Advance(LogPeer.WritersLast);
+        await _own.AppendAsync("b", Token);
+        Assert.Single(Asked);
+    }
+
+    [Theory(Timeout = Hang.AfterMs)]
+    [InlineData("declines")]
+    [InlineData("fails")]
+    [InlineData("fails after it has appended")]
+    public async Task The_next_node_takes_over_and_an_entry_counts_once(string first)
+    {
+        await MeetOtherAsync();
+        _nodes.Faults[_ranked[0]] = async append =>
         {
-            await _first.AppendAsync("mine", Token);
-            Assert.Equal(await _first.LengthAsync(Token), await _second.AppendAsync("yours", Token));
-            return _nodes["n1"].Served > 0;
+            if (first.EndsWith("appended", StringComparison.Ordinal))
+                await append();
+            return first == "declines" ? null : throw new IOException();
+        };
+        await _own.AppendAsync("a", Token);
+        await _own.AppendAsync("b", Token);
+        Assert.Equal(["a", "b"], await ReadAsync());
+        Assert.Single(Asked, _ranked[0]);
+        Assert.Equal(_ranked[1], Asked.Last());
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_node_without_a_connection_is_not_asked()
+    {
+        await MeetOtherAsync();
+        _nodes.Unreached.Add(_ranked[0]);
+        await _own.AppendAsync("a", Token);
+        Assert.Equal([_ranked[1]], Asked);
+    }
+
+    /// <summary>So do nodes before 0.9 for a guest.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task If_all_nodes_refuse_the_writer_proposes_by_itself()
+    {
+        await MeetOtherAsync();
+        foreach (var node in _ranked)
+            _nodes.Faults[node] = _ => throw new IOException("Only nodes forward entries.");
+        await _own.AppendAsync("a", Token);
+        await _own.AppendAsync("b", Token);
+        Assert.Equal(["a", "b"], await ReadAsync());
+        Assert.Equal(_ranked, Asked);
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task An_entry_that_a_paused_node_appends_late_counts_once()
+    {
+        await MeetOtherAsync();
+        var (resume, landed) = Pause(_ranked[0]);
+        var appending = _own.AppendAsync("a", Token);
+        await Eventually.IsAsync(() => Asked.Any());
+        _time.Advance(LogPeer.CallMax / 4);
+        await appending;
+        await _own.AppendAsync("b", Token);
+        Assert.Equal([_ranked[0]], Asked);
+        // Otherwise the node would lose the entry's slot, and find the entry there.
+        _nodes.Faults.Clear();
+        await _nodes.AppendAsync(_ranked[0], new(Name, 0, SlotBatch.Empty));
+        resume.SetResult();
+        await landed;
+        Assert.Equal(2, _guest.Entries(Name).Count(entry => entry.Span.SequenceEqual("\"a\""u8)));
+        Assert.Equal(["a", "b"], await ReadAsync());
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_cancelled_entry_that_a_node_has_stays_before_the_next_one()
+    {
+        await MeetOtherAsync();
+        var (resume, _) = Pause(_ranked[0]);
+        using var cancel = new CancellationTokenSource();
+        var cancelled = _own.AppendAsync("a", cancel.Token);
+        await Eventually.IsAsync(() => Asked.Any());
+        await cancel.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
+        // The writer now proposes by itself.
+        _nodes.Unreached.UnionWith(_ranked);
+        var next = _own.AppendAsync("b", Token);
+        Assert.DoesNotContain("b", await ReadAsync());
+        resume.SetResult();
+        await next;
+        Assert.Equal(["a", "b"], await ReadAsync());
+    }
+
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_renewal_does_not_wait_for_a_node_that_hangs_and_takes_the_entries_before_it_along()
+    {
+        await using var driver = await LogDriver.StartAtEndAsync(new LogSlots(_guest, Name), 16, new LogOptions(), _time, Token);
+        await _other.AppendAsync("other", Token);
+        await driver.CatchUpAsync(1, Token);
+        Pause(_ranked[0]);
+        var before = driver.AppendAsync(new EntryId(Guid.NewGuid(), 0), new byte[1], Token);
+        var renewal = driver.RenewAsync(new EntryId(Guid.NewGuid(), 0), new byte[1], Token);
+        _time.Advance(TimeSpan.FromMilliseconds(50));
+        await Task.WhenAll(before, renewal);
+        Assert.Equal([_ranked[0]], Asked);
+    }
+
+    /// <summary>The log of locks goes by the clock of the machine.</summary>
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_lease_is_renewed_while_all_nodes_hang_as_appenders()
+    {
+        var lease = TimeSpan.FromHours(1);
+        await using var own = new LockService(_guest);
+        await using var other = new LockService(_nodes.Registers.Connect());
+        var token = (await own.Leases.AcquireAsync("a", "own", lease, Token)).Grant!.Token;
+        foreach (var node in _ranked)
+            Pause(node);
+        await Eventually.IsAsync("a renewal is forwarded", async () =>
+        {
+            await other.Leases.AcquireAsync("b", "other", lease, Token);
+            Assert.Equal(LockOutcome.Held, (await own.Leases.RenewAsync("a", token, lease, Token)).Outcome);
+            return Asked.Any();
         });
-        Assert.Equal(await ReadAsync(_first), await ReadAsync(_second));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Without_an_answer_an_entry_is_proposed_here_and_counts_once(bool appended)
+    [Fact(Timeout = Hang.AfterMs)]
+    public async Task A_replica_reads_the_slots_that_the_answer_lacks()
     {
-        _nodes["n1"].IsSilent = true;
-        _nodes["n1"].Ignores = !appended;
-        var appends = 0;
-        await Eventually.IsAsync("n2 leaves an entry to n1", async () =>
+        await MeetOtherAsync();
+        _nodes.Faults[_ranked[0]] = async append => new DecidedSlots((await append())!.End, []);
+        await _own.AppendAsync("a", Token);
+        Assert.Equal(["a"], await ReadAsync());
+        Assert.Single(Asked);
+    }
+
+    /// <summary>Has the guest see an entry of another writer.</summary>
+    private async Task MeetOtherAsync()
+    {
+        await _own.AppendAsync("first", Token);
+        await _other.AppendAsync("other", Token);
+        await Eventually.IsAsync("the guest follows", async () =>
         {
-            await _first.AppendAsync("mine", Token);
-            await _second.AppendAsync($"{appends++}", Token);
-            return _nodes["n1"].Asked > 0;
+            _time.Advance(TimeSpan.FromMilliseconds(20));
+            return (await _own.NewIdAsync(null, Token)).Since == 2;
         });
-        Assert.Equal(Enumerable.Range(0, appends).Select(i => $"{i}"), (await ReadAsync(_first)).Where(entry => entry != "mine"));
+        await _own.AppendAsync("second", Token);
+        _nodes.Calls.Clear();
     }
 
-    /// <summary>The way between two nodes may be cut while both reach all others.</summary>
-    [Fact]
-    public async Task Nothing_is_left_again_to_a_node_that_did_not_answer()
+    private (TaskCompletionSource Resume, Task Landed) Pause(string node)
     {
-        const int appends = 20;
-        var started = Stopwatch.GetTimestamp();
-        _nodes["n1"].IsSilent = true;
-        using var enough = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        var others = Task.Run(
-            async () =>
-            {
-                while (!enough.IsCancellationRequested)
-                {
-                    await _first.AppendAsync("mine", Token);
-                    // In memory, a log would otherwise forget an id within a blink.
-                    await Task.Delay(1, Token);
-                }
-            },
-            Token
-        );
-        for (var i = 0; i < appends; i++)
-            await _second.AppendAsync($"{i}", Token);
-        await enough.CancelAsync();
-        await others;
-        // Every five seconds it may try again.
-        Assert.InRange(_nodes["n1"].Asked, 0, 1 + (Stopwatch.GetElapsedTime(started) / TimeSpan.FromSeconds(5)));
-    }
-
-    private static async Task<List<string>> ReadAsync(IReplicatedLog<string> log)
-    {
-        var all = new List<string>();
-        await foreach (var slot in log.ReadAsync(0, long.MaxValue, Token))
-            all.AddRange(slot.Entries);
-        return all;
-    }
-
-    /// <summary>The registers of one node.</summary>
-    private sealed class Node : ILogRegisters, ILogPeers
-    {
-        private readonly MemoryRegisters _registers;
-        private readonly ConcurrentDictionary<string, Node> _nodes;
-        private AppendForPeer? _append;
-        private int _asked,
-            _served;
-
-        public Node(string name, MemoryRegisters registers, ConcurrentDictionary<string, Node> nodes)
+        var (resume, landed) = (new TaskCompletionSource(), new TaskCompletionSource());
+        _nodes.Faults[node] = async append =>
         {
-            (Name, _registers, _nodes) = (name, registers.Connect(), nodes);
-            nodes[name] = this;
-        }
-
-        public string Name { get; }
-
-        public IReadOnlyList<string> Nodes => [.. _nodes.Keys];
-
-        /// <summary>How often others have left entries to it, and how often it has told them that it appended them.</summary>
-        public int Asked => _asked;
-
-        public int Served => _served;
-
-        /// <summary>Whether its answers are lost.</summary>
-        public bool IsSilent { get; set; }
-
-        /// <summary>Whether requests to it are lost.</summary>
-        public bool Ignores { get; set; }
-
-        ILogPeers ILogRegisters.Peers => this;
-
-        public IDisposable Serve(string log, AppendForPeer append)
-        {
-            _append = append;
-            return new CancellationTokenSource();
-        }
-
-        public async Task<DecidedSlots?> AppendAsync(string node, string log, long next, SlotBatch entries)
-        {
-            var other = _nodes[node];
-            Interlocked.Increment(ref other._asked);
-            var decided = other.Ignores || other._append is null ? null : await other._append(next, entries);
-            if (other.IsSilent)
-                await Task.Delay(Timeout.Infinite, Token);
-            if (decided is not null)
-                Interlocked.Increment(ref other._served);
+            await resume.Task;
+            var decided = await append();
+            landed.TrySetResult();
             return decided;
-        }
-
-        public Task<Outcome> ProposeAsync(RegisterKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
-            _registers.ProposeAsync(key, proposal, cancellationToken);
-
-        public Task<Outcome> ProposeSystemAsync(SystemKey key, Proposal proposal, CancellationToken cancellationToken = default) =>
-            _registers.ProposeSystemAsync(key, proposal, cancellationToken);
-
-        public Task<Outcome> ReadAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
-            _registers.ReadAsync(key, cancellationToken);
-
-        public Task<Proposal> WaitAsync(RegisterKey key, CancellationToken cancellationToken = default) =>
-            _registers.WaitAsync(key, cancellationToken);
-
-        public Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default) =>
-            _registers.TrimAsync(below, cancellationToken);
+        };
+        return (resume, landed.Task);
     }
+
+    /// <summary>The entries after those of <see cref="MeetOtherAsync"/>.</summary>
+    private async Task<List<string>> ReadAsync() =>
+        await _other.ReadAsync(0, long.MaxValue, Token).SelectMany(slot => slot.Entries).Skip(3).ToListAsync(Token);
 }

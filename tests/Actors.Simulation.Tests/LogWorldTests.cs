@@ -17,16 +17,20 @@ public sealed class LogWorldTests
         }
         string[] all =
         [
+            "answered",
+            "answered late",
             "crashes",
             "early snapshots",
             "expired",
+            "forwarded",
             "fresh",
             "gaps filled",
             "left behind by trimming",
-            "left to another node",
             "repeated",
             "slots",
             "snapshots",
+            "taken back",
+            "withdrawn",
         ];
         Assert.Equal(all, happened.Order());
     }
@@ -38,6 +42,11 @@ public sealed class LogWorldTests
     [InlineData("forget-window")]
     [InlineData("renew-since")]
     [InlineData("snapshot-anywhere")]
+    [InlineData("answer-before-gap")]
+    [InlineData("skip-gap")]
+    [InlineData("confirm-silence")]
+    [InlineData("confirm-expired")]
+    [InlineData("overtake-withdrawn")]
     public void A_mistake_is_caught(string name) =>
         Assert.NotNull(LogSabotage.All.Single(sabotage => sabotage.Name == name).Catch(worldsMax: 2000));
 }

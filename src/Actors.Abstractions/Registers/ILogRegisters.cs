@@ -1,4 +1,3 @@
-using Actors.Protocol.Log;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
@@ -25,7 +24,7 @@ public interface ILogRegisters : IRegisters
     /// <returns>How many nodes have forgotten the slots. The other nodes do so when the log is trimmed again.</returns>
     Task<int> TrimAsync(SlotKey below, CancellationToken cancellationToken = default);
 
-    /// <summary>The other nodes that may currently append to the same logs; null if these registers do not belong to a node.</summary>
+    /// <summary>The nodes that append to logs for this process; null if it always proposes by itself.</summary>
     internal ILogPeers? Peers => null;
 
     /// <summary>Admits the calls of the application; null if nothing limits them.</summary>
@@ -94,39 +93,3 @@ public interface ILogRegisters : IRegisters
     /// <returns>Default: 0, which is always right.</returns>
     long FloorOf(SlotKey log) => 0;
 }
-
-/// <summary>
-/// Registers of a node that can forward entries of a log to another node. If several nodes append to one log, they compete for each slot.
-/// So a node forwards its entries to the one that currently appends. Nothing depends on that node: if it does not answer soon, this node
-/// proposes the entries too, and they count once.
-/// </summary>
-internal interface ILogPeers
-{
-    /// <summary>This node.</summary>
-    string Name { get; }
-
-    /// <summary>All nodes, this one included.</summary>
-    IReadOnlyList<string> Nodes { get; }
-
-    /// <summary>From now on, appends entries of other nodes to a log.</summary>
-    /// <returns>Dispose it to stop.</returns>
-    IDisposable Serve(string log, AppendForPeer append);
-
-    /// <summary>Forwards entries to another node.</summary>
-    /// <param name="node">That node.</param>
-    /// <param name="log">The log.</param>
-    /// <param name="next">The first slot that this node does not know.</param>
-    /// <param name="entries">At most as many as a slot takes.</param>
-    /// <returns>Decided slots, the last of the entries among them; null if the node does not append to the log.</returns>
-    Task<DecidedSlots?> AppendAsync(string node, string log, long next, SlotBatch entries);
-}
-
-/// <summary>Appends entries of another node, which does not know the slots from <paramref name="next"/> on. Returns null if this node has
-/// no entries of its own.</summary>
-internal delegate Task<DecidedSlots?> AppendForPeer(long next, SlotBatch entries);
-
-/// <summary>Successive slots of a log.</summary>
-/// <param name="First">The first one.</param>
-/// <param name="Winners">What each holds, in order.</param>
-[GenerateSerializer, Immutable, Alias("actors.decided-slots")]
-internal sealed record DecidedSlots([property: Id(0)] long First, [property: Id(1)] Proposal[] Winners);

@@ -4,6 +4,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
 using Actors.ClusterClient.Tls;
+using Actors.Infrastructure;
 using Actors.Protocol.Node;
 using Actors.Runtime;
 
@@ -120,14 +121,15 @@ internal sealed class DirectConnection : IDisposable
         };
     }
 
-    /// <summary>Has the node append entries to a log.</summary>
-    /// <exception cref="IOException">The node may have appended them.</exception>
-    public async Task<ReadOnlyMemory<byte>> AppendAsync(byte[] entries)
+    /// <inheritdoc cref="ILogPeers.AppendAsync"/>
+    public async Task<DecidedSlots?> AppendAsync(ForwardedEntries entries)
     {
         try
         {
-            var answer = await AskAsync(FrameKind.Entries, entries).ConfigureAwait(false);
-            return answer.Kind == FrameKind.Answer ? answer.Body : throw new IOException(Encoding.UTF8.GetString(answer.Body.Span));
+            var answer = await AskAsync(FrameKind.Entries, entries.Encode()).ConfigureAwait(false);
+            return answer.Kind == FrameKind.Answer
+                ? ForwardedEntries.DecodeAnswer(answer.Body.Span)
+                : throw new IOException(Encoding.UTF8.GetString(answer.Body.Span));
         }
         finally
         {

@@ -109,7 +109,7 @@ internal sealed class GrainLogTrims(LogSlots slots, TimeProvider time)
         {
             // Unlike a node, a guest may have outlived its cluster. In one that was restored, an earlier slot may be the last one.
             if (
-                slots.Peers is not null
+                slots.Peers is { IsNode: true }
                 || await slots.Of(slots.Name).ReadAsync(latest, CancellationToken.None).ConfigureAwait(false) is not null
             )
                 Trim(needed, from);

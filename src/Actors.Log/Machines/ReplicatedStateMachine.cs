@@ -123,6 +123,9 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     /// <summary>Whether leases depend on the machine, so that its calls skip admission. Default: false.</summary>
     internal bool HasLeases { get; init; }
 
+    /// <summary>Whether a command renews a lease: see <see cref="LogDriver.RenewAsync"/>. Default: none does.</summary>
+    internal Predicate<TCommand> Renews { get; init; } = static _ => false;
+
     /// <summary>The quota that its rules keep. Default: none.</summary>
     internal MachineLimit<TState>? Limit { get; init; }
 
@@ -156,11 +159,11 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
                 nameof(command)
             );
         if (HasLeases)
-            return await SendAsync(payload, id, cancellationToken).ConfigureAwait(false);
+            return await SendAsync(payload, id, Renews(command), cancellationToken).ConfigureAwait(false);
         using var turn = await _commands.EnterAsync(id, payload.Length, cancellationToken).ConfigureAwait(false);
         try
         {
-            return await SendAsync(payload, id, turn.Token).ConfigureAwait(false);
+            return await SendAsync(payload, id, renews: false, turn.Token).ConfigureAwait(false);
         }
         catch (Exception failure)
         {
@@ -169,10 +172,10 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
         }
     }
 
-    private async Task<TResult> SendAsync(byte[] payload, EntryId? given, CancellationToken cancellationToken)
+    private async Task<TResult> SendAsync(byte[] payload, EntryId? given, bool renews, CancellationToken cancellationToken)
     {
         var id = given ?? await NewIdAsync(null, cancellationToken).ConfigureAwait(false);
-        var (run, applied) = await AppendAsync(id, payload, cancellationToken).ConfigureAwait(false);
+        var (run, applied) = await AppendAsync(id, payload, renews, cancellationToken).ConfigureAwait(false);
         if (applied.Admission == Admission.Expired || run.Find(id.Value) is not { } outcome)
             throw new UnknownOutcomeException(
                 $"State machine '{_name}': command {id.Value} has been tried since slot {id.Since}, and now is slot {applied.FirstSlot}: "
@@ -256,6 +259,7 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
     private async Task<(MachineRun<TState, TResult> Run, AppliedEntry Applied)> AppendAsync(
         EntryId id,
         ReadOnlyMemory<byte> payload,
+        bool renews,
         CancellationToken cancellationToken
     )
     {
@@ -266,7 +270,10 @@ public sealed class ReplicatedStateMachine<TState, TCommand, TResult> : IAsyncDi
             {
                 if (isRepeated)
                     run = await RunAsync(cancellationToken).ConfigureAwait(false);
-                return (run, await run.Driver.AppendAsync(id, payload, cancellationToken).ConfigureAwait(false));
+                var turn = renews
+                    ? run.Driver.RenewAsync(id, payload, cancellationToken)
+                    : run.Driver.AppendAsync(id, payload, cancellationToken);
+                return (run, await turn.ConfigureAwait(false));
             }
             catch (UnknownOutcomeException exception)
                 when (exception.InnerException is LogTrimmedException && !run.IsOfUse && _time.GetElapsedTime(began) < _options.Log.Timeout)

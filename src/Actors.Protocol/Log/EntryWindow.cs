@@ -33,12 +33,15 @@ internal sealed class EntryWindow(int slots = EntryWindow.DefaultSlots)
     public IReadOnlyList<RememberedEntry> Remembered =>
         [.. _order.Where(IsLatest).Select(occurrence => new RememberedEntry(occurrence.Id, _known[occurrence.Id].First, occurrence.Slot))];
 
+    /// <summary>Whether an entry counts for nothing in a slot, because its id is older than the window.</summary>
+    public bool HasExpired(EntryId id, long slot) => id.Since < slot - slots;
+
     /// <summary>Judges an entry of a slot. Call it in the order of the slots.</summary>
     public AppliedEntry Admit(LogEntry entry, long slot)
     {
         ForgetBefore(slot - slots);
         // An earlier attempt may be in a forgotten slot. Counting this one could count the entry twice.
-        if (entry.Id.Since < slot - slots)
+        if (HasExpired(entry.Id, slot))
             return new AppliedEntry(entry, Admission.Expired, slot);
         var repeated = _known.TryGetValue(entry.Id.Value, out var known);
         var first = repeated ? known.First : slot;

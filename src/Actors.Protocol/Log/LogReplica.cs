@@ -27,6 +27,9 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
 
     private int _forwarded;
 
+    // All slots below it are decided, and those that the replica has not proposed for get no turn.
+    private long _skipped;
+
     /// <summary>The first slot whose turn has not come. All below it are decided.</summary>
     public long Next { get; private set; } = next;
 
@@ -50,6 +53,9 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
 
     /// <summary>The size that the waiting entries take in slots, in bytes.</summary>
     public long WaitingSize { get; private set; }
+
+    /// <summary>Whether a batch has an entry that this replica does not wait for.</summary>
+    public bool IsOfOthers(SlotBatch batch) => batch.Entries.Any(entry => !_wanted.ContainsKey(entry.Id.Value));
 
     /// <summary>Queues an entry, unless it is waiting or under way already. Entries keep the order of the calls, unless other writers win
     /// slots between them.</summary>
@@ -81,9 +87,9 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// </summary>
     public SlotProposal? TakeProposal()
     {
-        if (_waiting.Count == 0 || (_underWay.Count > 0 && !FillsASlot))
+        if (_waiting.Count == 0 || (_underWay.Count + _forwarded > 0 && !FillsASlot))
             return null;
-        for (var slot = Next; slot < Next + Reach; slot++)
+        for (var slot = Math.Max(Next, _skipped); slot < Next + Reach; slot++)
             if (!_underWay.ContainsKey(slot) && !_ahead.ContainsKey(slot))
                 return Propose(slot, TakeBatch());
         return null;
@@ -107,6 +113,26 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
         PutBack(batch);
     }
 
+    /// <summary>For a writer that reads nothing: moves on to a slot without the winners below it. Call <see cref="TakeApplied"/>
+    /// next.</summary>
+    /// <param name="end">All slots below it are decided.</param>
+    /// <param name="appended">Forwarded entries that are in these slots.</param>
+    /// <returns>These entries, each judged as if it were in the last slot. So one that may have expired counts as expired.</returns>
+    public IReadOnlyList<AppliedEntry> Skip(long end, SlotBatch appended)
+    {
+        _skipped = Math.Max(_skipped, end);
+        foreach (var entry in appended.Entries)
+            Drop(entry.Id.Value);
+        return
+        [
+            .. appended.Entries.Select(entry => new AppliedEntry(
+                entry,
+                window.HasExpired(entry.Id, end - 1) ? Admission.Expired : Admission.Fresh,
+                end - 1
+            )),
+        ];
+    }
+
     /// <summary>An empty batch for the first undecided slot, if that holds up later ones and is not under way; otherwise null.</summary>
     public SlotProposal? FillGap() => HasGap && !_underWay.ContainsKey(Next) ? Propose(Next, SlotBatch.Empty) : null;
 
@@ -126,6 +152,9 @@ internal sealed class LogReplica(long next, EntryWindow window, int batchMax = S
     /// <summary>The next slot whose turn has come, to be applied now; null if that slot is not known to be decided.</summary>
     public AppliedSlot? TakeApplied()
     {
+        // An own proposal is never skipped: its entries would neither get their turn nor wait again.
+        if (Next < _skipped)
+            Next = _underWay.Keys.Concat(_ahead.Keys).Append(_skipped).Min();
         if (!_ahead.Remove(Next, out var batch))
             return null;
         var slot = Next++;

@@ -9,10 +9,10 @@ using Orleans.Placement;
 
 namespace Actors.Server.Grains;
 
-/// <summary>The logs that a node appends to, for other nodes.</summary>
+/// <summary>Appends to logs for other nodes.</summary>
 [NodePlacement, GrainDirectory(NoGrainDirectory.Name), Immovable, KeepAlive, Reentrant]
 internal sealed class LogPeerGrain(RegisterHost node) : PinnedGrain(node), ILogPeerGrain
 {
-    public Task<DecidedSlots?> AppendAsync(string log, long next, Proposal entries) =>
-        RegisterHost.AppendForPeerAsync(new ForwardedEntries(log, next, SlotBatch.Decode(entries.Value)));
+    public Task<DecidedSlots?> AppendAsync(string log, long next, Proposal entries, long writer, bool skips) =>
+        RegisterHost.AppendForPeerAsync(new ForwardedEntries(log, next, SlotBatch.Decode(entries.Value), writer, skips));
 }

@@ -96,6 +96,16 @@ internal sealed partial class AcceptorEndpoint(
             await ((ILogRegisters)host).ReadRangeAsync(RangeCodec.Decode(request), CancellationToken.None).ConfigureAwait(false)
         );
 
+    /// <summary>Appends for a guest or client. One of another cluster or epoch is declined, and learns why from its own proposal.</summary>
+    private async Task<DecidedSlots?> AppendAsync(string fingerprint, ForwardedEntries entries, Origin? direct)
+    {
+        if (await LayoutOfAsync(fingerprint).ConfigureAwait(false) is null)
+            return null;
+        if (membership?.Clients.IsNeeded == true)
+            NoteClient(entries.LatestFormat, direct);
+        return await host.AppendForPeerAsync(entries).ConfigureAwait(false);
+    }
+
     private async Task<byte[]> ForwardAsync(string node, ReadOnlyMemory<byte> batch)
     {
         using var deadline = new CancellationTokenSource(ForwardMax + Batch.TravelOf(batch.Length), time);
@@ -148,7 +158,10 @@ internal sealed partial class AcceptorEndpoint(
         if (caller?.ProblemAs(ClusterRole.OrleansClient) is { } problem)
             throw new InvalidDataException($"The caller's certificate opens no direct connection: {problem}");
         if (greeting.From.Length == 0)
-            return new DirectService(batch => ProcessAsync(greeting.Fingerprint, Name, batch, origin));
+            return new DirectService(
+                batch => ProcessAsync(greeting.Fingerprint, Name, batch, origin),
+                entries => AppendAsync(greeting.Fingerprint, entries, origin)
+            );
         if (greeting.Fingerprint != membership!.Identity.Fingerprint)
             throw new InvalidDataException($"'{greeting.From}' belongs to another cluster.");
         if (caller is not null && caller != new CertifiedName(ClusterRole.Node, greeting.From))

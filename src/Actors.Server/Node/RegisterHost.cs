@@ -1,6 +1,6 @@
 using Actors.ClusterClient.Direct;
 using Actors.Infrastructure;
-using Actors.Protocol.Log;
+using Actors.Log;
 using Actors.Protocol.Node;
 using Actors.Protocol.Node.Identity;
 using Actors.Protocol.Node.Listing;
@@ -37,7 +37,6 @@ internal sealed class RegisterHost(
 {
     private static readonly TimeSpan LongPollMax = TimeSpan.FromSeconds(10);
 
-    private readonly ForwardedAppends _served = new();
     private PaxosNode? _node;
     private RegisterAdmission? _admission;
     private DirectTransport? _direct;
@@ -66,6 +65,9 @@ internal sealed class RegisterHost(
     /// <summary>Relays decisions to guests and clients; null before the start.</summary>
     public DecisionRelay? Relay { get; private set; }
 
+    /// <summary>Appends for the writers that forward their entries to this node; null before the start.</summary>
+    public LogAppenders? Appenders { get; private set; }
+
     public RunningMachines Machines { get; } = new();
 
     public ILogger Logger { get; } = loggers.CreateLogger(LogCategories.Registers);
@@ -79,6 +81,8 @@ internal sealed class RegisterHost(
     AdmissionGate ILogRegisters.Gate => Gate;
 
     ILogPeers ILogRegisters.Peers => this;
+
+    bool ILogPeers.IsNode => true;
 
     private RegisterAdmission Admission => IsRunning ? _admission! : throw NotRunning();
 
@@ -111,6 +115,7 @@ internal sealed class RegisterHost(
         var node = _node = PaxosNode.Start(settings, store.Take(), Logger, gate, memory);
         scheduler.Budget.BusyTime = () => node.BusyTime;
         store.Files?.Budget = scheduler.Budget;
+        Appenders = new LogAppenders(this, time);
         Relay = new DecisionRelay(new RelaySource(this, node.Decided, () => node.Inquiries.VotesAsync(Name), time), time, Logger);
     }
 
@@ -118,6 +123,7 @@ internal sealed class RegisterHost(
     public void Stop()
     {
         Interlocked.Exchange(ref _node, null)?.Dispose();
+        Appenders?.Dispose();
         _direct?.Dispose();
     }
 
@@ -205,19 +211,25 @@ internal sealed class RegisterHost(
     /// <remarks>The caller may be on the thread of the sockets, which must not wait for the disk.</remarks>
     Task<Proposal[]?> ILogRegisters.PeekAsync(RegisterKey[] keys) => Task.Run(() => Node.Peek(keys));
 
-    IDisposable ILogPeers.Serve(string log, AppendForPeer append) => _served.Add(log, append);
+    bool ILogPeers.Reaches(string node) => node == Name || _direct?.Reaches(node) != false;
 
-    Task<DecidedSlots?> ILogPeers.AppendAsync(string node, string log, long next, SlotBatch entries)
+    Task<DecidedSlots?> ILogPeers.AppendAsync(string node, ForwardedEntries entries)
     {
-        if (_direct?.AppendAsync(node, new ForwardedEntries(log, next, entries)) is { } direct)
-            return direct;
+        if (node == Name)
+            return AppendForPeerAsync(entries);
+        if (_direct is not null)
+            return _direct.AppendAsync(node, entries);
         nodes.Require(node);
-        return grains.GetGrain<ILogPeerGrain>(node).AppendAsync(log, next, new Proposal(ProposalId.New(), entries.Encode()));
+        var batch = new Proposal(ProposalId.New(), entries.Entries.Encode());
+        return grains.GetGrain<ILogPeerGrain>(node).AppendAsync(entries.Log, entries.Next, batch, entries.Writer, entries.Skips);
     }
 
-    /// <summary>Appends the entries that another node has forwarded; null if this node does not append to the log.</summary>
-    public async Task<DecidedSlots?> AppendForPeerAsync(ForwardedEntries forwarded) =>
-        _served.Find(forwarded.Log) is { } append ? await append(forwarded.Next, forwarded.Entries).ConfigureAwait(false) : null;
+    /// <summary>Appends the entries that a writer has forwarded. A node that does not vote declines: it may be starting, leaving or
+    /// failing, and the writers have others.</summary>
+    public Task<DecidedSlots?> AppendForPeerAsync(ForwardedEntries forwarded) =>
+        _node is { NotVotingReason: null } && Appenders is { } appenders
+            ? appenders.AppendAsync(forwarded)
+            : Task.FromResult<DecidedSlots?>(null);
 
     private SiloUnavailableException NotRunning() => new($"Node '{Name}' is not running: it has not started yet, or is stopping.");
 

@@ -8,10 +8,10 @@ namespace Actors.Server.Transport;
 
 /// <summary>What a node does for the other side of a direct connection.</summary>
 /// <param name="Process">Has its acceptors answer a batch. That can change once the task has completed.</param>
-/// <param name="Append">Appends entries that another node forwards: see <see cref="ForwardedEntries"/>. Null for a client.</param>
+/// <param name="Append">Appends entries that the other side forwards: see <see cref="ILogPeers.AppendAsync"/>.</param>
 internal sealed record DirectService(
     Func<ReadOnlyMemory<byte>, Task<BatchAnswer>> Process,
-    Func<ForwardedEntries, Task<DecidedSlots?>>? Append = null
+    Func<ForwardedEntries, Task<DecidedSlots?>> Append
 )
 {
     /// <summary>Answers a frame, whose body can change afterwards. Never throws.</summary>
@@ -34,8 +34,6 @@ internal sealed record DirectService(
 
     private async Task<byte[]> AppendAsync(ReadOnlyMemory<byte> entries)
     {
-        if (Append is null)
-            throw new InvalidDataException("Only nodes forward entries.");
         // A node of 0.6 asks what this node takes.
         if (entries.Length == 0)
             return [Greeting.Version];

@@ -36,10 +36,12 @@ internal sealed class DirectTransport(
                 ?? throw new OtherConfigurationException($"'{node}' belongs to another cluster.")
             : await otherwise.SendAsync(node, request, cancellationToken).ConfigureAwait(false);
 
-    /// <summary>Has another node append entries to a log.</summary>
-    /// <returns>Its answer; null if there is no direct connection at present.</returns>
-    public Task<DecidedSlots?>? AppendAsync(string node, ForwardedEntries entries) =>
-        LinkTo(node)?.Connection is { } direct ? AppendAsync(direct, entries) : null;
+    /// <summary>Whether there is a direct connection to a node.</summary>
+    public bool Reaches(string node) => LinkTo(node)?.Connection is not null;
+
+    /// <inheritdoc cref="ILogPeers.AppendAsync"/>
+    public Task<DecidedSlots?> AppendAsync(string node, ForwardedEntries entries) =>
+        LinkTo(node)?.Connection?.AppendAsync(entries) ?? Task.FromResult<DecidedSlots?>(null);
 
     public void Dispose()
     {
@@ -47,9 +49,6 @@ internal sealed class DirectTransport(
             foreach (var link in _links.Values)
                 link.Dispose();
     }
-
-    private static async Task<DecidedSlots?> AppendAsync(DirectConnection direct, ForwardedEntries entries) =>
-        ForwardedEntries.DecodeAnswer((await direct.AppendAsync(entries.Encode()).ConfigureAwait(false)).Span);
 
     private DirectLink? LinkTo(string node)
     {

@@ -8,8 +8,8 @@ namespace Actors.Streaming.Queues;
 /// <summary>The log of a queue in this silo: appends for the producers here, and the slots for the agent that delivers the queue.</summary>
 internal sealed class QueueLog : IAsyncDisposable
 {
-    /// <summary>For how many slots a repeated entry is recognised. Part of the log's format. Fewer than in other logs, because each silo
-    /// reads that many slots when it starts.</summary>
+    /// <summary>For how many slots a repeated entry is recognised. Part of the log's format. Fewer than in other logs, because a reader
+    /// may have to go back that many slots.</summary>
     public const int Window = 1024;
 
     private const long LatestBytesMax = 4 * 1024 * 1024;
@@ -19,6 +19,7 @@ internal sealed class QueueLog : IAsyncDisposable
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
     private readonly LazyRunner<LogDriver> _driver;
+    private readonly QueueProducer _producer;
     private readonly QueueReader _reader;
     private readonly Lock _lock = new();
     private readonly Queue<AppliedSlot> _latest = new();
@@ -40,8 +41,9 @@ internal sealed class QueueLog : IAsyncDisposable
         _driver = new(async token =>
         {
             _positions ??= await QueuePositions.ReadAsync(_slots, token).ConfigureAwait(false);
-            return await LogDriver.StartAtEndAsync(_slots, Window, options, time, token, OnApplied).ConfigureAwait(false);
+            return await FollowAsync(options, token).ConfigureAwait(false);
         });
+        _producer = new(_slots, options, time);
     }
 
     public string Name => _slots.Name;
@@ -55,9 +57,12 @@ internal sealed class QueueLog : IAsyncDisposable
     /// <summary>Behind the last slot that this silo has learned of.</summary>
     public long Known => Volatile.Read(ref _latestEnd);
 
-    /// <summary>The first slot that this silo does not know.</summary>
+    /// <summary>The first slot that this silo does not know. From now on, the silo follows the log.</summary>
     public async Task<long> NextAsync(CancellationToken cancellationToken = default) =>
-        (await DriverAsync(cancellationToken).ConfigureAwait(false)).Next;
+        Math.Max((await DriverAsync(cancellationToken).ConfigureAwait(false)).Next, _producer.Known);
+
+    /// <summary>What a new id needs: see <see cref="EntryId.Since"/>.</summary>
+    public Task<long> SinceAsync() => WriteAsync(static driver => Task.FromResult(driver.Next), CancellationToken.None);
 
     /// <summary>Appends an entry under a new id.</summary>
     /// <inheritdoc cref="AppendAsync(EntryId, ReadOnlyMemory{byte})"/>
@@ -83,13 +88,13 @@ internal sealed class QueueLog : IAsyncDisposable
 
     private async Task SendAsync(EntryId? given, ReadOnlyMemory<byte> entry, CancellationToken deadline)
     {
-        var id = given ?? new(Guid.NewGuid(), await NextAsync(deadline).ConfigureAwait(false));
+        var id = given;
         AppliedEntry applied;
         try
         {
             applied = await AskAsync(deadline).ConfigureAwait(false);
         }
-        catch (RegisterException exception)
+        catch (RegisterException exception) when (id is not null)
         {
             applied = await RegisterRetry.AgainAsync(AskAsync, _timeout, _time, exception, deadline).ConfigureAwait(false);
         }
@@ -99,9 +104,21 @@ internal sealed class QueueLog : IAsyncDisposable
                     + "you send it again, subscribers may get it twice."
             );
 
-        async Task<AppliedEntry> AskAsync(CancellationToken token) =>
-            await (await DriverAsync(token).ConfigureAwait(false)).AppendAsync(id, entry, token).ConfigureAwait(false);
+        Task<AppliedEntry> AskAsync(CancellationToken token) =>
+            WriteAsync(
+                async driver =>
+                {
+                    token.ThrowIfCancellationRequested();
+                    id ??= new(Guid.NewGuid(), driver.Next);
+                    return await driver.AppendAsync(id.Value, entry, token).ConfigureAwait(false);
+                },
+                token
+            );
     }
+
+    /// <summary>A silo that follows the log anyway appends through its follower, which then needs no other news of these slots.</summary>
+    private Task<T> WriteAsync<T>(Func<LogDriver, Task<T>> call, CancellationToken cancellationToken) =>
+        _driver.Value is { Broken: null } follower ? call(follower) : _producer.NearEndAsync(call, cancellationToken);
 
     /// <summary>Reads slots that are decided, in order, for the agent.</summary>
     /// <param name="from">The first slot to read.</param>
@@ -151,7 +168,7 @@ internal sealed class QueueLog : IAsyncDisposable
         }
     }
 
-    /// <summary>Begins or ends to hold the latest slots ready for the agent.</summary>
+    /// <summary>Begins to hold the latest slots ready for the agent, or ends to follow the log.</summary>
     public void Follow(bool isRead)
     {
         lock (_lock)
@@ -159,6 +176,8 @@ internal sealed class QueueLog : IAsyncDisposable
             _isRead = isRead;
             Clear();
         }
+        if (!isRead)
+            _driver.Value?.Stop(new OperationCanceledException($"Another silo delivers queue '{Name}' now."));
     }
 
     /// <summary>Makes all nodes forget the slots before one at some time, except those that are needed to recognise repeated
@@ -169,7 +188,33 @@ internal sealed class QueueLog : IAsyncDisposable
             _slots.TrimSoon(below - Window);
     }
 
-    public ValueTask DisposeAsync() => _driver.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await _producer.DisposeAsync().ConfigureAwait(false);
+        await _driver.DisposeAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>Follows the log from its end. The agent gets all earlier slots from a <see cref="QueueReader"/>.</summary>
+    private async Task<LogDriver> FollowAsync(LogOptions options, CancellationToken cancellationToken)
+    {
+        var first = await new LogPeer(_slots, LogRole.Producer, _time).AskEndAsync(Known, cancellationToken).ConfigureAwait(false);
+        lock (_lock)
+        {
+            Clear();
+            _latestEnd = first;
+        }
+        var driver = new LogDriver(_slots, new LogReplica(first, new EntryWindow(Window)), options, _time, slot => OnApplied(first, slot));
+        try
+        {
+            await driver.StartAsync(cancellationToken).ConfigureAwait(false);
+            return driver;
+        }
+        catch (Exception)
+        {
+            await driver.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
 
     private Task<LogDriver> DriverAsync(CancellationToken cancellationToken) =>
         _driver.GetAsync(static driver => driver.Broken is null, cancellationToken);
@@ -178,13 +223,11 @@ internal sealed class QueueLog : IAsyncDisposable
     {
         lock (_lock)
         {
-            // A new driver begins with earlier slots. In the first ones it cannot recognise all repeated entries.
-            if (_latestEnd != slot.Slot)
-                Clear();
             _latestEnd = slot.Slot + 1;
             if (!_isRead)
                 return;
-            if (slot.Slot - Window < first && slot.Fresh.Any(entry => entry.Id.Since < first))
+            // In its first slots, a driver cannot recognise all repeated entries.
+            if (slot.Slot - Window < first && slot.Fresh.Any(entry => QueueReader.EarliestOf(entry) < first))
             {
                 Clear();
                 return;

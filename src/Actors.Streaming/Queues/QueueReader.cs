@@ -58,7 +58,7 @@ internal sealed class QueueReader(LogSlots log, QueueLog queue)
 
     /// <summary>The first slot that may hold an entry. Events that are sent again have an id that is not random, and each sender names its
     /// own slot with it.</summary>
-    private static long EarliestOf(LogEntry entry) => entry.Id.Value.Variant == 0 ? 0 : entry.Id.Since;
+    public static long EarliestOf(LogEntry entry) => entry.Id.Value.Variant == 0 ? 0 : entry.Id.Since;
 
     /// <returns>Null for a slot that was trimmed.</returns>
     private async Task<SlotBatch?[]> ReadRangeAsync(long from, long end, CancellationToken cancellationToken)

@@ -132,11 +132,11 @@ public sealed class GrainLogTrimsTests
 
     private sealed class Alone : ILogPeers
     {
-        public string Name => "n1";
-        public IReadOnlyList<string> Nodes => [Name];
+        public bool IsNode => true;
+        public IReadOnlyList<string> Nodes => ["n1"];
 
-        public IDisposable Serve(string log, AppendForPeer append) => throw new NotSupportedException();
+        public bool Reaches(string node) => false;
 
-        public Task<DecidedSlots?> AppendAsync(string node, string log, long next, SlotBatch entries) => throw new NotSupportedException();
+        public Task<DecidedSlots?> AppendAsync(string node, ForwardedEntries entries) => throw new NotSupportedException();
     }
 }

@@ -18,6 +18,19 @@ public sealed class LogReplicaTests
     }
 
     [Fact]
+    public void An_own_proposal_is_not_skipped()
+    {
+        _replica.Append(Entry("a"));
+        _replica.TakeProposal();
+        _replica.Skip(50, SlotBatch.Empty);
+        Assert.Empty(_replica.Applied());
+        _replica.OnDecided(0, Batch("other"));
+        _replica.Applied();
+        var again = _replica.TakeProposal()!;
+        Assert.Equal((50, "a"), (again.Slot, Assert.Single(Names(again.Batch))));
+    }
+
+    [Fact]
     public void A_slot_takes_no_more_than_it_may_hold_and_the_rest_goes_into_later_ones()
     {
         for (var i = 0; i < SlotBatch.CountMax + 1; i++)

@@ -37,7 +37,10 @@ public sealed class DirectTests : IAsyncLifetime
             context => context.Response.WriteAsync("HTTP/2"),
             new ConnectionLimit("n1", 100, "", NullLogger.Instance, TimeProvider.System),
             direct: new DirectPort(
-                (greeting, _, _) => greeting.Node == "n1" ? new DirectService(AnswerAsync) : throw new InvalidDataException(greeting.Node),
+                (greeting, _, _) =>
+                    greeting.Node == "n1"
+                        ? new DirectService(AnswerAsync, _ => throw new InvalidDataException())
+                        : throw new InvalidDataException(greeting.Node),
                 ConnectionsMax,
                 TimeProvider.System
             )
@@ -162,7 +165,7 @@ public sealed class DirectTests : IAsyncLifetime
         var (connection, node) = await OpenToSocketAsync();
         using var socket = node;
         var caller = connection
-            .AppendAsync([1])
+            .AppendAsync(new("orders", 0, Protocol.Log.SlotBatch.Empty))
             .ContinueWith(_ => Thread.CurrentThread, Token, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
         var ending = new Thread(connection.Dispose);
         ending.Start();

@@ -18,13 +18,16 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
     private static readonly ForwardedEntries Two = new(
         "orders",
         41,
-        new SlotBatch([new(new EntryId(Guid.NewGuid(), 40), new byte[] { 1 }), new(new EntryId(Guid.NewGuid(), 41), new byte[] { 2, 3 })])
+        new SlotBatch([new(new EntryId(Guid.NewGuid(), 40), new byte[] { 1 }), new(new EntryId(Guid.NewGuid(), 41), new byte[] { 2, 3 })]),
+        Writer: 7,
+        Skips: true,
+        LatestFormat: 16
     );
 
     private readonly NodeAddress _address = new("127.0.0.1", FreePorts.One());
     private readonly DirectTransport _transport;
     private NodeServer _server = null!;
-    private Func<ForwardedEntries, Task<DecidedSlots?>>? _append;
+    private Func<ForwardedEntries, Task<DecidedSlots?>> _append = null!;
 
     public ForwardedEntriesTests()
     {
@@ -69,16 +72,30 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
         _append = entries =>
         {
             arrived = entries;
-            return Task.FromResult<DecidedSlots?>(new DecidedSlots(41, [new Proposal(ProposalId.New(), entries.Entries.Encode())]));
+            return Task.FromResult<DecidedSlots?>(
+                new DecidedSlots(41, [new Proposal(ProposalId.New(), entries.Entries.Encode())], IsAlone: true)
+            );
         };
         var decided = await AppendAsync();
-        Assert.Equal((Two.Log, Two.Next), (arrived!.Log, arrived.Next));
+        Assert.Equal(Two, arrived! with { Entries = Two.Entries });
         Assert.Equal(Two.Entries.Encode(), arrived.Entries.Encode());
         Assert.Equal((41, Two.Entries.Encode()), (decided!.First, Assert.Single(decided.Winners).Value));
+        Assert.True(decided.IsAlone);
+    }
+
+    /// <summary>Each of the later fields takes one byte here.</summary>
+    [Fact]
+    public void The_messages_of_a_node_before_0_9_are_the_first_fields()
+    {
+        var asked = ForwardedEntries.Decode(Two.Encode().AsSpan(..^3));
+        Assert.Equal(new ForwardedEntries(Two.Log, Two.Next, asked.Entries), asked);
+        Assert.Equal(Two.Entries.Encode(), asked.Entries.Encode());
+        var answer = ForwardedEntries.DecodeAnswer(ForwardedEntries.Encode(new DecidedSlots(41, [], IsAlone: true)).AsSpan(..^1));
+        Assert.Equal((41, false), (answer!.End, answer.IsAlone));
     }
 
     [Fact]
-    public async Task A_node_that_does_not_append_to_the_log_declines()
+    public async Task A_node_may_decline()
     {
         _append = _ => Task.FromResult<DecidedSlots?>(null);
         Assert.Null(await AppendAsync());
@@ -90,11 +107,10 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
     {
         var decision = new TaskCompletionSource<DecidedSlots?>();
         _append = _ => decision.Task;
-        var waiting = new List<Task> { AppendAsync() };
-        await Eventually.IsAsync("entries wait", () => Task.FromResult(_transport.AppendAsync("n1", Two) is not null));
-        for (var i = 0; i < 100; i++)
-            waiting.Add(_transport.AppendAsync("n1", Two)!);
+        await ConnectAsync();
+        var waiting = Enumerable.Range(0, 100).Select(_ => _transport.AppendAsync("n1", Two)).ToList();
         await Assert.ThrowsAsync<IOException>(SendBatchAsync);
+        Assert.DoesNotContain(waiting, call => call.IsCompleted);
         decision.SetResult(null);
         await Task.WhenAll(waiting);
     }
@@ -102,9 +118,7 @@ public sealed class ForwardedEntriesTests : IAsyncLifetime
     private async Task<DecidedSlots?> AppendAsync()
     {
         await ConnectAsync();
-        Task<DecidedSlots?>? appended = null;
-        await Eventually.IsAsync("it takes entries", () => Task.FromResult((appended = _transport.AppendAsync("n1", Two)) is not null));
-        return await appended!;
+        return await _transport.AppendAsync("n1", Two);
     }
 
     private Task ConnectAsync() =>

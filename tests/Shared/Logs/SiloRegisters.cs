@@ -14,7 +14,7 @@ internal sealed class SiloRegisters : ILogRegisters
     /// <summary>If true, states are trimmed with each write. Reads still go slot by slot.</summary>
     public bool ReadsLast { get; init; }
 
-    /// <summary>Null for a guest.</summary>
+    /// <summary>Null for a guest that forwards nothing.</summary>
     public ILogPeers? Peers { get; init; }
 
     public RunningMachines Machines { get; } = new();

@@ -19,6 +19,21 @@ internal class LogBoundary
     /// <paramref name="next"/> to be decided.</summary>
     public virtual EntryId OnRepeat(EntryId id, long next) => id;
 
+    /// <summary>Whether an appender answers as soon as the slots of the entries are decided.</summary>
+    public virtual bool AnswersAtDecision => false;
+
+    /// <summary>Whether a producer confirms the entries that an appender has not answered.</summary>
+    public virtual bool TakesSilenceForAppended => false;
+
+    /// <summary>Whether later entries wait for the answer about a forwarded entry that was withdrawn.</summary>
+    public virtual bool WaitsForWithdrawn => true;
+
+    /// <summary>The slot to which a writer skips.</summary>
+    public virtual long EndOf(LogRegisters registers) => registers.FirstOpen;
+
+    /// <summary>What a producer tells the caller of a forwarded entry.</summary>
+    public virtual AppliedEntry OnSkipped(AppliedEntry entry) => entry;
+
     /// <summary>Whether a node takes a snapshot now.</summary>
     public virtual bool IsDue(SnapshotSchedule schedule) => schedule.IsDue;
 

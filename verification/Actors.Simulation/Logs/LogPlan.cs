@@ -18,10 +18,12 @@ internal sealed class LogPlan
         SlowShare = random.Pick([0, 0.05, 0.3]);
         CrashEvery = random.Pick([TimeSpan.FromMilliseconds(40), TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(60)]);
         BatchMax = random.Pick([1, 2, Protocol.Log.SlotBatch.CountMax]);
-        LeftShare = random.Pick([0, 0.5]);
+        LeftShare = random.Pick([0, 0.5, 0.95]);
         SnapshotBytes = random.Pick([100, 300, 1_000_000]);
         StateBytes = random.Pick([1, 40]);
         OldNodes = random.Pick([0, 1]);
+        Producers = random.Pick([0, 3]);
+        GiveUpShare = random.Pick([0, 0.2]);
     }
 
     public long Seed { get; }
@@ -35,8 +37,14 @@ internal sealed class LogPlan
     /// <summary>The most entries of a slot. Small, so that several slots are under way at once.</summary>
     public int BatchMax { get; }
 
-    /// <summary>How often a node forwards its entries to another one, which may be down or do the same.</summary>
+    /// <summary>How often a writer forwards its entries to an appender, which may be down.</summary>
     public double LeftShare { get; }
+
+    /// <summary>How many writers neither read nor follow the log.</summary>
+    public int Producers { get; }
+
+    /// <summary>The share of the appends whose callers give up soon, and make their next append in the same process.</summary>
+    public double GiveUpShare { get; }
 
     /// <summary>The number of slots between two snapshots.</summary>
     public int SnapshotDistance { get; }

@@ -18,6 +18,18 @@ internal sealed class LogRegisters
     /// <summary>The slot after the highest decided one.</summary>
     public long End { get; private set; }
 
+    /// <summary>The first slot that is not decided.</summary>
+    public long FirstOpen
+    {
+        get
+        {
+            var slot = Floor;
+            while (_decided.ContainsKey(slot))
+                slot++;
+            return slot;
+        }
+    }
+
     /// <summary>Decides a slot if it is open, and returns its winner.</summary>
     public LogAnswer Propose(long slot, SlotBatch batch)
     {

@@ -13,6 +13,11 @@ internal sealed record LogSabotage(string Name, string Mistake, Func<LogBoundary
         new("forget-window", "begin with a snapshot without the ids that its slots held", () => new ForgetWindow()),
         new("renew-since", "repeat an append as if it had never been tried before", () => new RenewSince()),
         new("snapshot-anywhere", "take a snapshot where other nodes do not look", () => new SnapshotAnywhere()),
+        new("answer-before-gap", "answer forwarded entries before the slots below theirs are decided", () => new AnswerBeforeGap()),
+        new("skip-gap", "skip to the highest decided slot", () => new SkipGap()),
+        new("confirm-silence", "confirm entries that an appender has not answered", () => new ConfirmSilence()),
+        new("confirm-expired", "confirm a forwarded entry that has landed after its window", () => new ConfirmExpired()),
+        new("overtake-withdrawn", "propose later entries while an appender has a withdrawn one", () => new OvertakeWithdrawn()),
     ];
 
     /// <summary>The first world in which the mistake is caught; null if it is not. Its seed is the number of worlds needed.</summary>
@@ -32,6 +37,31 @@ internal sealed record LogSabotage(string Name, string Mistake, Func<LogBoundary
                 replica.OnDecided(gap, SlotBatch.Empty);
             replica.OnDecided(slot, winner);
         }
+    }
+
+    private sealed class AnswerBeforeGap : LogBoundary
+    {
+        public override bool AnswersAtDecision => true;
+    }
+
+    private sealed class SkipGap : LogBoundary
+    {
+        public override long EndOf(LogRegisters registers) => registers.End;
+    }
+
+    private sealed class ConfirmSilence : LogBoundary
+    {
+        public override bool TakesSilenceForAppended => true;
+    }
+
+    private sealed class ConfirmExpired : LogBoundary
+    {
+        public override AppliedEntry OnSkipped(AppliedEntry entry) => entry with { Admission = Admission.Fresh };
+    }
+
+    private sealed class OvertakeWithdrawn : LogBoundary
+    {
+        public override bool WaitsForWithdrawn => false;
     }
 
     private sealed class CountRetryTwice : LogBoundary

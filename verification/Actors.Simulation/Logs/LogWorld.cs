@@ -17,6 +17,10 @@ internal sealed class LogWorld
         Trace = traced ? new Trace(0, clients: 0) : null;
         Checker = new LogChecker(Report);
         Nodes = [.. Enumerable.Range(1, plan.Nodes).Select(number => new LogNode(this, number))];
+        Appenders = [.. Enumerable.Range(1, 2).Select(number => new LogAppender(this, $"a{number}"))];
+        Writers = [.. Nodes, .. Enumerable.Range(1, plan.Producers).Select(number => new LogProducer(this, $"p{number}"))];
+        foreach (var process in Writers.Concat(Appenders))
+            process.Start();
         _clients = [.. Enumerable.Range(1, plan.Clients).Select(number => new LogClient(this, number))];
         var crashes = plan.Stream("crashes");
         PlanCrash(crashes);
@@ -28,6 +32,10 @@ internal sealed class LogWorld
     public LogRegisters Registers { get; } = new();
     public LogChecker Checker { get; }
     public IReadOnlyList<LogNode> Nodes { get; }
+    public IReadOnlyList<LogAppender> Appenders { get; }
+
+    /// <summary>The processes that have callers.</summary>
+    public IReadOnlyList<LogWriter> Writers { get; }
     public Trace? Trace { get; }
     public bool Healed { get; private set; }
 
@@ -63,7 +71,7 @@ internal sealed class LogWorld
     public void Count(string what) => Counts[what] = Counts.GetValueOrDefault(what) + 1;
 
     /// <summary>Asks the registers, and brings back the answer. Both ways may fail or take long.</summary>
-    public void Ask(LogNode node, Func<LogAnswer> question, Action<LogAnswer> then)
+    public void Ask<T>(LogWriter node, Func<T> question, Action<T> then)
     {
         var here = node.Here();
         Travel(() =>
@@ -79,7 +87,8 @@ internal sealed class LogWorld
         });
     }
 
-    private void Travel(Action arrive)
+    /// <summary>Sends a message, which may be lost or take long.</summary>
+    public void Travel(Action arrive)
     {
         if (!Healed && _network.Chance(Plan.Loss))
             return;
@@ -91,7 +100,7 @@ internal sealed class LogWorld
         {
             if (Healed)
                 return;
-            random.Pick(Nodes).Crash();
+            random.Pick(Writers.Concat(Appenders).ToList()).Crash();
             PlanCrash(random);
         });
 
