@@ -9,8 +9,9 @@ using Orleans.Streams.Core;
 
 namespace Actors.Streaming.Tests;
 
-/// <summary>A process of <c>tests/chaos/streams</c> or <c>tests/chaos/troubles</c>: one of three nodes, or a guest without streams. A node
-/// sends events, and prints which were confirmed and which came, with the times.</summary>
+/// <summary>A process of <c>tests/chaos/streams</c> or <c>tests/chaos/troubles</c>: one of three nodes, one of the guests g1, g2
+/// and so on, or a guest without streams. A silo with streams sends events, and prints which were confirmed and which came, with the
+/// times.</summary>
 public sealed class LoadedNodeTests
 {
     private const string Guest = "guest";
@@ -53,7 +54,7 @@ public sealed class LoadedNodeTests
     {
         silo.UseWriteOnce(options =>
         {
-            (options.Node, options.Votes) = (node, node != Guest);
+            (options.Node, options.Votes) = (node, node[0] == 'n');
             for (var number = 1; number <= 3; number++)
                 options.Nodes[$"n{number}"] = $"127.0.0.1:{25000 + (10 * number)}";
             if (options.Votes)
@@ -64,6 +65,8 @@ public sealed class LoadedNodeTests
             silo.ConfigureEndpoints(IPAddress.Loopback, 25040, 25041);
             return;
         }
+        if (node[0] == 'g')
+            silo.ConfigureEndpoints(IPAddress.Loopback, 25100 + int.Parse(node[1..], CultureInfo.InvariantCulture), gatewayPort: 0);
         silo.AddWriteOnceStreams(StreamsTests.Provider, options => options.Queues = 4);
         if (HasTroubles)
             Troubles.Add(silo);

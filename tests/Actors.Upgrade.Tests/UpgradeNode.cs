@@ -55,6 +55,7 @@ internal static class UpgradeNode
             HungJob.Map(app);
         }
         HeldLocks.Map(app);
+        TorturedMap.Map(app);
         ShortLivedStates.Map(app);
         if (format > 0)
             ReadUpTo(app.Services, format);

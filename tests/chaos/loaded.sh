@@ -20,7 +20,7 @@ alive() { kill -0 "${process[$1]}" 2>/dev/null; }
 # Waits until all nodes run. One that was declared dead while it was paused ends by itself.
 whole() {
   local node ready=0 end=$((SECONDS + 300))
-  until [ $ready = 3 ]; do
+  until [ $ready = "$(wc -w <<< "$nodes")" ]; do
     [ $SECONDS -lt $end ] || fail "a node does not start"
     sleep 1
     ready=0
